@@ -56,11 +56,11 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
         );
 
     /// <summary>
-    /// Returns the current values of the referenced paths, except empty ones and those that <paramref name="others"/> accepts.
+    /// Returns the current values of the referenced paths, except empty ones and excluded ones.
     /// </summary>
     internal static ImmutableSortedDictionary<string, JsonElement> Of(
         IEnumerable<Reference> references,
-        Func<string, bool> others,
+        Func<string, bool> isExcluded,
         IValues values
     )
     {
@@ -68,7 +68,7 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
         foreach (
             var path in references.Where(reference => !reference.IsRule).Select(reference => reference.Name).Distinct()
         )
-            if (!others(path) && values.At(path).ToJson() is { } value)
+            if (!isExcluded(path) && values.At(path).ToJson() is { } value)
                 given[path] = JsonSerializer.SerializeToElement(value);
         return given.ToImmutable();
     }

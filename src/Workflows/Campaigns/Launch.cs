@@ -10,7 +10,7 @@ namespace Procedures.Campaigns;
 internal static class Launch
 {
     /// <summary>The first segments of the paths that a sub-case resolves itself, besides its own steps.</summary>
-    private static readonly ImmutableHashSet<string> OwnHeads =
+    private static readonly ImmutableHashSet<string> SubCaseRoots =
     [
         "subject",
         "organisation",
@@ -48,7 +48,7 @@ internal static class Launch
             step,
             NameOf(@case) ?? $"{label.Vi} {@case.Number}",
             campaign.On?.Of(values).Day ?? today,
-            GivenValues.Of(references, path => IsOwn(campaign, path, facts), values),
+            GivenValues.Of(references, path => IsResolvedBySubCase(campaign, path, facts), values),
             [.. campaign.Opens.Select(opens => ValuesOf(opens.Data, values))],
             [.. campaign.Opens.SelectMany((opens, index) => RowsOf(opens, index, values, facts, today))]
         )
@@ -69,7 +69,9 @@ internal static class Launch
         from milestone in campaign.Milestones
         where
             milestone.Due is not null
-            && milestone.Due.References.All(reference => reference.IsRule || !IsOwn(campaign, reference.Name, facts))
+            && milestone.Due.References.All(reference =>
+                reference.IsRule || !IsResolvedBySubCase(campaign, reference.Name, facts)
+            )
         let due = milestone.Due!.Of(values).Day
         where due is not null
         select (milestone, due.Value);
@@ -94,13 +96,13 @@ internal static class Launch
             .Select(visit => Value.At(visit.Data, "name").Print())
             .FirstOrDefault(name => name.Length > 0);
 
-    private static bool IsOwn(Campaign campaign, string path, Facts facts)
+    private static bool IsResolvedBySubCase(Campaign campaign, string path, Facts facts)
     {
-        var (head, rest) = path.Split('.', 2) is [var first, var second] ? (first, second) : (path, "");
-        return OwnHeads.Contains(head)
+        var (head, tail) = path.Split('.', 2) is [var first, var second] ? (first, second) : (path, "");
+        return SubCaseRoots.Contains(head)
             || campaign.Opens.Any(opens =>
                 (opens.Drawn ?? facts.LatestDrawing?.Invoke(opens.Procedure)) is { } definition
-                && (head == "terms" ? definition.Terms.ContainsKey(rest) : definition.Nodes.ContainsKey(head))
+                && (head == "terms" ? definition.Terms.ContainsKey(tail) : definition.Nodes.ContainsKey(head))
             );
     }
 

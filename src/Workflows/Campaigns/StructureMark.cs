@@ -10,24 +10,24 @@ public static class StructureMark
 {
     /// <summary>The maximum number of conditions that count people, and of people counted for one case.</summary>
     public const int MostOfPeople = 2,
-        MostPeople = (1 << Width) - 1;
+        MostPeople = (1 << BitsPerCount) - 1;
 
-    private const int Width = 7;
+    private const int BitsPerCount = 7;
 
     internal static int Of(ImmutableArray<Named> structure, Func<Condition, bool> holds, Func<Term, int> count)
     {
         var mark = 0;
-        var place = Campaign.MostOfStructure;
-        foreach (var (at, named) in structure.Index())
+        var bitOffset = Campaign.MostOfStructure;
+        foreach (var (index, named) in structure.Index())
         {
             var applies = holds(named.When);
             if (applies)
-                mark |= 1 << at;
+                mark |= 1 << index;
             if (named.People is not { } people)
                 continue;
             if (applies)
-                mark |= Math.Clamp(count(people), 0, MostPeople) << place;
-            place += Width;
+                mark |= Math.Clamp(count(people), 0, MostPeople) << bitOffset;
+            bitOffset += BitsPerCount;
         }
         return mark;
     }
@@ -35,16 +35,16 @@ public static class StructureMark
     /// <summary>What a case with this mark adds to each column.</summary>
     public static IEnumerable<int> Read(int mark, ImmutableArray<Named> structure)
     {
-        var place = Campaign.MostOfStructure;
-        foreach (var (at, named) in structure.Index())
+        var bitOffset = Campaign.MostOfStructure;
+        foreach (var (index, named) in structure.Index())
         {
             if (named.People is null)
             {
-                yield return mark >> at & 1;
+                yield return mark >> index & 1;
                 continue;
             }
-            yield return mark >> place & MostPeople;
-            place += Width;
+            yield return mark >> bitOffset & MostPeople;
+            bitOffset += BitsPerCount;
         }
     }
 }

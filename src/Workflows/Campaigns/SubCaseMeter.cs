@@ -20,7 +20,7 @@ internal static class SubCaseMeter
         var before = @case.Parent?.Progress;
         var closing = ClosingReasons.Of(@case);
         var meetsGoal = campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished;
-        // A closing in bulk makes no case done. It also takes nothing from a case that was done before its last steps.
+        // Bulk closing does not make a case done, but a case that was already done stays done.
         var done = closing is null ? meetsGoal : before?.Done is not null;
         ImmutableArray<MilestoneDay> days =
         [
@@ -103,7 +103,8 @@ internal static class SubCaseMeter
         foreach (var target in milestone.Reached)
             if (ReachedOn(target, @case, values) is { } day && !(reached <= day))
                 reached = day;
-        // A closed case cannot become late any more. A lapsed one keeps what it has missed, so that closing it improves no figure.
+        // A closed case cannot become late any more. A lapsed case keeps its missed due dates,
+        // so that closing it improves no figure.
         var isReleased = @case.IsClosed && ClosingReasons.Of(@case) != ClosingReasons.Lapsed;
         return new(reached is null && isReleased ? null : DueOf(milestone, values), reached);
     }

@@ -32,10 +32,10 @@ internal sealed class DeadlineMissing() : WarningCheck("deadline-missing")
         );
 
     private static bool Covers(Drawing drawing, Span span, string step) =>
-        (span.StartsAt is null || Follows(drawing, step, span.StartsAt))
+        (span.StartsAt is null || ComesOnlyAfter(drawing, step, span.StartsAt))
         && (span.Until.IsEmpty || span.Until.Any(until => until == step || drawing.CanReach(step, until)));
 
     /// <summary>A case can be sent back to a step before the span, but it first passes that step without a deadline.</summary>
-    private static bool Follows(Drawing drawing, string step, string start) =>
+    private static bool ComesOnlyAfter(Drawing drawing, string step, string start) =>
         drawing.CanReach(start, step) && !drawing.Order.From(step).Contains(start);
 }

@@ -5,7 +5,7 @@ namespace Procedures.Checks;
 
 /// <summary>
 /// Looks for one kind of mistake in a workflow. Each check has its own file, and is tested with a good and a bad example in
-/// tests/Examples/checks. The designer also finds unfinished edits itself (src/Designer/checks).
+/// tests/Examples/checks. The designer also runs some checks in the browser (src/Designer/checks).
 /// </summary>
 public abstract class DefinitionCheck
 {
@@ -14,7 +14,9 @@ public abstract class DefinitionCheck
     /// <summary>The check's id, in ASCII kebab-case. Every problem that the check finds carries it. It never changes.</summary>
     public abstract string Id { get; }
 
-    /// <summary>True if the check finds a state of the office, which no edit of the workflow can fix.</summary>
+    /// <summary>
+    /// True if the check is about the office's data, such as vacant posts. Editing the workflow cannot fix that.
+    /// </summary>
     internal virtual bool IsAboutOffice => false;
 
     /// <summary>Returns all problems of this kind. Never throws for a definition that could be read, however broken it is.</summary>

@@ -4,7 +4,9 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>The input of every check: a definition, its file, and the paths that a token can take.</summary>
+/// <summary>
+/// A workflow prepared for the checks: its definition, its file, and the paths that a token can take.
+/// </summary>
 public sealed class Drawing
 {
     private readonly ILookup<string, string> next;

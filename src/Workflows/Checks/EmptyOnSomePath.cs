@@ -26,7 +26,11 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
                     $"{At(node).En}: “{Label(drawing.Definition, name).En}” will be blank in the email if the "
                         + $"case skips “{step.En}” or no value is entered there."
                 );
-        foreach (var problem in drawing.Schedules.SelectMany(schedule => OwnFields(drawing.Definition, schedule)))
+        foreach (
+            var problem in drawing.Schedules.SelectMany(schedule =>
+                FieldsOfUnfinishedStep(drawing.Definition, schedule)
+            )
+        )
             yield return problem;
     }
 
@@ -43,7 +47,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
     }
 
     /// <summary>A reminder is sent while the form of its step is still open.</summary>
-    private IEnumerable<DefinitionProblem> OwnFields(Definition definition, InlineSchedule schedule) =>
+    private IEnumerable<DefinitionProblem> FieldsOfUnfinishedStep(Definition definition, InlineSchedule schedule) =>
         from mention in schedule.Mentions
         from reference in mention.References
         where !reference.IsRule && reference.Name.Split('.')[0] == schedule.Node
@@ -86,7 +90,9 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
             [
                 [path],
             ];
-        return visited.Contains(path) || !definition.Terms.TryGetValue(path[6..], out var term) ? [] : Of(term);
+        return visited.Contains(path) || !definition.Terms.TryGetValue(path["terms.".Length..], out var term)
+            ? []
+            : Of(term);
 
         IEnumerable<ImmutableArray<string>> Of(Term term) =>
             term switch
@@ -114,7 +120,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
 
     private static ValueSource? Source(Definition definition, string path)
     {
-        if (path.Split('.') is not [var head, var rest, ..])
+        if (path.Split('.') is not [var head, var fieldId, ..])
             return null;
         if (head == "document")
             return
@@ -124,10 +130,12 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
                         step.Issues is { } paper && path.StartsWith($"document.{paper.Code}.", StringComparison.Ordinal)
                     )
                     .ToArray()
-                    is [var issues]
-                ? new(issues.Id, null)
+                    is [var issuingStep]
+                ? new(issuingStep.Id, null)
                 : null;
-        return definition.Nodes.GetValueOrDefault(head) is HumanStep filled ? new(filled.Id, filled.Field(rest)) : null;
+        return definition.Nodes.GetValueOrDefault(head) is HumanStep filled
+            ? new(filled.Id, filled.Field(fieldId))
+            : null;
     }
 
     private static bool CanBeSkipped(
@@ -143,13 +151,13 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
             ' ',
             sources.Select(source => $"{source.Step}.{source.Field?.Id}").Order(StringComparer.Ordinal)
         );
-        if (!reachableCache.TryGetValue(key, out var without))
-            reachableCache[key] = without = NodesReachableBefore.Of(drawing, (step, outcome) =>
+        if (!reachableCache.TryGetValue(key, out var reachableUnfilled))
+            reachableCache[key] = reachableUnfilled = NodesReachableBefore.Of(drawing, (step, outcome) =>
                 sources.Any(source =>
                     source.Step == step && Fills(drawing.Definition.Step(step), source.Field, outcome)
                 )
             );
-        return without.Contains(node);
+        return reachableUnfilled.Contains(node);
     }
 
     /// <summary>Checks whether the field must be filled when the step ends with this outcome.</summary>
@@ -172,9 +180,9 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
     }
 
     private static Text Label(Definition definition, string path) =>
-        path.Split('.') is [var head, var rest, ..]
+        path.Split('.') is [var head, var fieldId, ..]
         && definition.Nodes.GetValueOrDefault(head) is HumanStep step
-        && step.Field(rest) is { } field
+        && step.Field(fieldId) is { } field
             ? field.Label
             : new(path);
 }

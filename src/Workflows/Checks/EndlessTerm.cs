@@ -6,7 +6,7 @@ namespace Procedures.Checks;
 internal sealed class EndlessTerm() : ErrorCheck("endless-term")
 {
     /// <summary>The longest chain of terms that name each other. It stays below <see cref="Running.LookupBudget.MaxDepth"/>.</summary>
-    private const int MostDepth = 50;
+    private const int MaxDepth = 50;
 
     /// <summary>How many terms one value may need. A term that is named twice counts twice.</summary>
     private const int MaxTerms = 10_000;
@@ -37,8 +37,8 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
             yield return Error(
                 null,
                 $"terms.{name}",
-                $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MostDepth} tầng, {MaxTerms} lượt).",
-                $"The named value “{name}” depends on too many others. The limit is {MostDepth} levels and "
+                $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MaxDepth} tầng, {MaxTerms} lượt).",
+                $"The named value “{name}” depends on too many others. The limit is {MaxDepth} levels and "
                     + $"{Numbers.Of(MaxTerms).En} references."
             );
         }
@@ -46,7 +46,7 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
 
     private readonly record struct Cost(int Depth, long Terms)
     {
-        public bool IsTooHigh => Depth > MostDepth || Terms > MaxTerms;
+        public bool IsTooHigh => Depth > MaxDepth || Terms > MaxTerms;
     }
 
     /// <summary>The cost of every term that does not lead into a cycle. A chain may be thousands long, so nothing here recurses.</summary>

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Procedures.Definitions;
 
 namespace Procedures.Checks;
@@ -7,7 +8,7 @@ namespace Procedures.Checks;
 /// Converts the paths of checks, which name list items by id, into JSON paths of the file, so that a click in the designer opens the field.
 /// For an item that is not in the file (a default outcome, a field of the vote's own sheet), the path names its list.
 /// </summary>
-internal sealed class JsonPaths(WorkflowDocument document)
+internal sealed partial class JsonPaths(WorkflowDocument document)
 {
     private static readonly string[] Keys = ["id", "code", "label"];
     private readonly ILookup<string, JsonObject> steps = Items(Property(document.Json["root"], "activities"))
@@ -96,4 +97,23 @@ internal sealed class JsonPaths(WorkflowDocument document)
             ? found
             : from.FirstOrDefault(pair => pair.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
     }
+
+    /// <summary>Makes the problem's path relative to its step, or to the procedure's own properties.</summary>
+    internal static DefinitionProblem WithRelativePath(DefinitionProblem problem)
+    {
+        var path = Numbered().Replace(problem.Path, "[#$1]");
+        if (Step().Match(path) is { Success: true } step)
+            return problem with { Path = path[step.Length..] };
+        const string prefix = "$.customProperties.procedure.";
+        if (path.StartsWith(prefix, StringComparison.Ordinal))
+            return problem with { Path = path[prefix.Length..], Node = null };
+        // A line is not stored inside its source step, so it has no path there.
+        return problem with { Path = "" };
+    }
+
+    [GeneratedRegex(@"^\$\.root\.activities\[#\d+\]\.?", RegexOptions.CultureInvariant)]
+    private static partial Regex Step();
+
+    [GeneratedRegex(@"\[(\d+)\]", RegexOptions.CultureInvariant)]
+    private static partial Regex Numbered();
 }

@@ -48,7 +48,7 @@ internal sealed class LeavesCircle() : WarningCheck("leaves-circle")
         foreach (var (node, path, id) in ladders)
             if (
                 drawing.Facts.Rule(id)?.Content is LadderRule { Ladder: var ladder }
-                && ladder.Rungs.SelectMany(rung => rung.To).Any(to => to != "handler")
+                && ladder.Rungs.SelectMany(rung => rung.To).Any(to => to != LadderRung.Handler)
             )
                 yield return Warning(
                     node,

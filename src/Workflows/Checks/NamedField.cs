@@ -7,7 +7,7 @@ namespace Procedures.Checks;
 internal static class NamedField
 {
     /// <param name="rows">the repeats whose rows are in scope there, outermost first</param>
-    /// <returns>null: it names something else, or a field that several forms have</returns>
+    /// <returns>null: the path names no field</returns>
     public static Field? Find(Definition definition, Mention mention, string path, ImmutableArray<string> rows) =>
         Find(definition, mention, path, rows, []);
 
@@ -21,14 +21,18 @@ internal static class NamedField
     {
         if (path.StartsWith("terms.", StringComparison.Ordinal))
             return
-                !terms.Contains(path) && definition.Terms.TryGetValue(path[6..], out var term) && term is PathTerm same
-                ? Find(definition, mention, same.Path, rows, terms.Add(path))
+                !terms.Contains(path)
+                && definition.Terms.TryGetValue(path["terms.".Length..], out var term)
+                && term is PathTerm alias
+                ? Find(definition, mention, alias.Path, rows, terms.Add(path))
                 : null;
-        var names = path.StartsWith("row.", StringComparison.Ordinal) ? path[4..].Split('.') : path.Split('.');
+        var names = path.StartsWith("row.", StringComparison.Ordinal)
+            ? path["row.".Length..].Split('.')
+            : path.Split('.');
         foreach (var repeat in rows.Reverse())
             if (
-                Find(definition, mention, repeat, [], terms) is { Type: FieldType.Repeat } around
-                && Inside(around.Fields, names) is { } column
+                Find(definition, mention, repeat, [], terms) is { Type: FieldType.Repeat } repeatField
+                && Inside(repeatField.Fields, names) is { } column
             )
                 return column;
         return Inside(mention.Fields, names)

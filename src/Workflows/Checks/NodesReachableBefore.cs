@@ -22,17 +22,21 @@ internal static class NodesReachableBefore
         var entryPoints = definition
             .Lines.Where(line => line.Port == HumanStep.Overdue)
             .Select(line =>
-                (line.To, Host: (string?)line.From, From: (Func<bool>)(() => space.Visited.Contains(line.From)))
+                (line.To, Host: (string?)line.From, IsReached: (Func<bool>)(() => space.Visited.Contains(line.From)))
             )
             .Concat(
                 definition
                     .Interrupts.Where(interrupt => interrupt.GoTo is { } to && definition.Nodes.ContainsKey(to))
                     .Select(interrupt =>
-                        (To: interrupt.GoTo!, Host: (string?)null, From: (Func<bool>)(() => CanBeRaised(interrupt)))
+                        (
+                            To: interrupt.GoTo!,
+                            Host: (string?)null,
+                            IsReached: (Func<bool>)(() => CanBeRaised(interrupt))
+                        )
                     )
             )
             .ToList();
-        while (entryPoints.FirstOrDefault(entry => entry.From()) is { To: not null } next)
+        while (entryPoints.FirstOrDefault(entry => entry.IsReached()) is { To: not null } next)
         {
             entryPoints.Remove(next);
             Follow(next.To, next.Host);
@@ -41,8 +45,8 @@ internal static class NodesReachableBefore
 
         bool CanBeRaised(Interrupt interrupt) =>
             (interrupt.At.IsEmpty || interrupt.At.Any(space.Visited.Contains))
-            && (interrupt.After is not { } after || space.Visited.Contains(after) && CanEnd(after));
-        bool CanEnd(string step) =>
+            && (interrupt.After is not { } after || space.Visited.Contains(after) && CanEndWithoutDoing(after));
+        bool CanEndWithoutDoing(string step) =>
             definition[step] is not HumanStep human || human.Outcomes.Any(outcome => !isDone(step, outcome.Id));
 
         void Follow(string node, string? host)
@@ -54,7 +58,7 @@ internal static class NodesReachableBefore
                 if (!seen.Add(state.Key) || state.Tokens.GroupBy(token => token.Node).Any(same => same.Count() > 1))
                     continue;
                 statesLeft--;
-                foreach (var next in space.Next(state, space.Acting(state), host))
+                foreach (var next in space.Next(state, space.ActiveIndexes(state), host))
                     open.Enqueue(next);
             }
         }

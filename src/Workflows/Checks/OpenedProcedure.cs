@@ -139,7 +139,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                     .Table?.Columns.SelectMany(column =>
                         new[] { column.Of, column.Typed }.Distinct().Select(path => (column, path))
                     )
-                    .Where(entry => !IsFilled(entry.path, target, drawing.Facts.Known.Roles))
+                    .Where(entry => !HasValueAt(entry.path, target, drawing.Facts.Known.Roles))
                     ?? []
             )
                 yield return Error(
@@ -156,7 +156,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
         string? before = null;
         foreach (var milestone in campaign.Milestones.Where(milestone => Campaign.IsOf(milestone.Of, target.Id)))
         {
-            foreach (var reached in milestone.Reached.Where(reached => !Exists(target, reached)))
+            foreach (var reached in milestone.Reached.Where(reached => !HasStepOrOutcome(target, reached)))
                 yield return Error(
                     node.Id,
                     $"milestones[{milestone.Id}].reached",
@@ -184,7 +184,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
         }
     }
 
-    private static bool IsFilled(string path, Definition target, Organisations.Roles roles) =>
+    private static bool HasValueAt(string path, Definition target, Organisations.Roles roles) =>
         SystemPaths.Find(path, roles) is not null
         || path.Split('.', 2) is [var step, var field]
             && (
@@ -193,7 +193,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                     : target.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(field) is not null
             );
 
-    private static bool Exists(Definition target, string reached) =>
+    private static bool HasStepOrOutcome(Definition target, string reached) =>
         (
             reached.StartsWith(Milestone.Opened, StringComparison.Ordinal)
                 ? [reached[Milestone.Opened.Length..]]

@@ -16,11 +16,11 @@ internal sealed class PersonNotReached() : WarningCheck("person-not-reached")
         "hồ sơ về một tổ chức không có người được xét. Đề nghị chọn chức danh",
         "a case about an organisation has no person concerned. Choose a post"
     );
-    private static readonly Text OutsideCircle = new(
+    private static readonly Text HasNoAccess = new(
         "người được xét không được biết hồ sơ này, nên không nhận được gì",
         "the person concerned has no access to this case and will not receive anything"
     );
-    private static readonly Text NotOwnCase = new(
+    private static readonly Text ExcludedFromOwnCase = new(
         "người được xét sẽ không nhận được. Nếu cần, đánh dấu “Kể cả khi hồ sơ về chính người đó”",
         "the person concerned will not get this. If they should, tick “Even if the case is about that person”"
     );
@@ -46,10 +46,10 @@ internal sealed class PersonNotReached() : WarningCheck("person-not-reached")
         if (definition.SubjectKind == Subject.OrganisationKind)
             return who.When is null ? NoPerson : null;
         if (definition is { HasCircle: true, Passing: null })
-            return OutsideCircle;
+            return HasNoAccess;
         var isEmail = properties.Contains("to") || properties is ["spans", _, "who", ..];
         var staysRestricted = definition.Class.IsNeedToKnow() && definition.Passing is null;
         var isRestricted = staysRestricted || definition.SecretSteps().Contains(node ?? "");
-        return who.Own || (isEmail && !isRestricted) ? null : NotOwnCase;
+        return who.Own || (isEmail && !isRestricted) ? null : ExcludedFromOwnCase;
     }
 }

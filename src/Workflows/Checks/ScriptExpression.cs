@@ -10,17 +10,17 @@ internal sealed class ScriptExpression() : ErrorCheck(DefinitionProblem.Script)
     /// <summary>Reports scripts both in inputs that are read and in properties that are ignored.</summary>
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [
-            .. drawing.Document.Problems.Where(problem => problem.Check == Id).Select(Unreadable.WithRelativePath),
+            .. drawing.Document.Problems.Where(problem => problem.Check == Id).Select(JsonPaths.WithRelativePath),
             .. ((drawing.Document.Json["root"] as JsonObject)?["activities"] as JsonArray ?? [])
                 .OfType<JsonObject>()
                 .Where(step => step["id"] is JsonValue)
                 .SelectMany(step =>
-                    In(step, "")
+                    ScriptsIn(step, "")
                         .Select(found => Error(step["id"]!.ToString(), found.Path, found.Message.Vi, found.Message.En))
                 ),
         ];
 
-    private static IEnumerable<(string Path, Text Message)> In(JsonNode? node, string path) =>
+    private static IEnumerable<(string Path, Text Message)> ScriptsIn(JsonNode? node, string path) =>
         node switch
         {
             JsonObject item => item.SelectMany(pair =>
@@ -29,9 +29,9 @@ internal sealed class ScriptExpression() : ErrorCheck(DefinitionProblem.Script)
                 && TypeOf(expression) is { } type
                 && !Allowed.Contains(type)
                     ? [($"{path}expression.type", Source.UnsupportedScript(type))]
-                    : In(pair.Value, $"{path}{pair.Key}.")
+                    : ScriptsIn(pair.Value, $"{path}{pair.Key}.")
             ),
-            JsonArray list => list.Index().SelectMany(item => In(item.Item, $"{path[..^1]}[#{item.Index}].")),
+            JsonArray list => list.Index().SelectMany(item => ScriptsIn(item.Item, $"{path[..^1]}[#{item.Index}].")),
             _ => [],
         };
 

@@ -39,7 +39,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
 
     private IEnumerable<DefinitionProblem> InReminders(Definition definition, InlineSchedule schedule)
     {
-        // the history names the recipients, so an open reminder must not take them from a secret field
+        // the history names the recipients, so an unrestricted reminder must not take them from a restricted field
         var mentions = schedule.Mentions.Where(mention =>
             !schedule.IsRestricted || schedule.Notes.Any(note => note.Path == mention.Path)
         );
@@ -76,7 +76,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
     {
         var names = path.Split('.');
         if (names[0] == "terms" && names.Length > 1)
-            return !visited.Contains(path) && definition.Terms.TryGetValue(path[6..], out var term)
+            return !visited.Contains(path) && definition.Terms.TryGetValue(path["terms.".Length..], out var term)
                 ? term
                     .References.Where(reference => !reference.IsRule)
                     .Select(reference => SecrecyReason(definition, at, reference.Name, visited.Add(path)))

@@ -39,7 +39,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                 $"Bước “{Label(step).Vi}” có thể mở hai lần cùng một lúc. Đề nghị gộp các nhánh trước bước này.",
                 $"The step “{Label(step).En}” could run twice at the same time. Join the branches before it."
             );
-        if (!walk.IsWhole)
+        if (!walk.IsComplete)
         {
             yield return Warning(
                 null,
@@ -68,15 +68,18 @@ internal sealed class Soundness() : ErrorCheck("soundness")
         Text Label(string node) => drawing.Definition[node].Label;
     }
 
-    internal sealed record Walked(
+    /// <param name="Starved">joins that wait for a branch which cannot arrive</param>
+    /// <param name="Stuck">joins that wait for each other</param>
+    /// <param name="Twice">steps that can be open twice at once</param>
+    internal sealed record WalkResult(
         IReadOnlySet<string> Visited,
         SortedSet<string> Starved,
         SortedSet<string> Stuck,
         SortedSet<string> Twice,
-        bool IsWhole
+        bool IsComplete
     );
 
-    internal static Walked Walk(Drawing drawing)
+    internal static WalkResult Walk(Drawing drawing)
     {
         var definition = drawing.Definition;
         var space = new TokenSpace(definition);
@@ -98,8 +101,8 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                     continue;
                 if (--statesLeft < 0)
                     return new(space.Visited, starved, stuck, twice, false);
-                var acting = space.Acting(state);
-                if (acting.Length == 0 && state is { Starved: null, IsParked: false })
+                var activeIndexes = space.ActiveIndexes(state);
+                if (activeIndexes.Length == 0 && state is { Starved: null, IsParked: false })
                     stuck.UnionWith(state.Tokens.Select(token => token.Node));
                 var doubled = state
                     .Tokens.Where(token => definition[token.Node] is { Holds: true })
@@ -111,7 +114,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                 // Stop here: every later step would also open twice, and the tokens would multiply with every round.
                 if (doubled.Length > 0)
                     continue;
-                foreach (var next in space.Next(state, acting, host))
+                foreach (var next in space.Next(state, activeIndexes, host))
                     open.Enqueue(next);
             }
         }

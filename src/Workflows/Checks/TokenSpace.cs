@@ -7,23 +7,23 @@ namespace Procedures.Checks;
 /// The possible positions of a case's tokens. It follows the engine's semantics (docs/developers/decisions/tokens.md) without people, forms
 /// and days. At every choice it tries all options. A state is the situation after a step, when every token waits.
 /// </summary>
-/// <param name="stops">true for a step and outcome that must not be taken, to find where a case can get without them</param>
-internal sealed class TokenSpace(Definition definition, Func<string, string, bool>? stops = null)
+/// <param name="isExcluded">true for a step and outcome that must not be taken, to find where a case can get without them</param>
+internal sealed class TokenSpace(Definition definition, Func<string, string, bool>? isExcluded = null)
 {
     /// <summary>A token: its node, its scope, and the node that it came from. Joins that wait for all lines need the last one.</summary>
     internal readonly record struct Token(string Node, Scope? Scope, string? Via);
 
     /// <summary>A fork that was opened, inside another one or in the case itself.</summary>
-    internal sealed class Scope(string fork, Scope? around)
+    internal sealed class Scope(string fork, Scope? parent)
     {
         public string Fork => fork;
-        public Scope? Around => around;
+        public Scope? Parent => parent;
 
         public bool IsWithin(Scope? outer)
         {
             if (outer is null)
                 return true;
-            for (var at = this; at is not null; at = at.Around)
+            for (var at = this; at is not null; at = at.Parent)
                 if (ReferenceEquals(at, outer))
                     return true;
             return false;
@@ -32,7 +32,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
 
     /// <summary>A possible result of a step: the tokens that wait. Without tokens, the case is over.</summary>
     /// <param name="Starved">the join that waited for a branch which can no longer come</param>
-    /// <param name="IsParked">a port without a line: the token stays with an administrator</param>
+    /// <param name="IsParked">a port without a line: the token waits for an administrator</param>
     internal sealed record State(ImmutableArray<Token> Tokens, string? Starved = null, bool IsParked = false)
     {
         public static readonly State Over = new([]);
@@ -43,7 +43,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         private static string Name(Token token)
         {
             var name = token.Via is null ? token.Node : $"{token.Node}<{token.Via}";
-            for (var scope = token.Scope; scope is not null; scope = scope.Around)
+            for (var scope = token.Scope; scope is not null; scope = scope.Parent)
                 name += $"/{scope.Fork}";
             return name;
         }
@@ -60,27 +60,29 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     public IEnumerable<State> Begin(string node, string? host = null) => Settle([], [new(node, null, null)], host);
 
     /// <summary>Returns the indexes of the tokens that wait for a person or a date.</summary>
-    public int[] Acting(State state) =>
+    public int[] ActiveIndexes(State state) =>
         [.. Enumerable.Range(0, state.Tokens.Length).Where(at => definition[state.Tokens[at].Node] is { Holds: true })];
 
     /// <summary>
     /// Returns all possible next states. If a token can move without affecting the others, only that token moves.
     /// This does not change what can happen later.
     /// </summary>
-    public IEnumerable<State> Next(State state, int[] acting, string? host = null)
+    public IEnumerable<State> Next(State state, int[] activeIndexes, string? host = null)
     {
-        var alone = Array.FindIndex(acting, at => IsIndependent(state.Tokens[at]) && !IsStopped(state.Tokens[at].Node));
-        return (alone < 0 ? acting : [acting[alone]])
+        var independent = Array.FindIndex(activeIndexes, at =>
+            IsIndependent(state.Tokens[at]) && !HasExcludedOutcome(state.Tokens[at].Node)
+        );
+        return (independent < 0 ? activeIndexes : [activeIndexes[independent]])
             .SelectMany(at => After(state, at, host))
             .Select(next => next.State);
     }
 
-    private bool IsStopped(string node) =>
-        stops is not null
+    private bool HasExcludedOutcome(string node) =>
+        isExcluded is not null
         && definition[node] is HumanStep step
-        && step.Outcomes.Any(outcome => stops(node, outcome.Id));
+        && step.Outcomes.Any(outcome => isExcluded(node, outcome.Id));
 
-    /// <summary>Returns every possible result of completing the node at a token, by outcome. Returns use the port "back".</summary>
+    /// <summary>Returns every possible result of completing the node at a token, by outcome. A return also names its target.</summary>
     public IEnumerable<(string Port, string? Target, State State)> After(State state, int at, string? host = null)
     {
         var token = state.Tokens[at];
@@ -92,7 +94,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 yield return (port, null, next);
             yield break;
         }
-        foreach (var outcome in step.Outcomes.Where(outcome => stops?.Invoke(step.Id, outcome.Id) != true))
+        foreach (var outcome in step.Outcomes.Where(outcome => isExcluded?.Invoke(step.Id, outcome.Id) != true))
         {
             foreach (var target in outcome.ReturnsTo.Where(definition.Nodes.ContainsKey))
             foreach (var next in GoBack(token, target, others, host))
@@ -156,7 +158,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             _ when seen.Contains(node) => true,
             // one token goes on by one line
             { Ports.IsEmpty: false }
-            and not (FlowJoin or FlowFork) when definition[node].PortCombinations.All(way => way.Length == 1) =>
+            and not (FlowJoin or FlowFork) when definition[node].PortCombinations.All(ports => ports.Length == 1) =>
                 definition[node]
                     .Ports.All(port =>
                         definition.Map.From(node, port) is [var line] && StaysIndependent(fork, line.To, seen.Add(node))
@@ -190,34 +192,34 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         while (scope is not null && forks.IsBefore(target, scope.Fork, null))
         {
             others = others.RemoveAll(other => IsIn(other, scope));
-            scope = scope.Around;
+            scope = scope.Parent;
         }
-        var around = scope;
+        var targetScope = scope;
         var open = others
-            .SelectMany(other => Around(other.Scope))
+            .SelectMany(other => SelfAndAncestors(other.Scope))
             .Where(otherScope =>
-                !ReferenceEquals(otherScope, around)
-                && otherScope.IsWithin(around)
+                !ReferenceEquals(otherScope, targetScope)
+                && otherScope.IsWithin(targetScope)
                 && token.Scope?.IsWithin(otherScope) != true
-                && forks.IsBefore(target, otherScope.Fork, around?.Fork)
+                && forks.IsBefore(target, otherScope.Fork, targetScope?.Fork)
             )
             .ToArray();
         foreach (var otherScope in open)
             others = others.RemoveAll(other => IsIn(other, otherScope));
-        return Settle(others, [new(target, around, null)], host);
+        return Settle(others, [new(target, targetScope, null)], host);
     }
 
     /// <summary>A branch that leads back to its own fork opens scope within scope, and each state takes longer than the last.</summary>
     private static bool IsNestedEndlessly(Token token) =>
-        Around(token.Scope).Count(scope => scope.Fork == token.Scope!.Fork) > MaxNestings;
+        SelfAndAncestors(token.Scope).Count(scope => scope.Fork == token.Scope!.Fork) > MaxNestings;
 
     private const int MaxNestings = 3;
 
     private static bool IsIn(Token token, Scope? scope) => scope is null || token.Scope?.IsWithin(scope) == true;
 
-    private static IEnumerable<Scope> Around(Scope? scope)
+    private static IEnumerable<Scope> SelfAndAncestors(Scope? scope)
     {
-        for (; scope is not null; scope = scope.Around)
+        for (; scope is not null; scope = scope.Parent)
             yield return scope;
     }
 
@@ -250,20 +252,20 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 continue;
             }
             var token = at.Arriving[0];
-            var rest = at.Arriving.RemoveAt(0);
+            var stillArriving = at.Arriving.RemoveAt(0);
             Visited.Add(token.Node);
             if (token.Node == host)
             {
-                open.Push((at.Waiting, rest));
+                open.Push((at.Waiting, stillArriving));
                 continue;
             }
             switch (definition[token.Node])
             {
                 case { Holds: true } or FlowJoin:
-                    open.Push((at.Waiting.Add(token), rest));
+                    open.Push((at.Waiting.Add(token), stillArriving));
                     break;
                 case EndNode:
-                    open.Push((at.Waiting, rest));
+                    open.Push((at.Waiting, stillArriving));
                     break;
                 case FinishNode:
                     found.TryAdd("", State.Over);
@@ -274,7 +276,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 case var node:
                     foreach (var ports in node.PortCombinations)
                         if (Onward(token, ports) is { } next)
-                            open.Push((at.Waiting, rest.AddRange(next)));
+                            open.Push((at.Waiting, stillArriving.AddRange(next)));
                         else
                             found.TryAdd("parked", Parked(at.Waiting));
                     break;
@@ -335,7 +337,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                     : []
                 )
                     remaining = remaining.Remove(other);
-            var onward = here[0] with { Scope = ends ? scope!.Around : scope };
+            var onward = here[0] with { Scope = ends ? scope!.Parent : scope };
             return Onward(onward, ["Done"]) is { } next ? (null, (remaining, next)) : (Parked(remaining), null);
         }
         return (new State(tokens), null);
@@ -344,7 +346,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     private Scope? GatheringScope(Token token)
     {
         var gathering = token.Scope;
-        for (var scope = token.Scope; scope is not null; scope = scope.Around)
+        for (var scope = token.Scope; scope is not null; scope = scope.Parent)
             if (definition.Forks.Gathers(scope.Fork, token.Node))
                 gathering = scope;
         return gathering;

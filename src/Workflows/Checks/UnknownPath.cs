@@ -10,6 +10,8 @@ namespace Procedures.Checks;
 /// <summary>A path in a term, condition or email that is never filled: no such step, field, term or word.</summary>
 internal sealed class UnknownPath() : ErrorCheck("unknown-path")
 {
+    private const int MaxTermDepth = 5;
+
     private static readonly Dictionary<string, HashSet<string>> PropertiesByRoot = new()
     {
         ["subject"] =
@@ -80,7 +82,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         var path = reference.Name;
         if (path is "today" or "outcome" || path == "row" && !reference.Rows.IsEmpty)
             return true;
-        var column = path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path;
+        var column = path.StartsWith("row.", StringComparison.Ordinal) ? path["row.".Length..] : path;
         if (reference.Rows.Any(rows => IsColumn(drawing, mention, rows, column)))
             return true;
         if (HasField(mention.Fields, path))
@@ -90,15 +92,15 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         if (dot < 0)
             return false;
         var head = path[..dot];
-        var rest = path[(dot + 1)..];
+        var tail = path[(dot + 1)..];
         return head switch
         {
-            "terms" => definition.Terms.ContainsKey(rest),
-            "records" => IsRecord(drawing, rest),
+            "terms" => definition.Terms.ContainsKey(tail),
+            "records" => IsRecord(drawing, tail),
             Opening.RecordPath when !IsStepOrInterrupt(definition, head) => definition.Start.Openings.Any(opening =>
-                opening.Records is { } kind && HasColumn(drawing, kind, rest)
+                opening.Records is { } kind && HasColumn(drawing, kind, tail)
             ),
-            "previous" => rest.Split('.', 2) is [var before, var value]
+            "previous" => tail.Split('.', 2) is [var before, var value]
                 && (
                     definition.Nodes.GetValueOrDefault(before)?.Campaign is not null
                         && value.Split('.')[0] == SubCases.Left
@@ -106,32 +108,35 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
                         ? IsStepOrInterrupt(definition, before)
                         : HasField(Mentions.FieldsOf(definition, before), value)
                 ),
-            "visits" => IsStepOrInterrupt(definition, rest.Split('.')[0]),
-            "opened" => definition.Nodes.ContainsKey(rest),
-            "from" => definition.Nodes.ContainsKey(rest) || AnyStepHas(definition, rest),
-            "deadline" => rest.EndsWith(".due", StringComparison.Ordinal)
-                && rest[..^4] is var named
+            "visits" => IsStepOrInterrupt(definition, tail.Split('.')[0]),
+            "opened" => definition.Nodes.ContainsKey(tail),
+            "from" => definition.Nodes.ContainsKey(tail) || AnyStepHas(definition, tail),
+            "deadline" => tail.EndsWith(".due", StringComparison.Ordinal)
+                && tail[..^".due".Length] is var named
                 && (definition.Nodes.ContainsKey(named) || definition.Spans.Any(span => span.Id == named)),
-            "dossier" => rest.LastIndexOf('.') is > 0 and var last
-                && rest[(last + 1)..] is "state" or "paperDate" or "validUntil",
-            "document" => rest.LastIndexOf('.') is > 0 and var end && rest[(end + 1)..] is "number" or "date",
+            "dossier" => tail.LastIndexOf('.') is > 0 and var last
+                && tail[(last + 1)..] is "state" or "paperDate" or "validUntil",
+            "document" => tail.LastIndexOf('.') is > 0 and var end && tail[(end + 1)..] is "number" or "date",
             // the campaign that launches the case defines the milestones, so any name is accepted
-            "campaign" => !rest.Contains('.', StringComparison.Ordinal),
-            "related" => rest.Split('.') is [var id, .. var question]
+            "campaign" => !tail.Contains('.', StringComparison.Ordinal),
+            "related" => tail.Split('.') is [var id, .. var question]
                 && definition.Related.Any(related => related.Id == id)
                 && Campaigns.Related.SupportsPath(question),
-            "place" when rest.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => PropertiesByRoot[head]
-                .Contains(rest[..^CaseValues.NameOfPlace.Length]),
-            _ when PropertiesByRoot.TryGetValue(head, out var properties) => properties.Contains(rest),
-            _ when rest is "outcome" or "eventDate" or "handler" => IsStepOrInterrupt(definition, head),
-            _ when rest.StartsWith("outcomes.", StringComparison.Ordinal) => IsStepOrInterrupt(definition, head),
-            _ => HasField(Mentions.FieldsOf(definition, head), rest) || IsComputedResult(definition, head, rest),
+            "place" when tail.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => PropertiesByRoot[head]
+                .Contains(tail[..^CaseValues.NameOfPlace.Length]),
+            _ when PropertiesByRoot.TryGetValue(head, out var properties) => properties.Contains(tail),
+            _ when tail is "outcome" or "eventDate" or "handler" => IsStepOrInterrupt(definition, head),
+            _ when tail.StartsWith("outcomes.", StringComparison.Ordinal) => IsStepOrInterrupt(definition, head),
+            _ => HasField(Mentions.FieldsOf(definition, head), tail) || IsComputedResult(definition, head, tail),
         };
     }
 
     /// <summary>Whether the rows at a path have the column. Rows come from the register, a form, a term or a step's result.</summary>
     private static bool IsColumn(Drawing drawing, Mention mention, string rows, string column) =>
-        (rows.StartsWith("records.", StringComparison.Ordinal) && IsRecord(drawing, $"{rows[8..]}.{column}"))
+        (
+            rows.StartsWith("records.", StringComparison.Ordinal)
+            && IsRecord(drawing, $"{rows["records.".Length..]}.{column}")
+        )
         || HasField(FieldsAt(drawing.Definition, mention, rows), column)
         || IsColumnOfTerm(drawing, rows, column)
         || (rows == "subject.committees" && column == "organisation")
@@ -143,9 +148,9 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
 
     /// <summary>Whether the members or records that a named term lists have the column.</summary>
     private static bool IsColumnOfTerm(Drawing drawing, string row, string column, int depth = 0) =>
-        depth <= 5
+        depth <= MaxTermDepth
         && row.StartsWith("terms.", StringComparison.Ordinal)
-        && drawing.Definition.Terms.GetValueOrDefault(row[6..]) switch
+        && drawing.Definition.Terms.GetValueOrDefault(row["terms.".Length..]) switch
         {
             MembersTerm members => members.Has(column),
             RecordsTerm { Give: null } records => HasColumn(drawing, records.Kind, column),
@@ -206,8 +211,8 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         var names = repeat.Split('.');
         if (names[0] == "previous")
             names = names[1..];
-        var own = mention.Fields.FirstOrDefault(field => field.Id == names[0]);
-        var found = own
+        var localField = mention.Fields.FirstOrDefault(field => field.Id == names[0]);
+        var found = localField
             ?? (
                 names.Length < 2 ? null
                 : names[0] == "from"

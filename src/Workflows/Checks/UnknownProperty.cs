@@ -9,5 +9,5 @@ internal sealed class UnknownProperty() : WarningCheck("unknown-property")
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         UnknownProperties
             .In(drawing.Document)
-            .Select(problem => Unreadable.WithRelativePath(problem) with { Check = Id });
+            .Select(problem => JsonPaths.WithRelativePath(problem) with { Check = Id });
 }

@@ -2,7 +2,9 @@ using Procedures.Deadlines;
 
 namespace Procedures.Checks;
 
-/// <summary>Durations compared roughly, in working days: a warning needs no calendar.</summary>
+/// <summary>
+/// Estimates a duration in working days: 5 a week, 21 a month, 250 a year. A warning needs no calendar.
+/// </summary>
 internal static class WorkingDays
 {
     public static decimal Of(Duration duration) =>

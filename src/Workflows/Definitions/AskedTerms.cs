@@ -12,7 +12,7 @@ public sealed record HoldsTerm(Condition Condition) : Term
     public override JsonNode ToJson() => new JsonObject { ["holds"] = Condition.ToJson() };
 }
 
-/// <summary>How many a cap rule allows beside, or out of, a number: <c>{"cap": rule, "of": term}</c>.</summary>
+/// <summary>The maximum that a cap rule allows for a group's size: <c>{"cap": rule, "of": term}</c>.</summary>
 public sealed record CapTerm(string Rule, Term Number) : Term
 {
     public override Value Of(IValues values) =>

@@ -2,7 +2,10 @@ using System.Collections.Frozen;
 
 namespace Procedures.Definitions;
 
-/// <summary>Says who may know a restricted case besides its assignees, who must never know it, and who reads it after it is closed.</summary>
+/// <summary>
+/// The people with access to a restricted case: who has it besides the assignees, who never has it, and who has it
+/// after the case is closed.
+/// </summary>
 /// <param name="Never">paths to persons, or to rows that name persons. They learn nothing of the case, and their work in it goes to
 /// others</param>
 /// <param name="AfterClose">a rule: how long the people who knew the case at its end can still read it. After that, only the inspection posts of
@@ -10,7 +13,7 @@ namespace Procedures.Definitions;
 public sealed record Circle(ImmutableArray<string> Never, string? AfterClose)
 {
     /// <summary>
-    /// For each step: paths to the persons who know the case while others handle that step, such as a team or a meeting's chair.
+    /// For each step: paths to the people who have access during it, such as a team or a meeting's chair.
     /// </summary>
     public FrozenDictionary<string, ImmutableArray<string>> Knows { get; init; } =
         FrozenDictionary<string, ImmutableArray<string>>.Empty;
@@ -22,8 +25,8 @@ public sealed record Circle(ImmutableArray<string> Never, string? AfterClose)
         FrozenDictionary<string, ImmutableArray<string>>.Empty;
 
     /// <summary>
-    /// The case is personnel work, and nobody is under review in it. The organisation boards keep it in place of
-    /// the inspection commission, and it bars nothing.
+    /// The case is personnel work, not a disciplinary review. The organisation boards oversee it instead of the
+    /// inspection commission, and its subject does not count as under review.
     /// </summary>
     public bool IsPersonnel { get; init; }
 

@@ -33,7 +33,7 @@ internal static class DeadlineReader
         )
         {
             Lasts = [.. source["lasts"].Items.Select(Length).OfType<ChosenLength>()],
-            Remind = Days(source["remind"]),
+            Remind = ReminderOffsets(source["remind"]),
             Schedule = Schedule(source["schedule"]),
         };
         if (deadline is { Rule: null, Due: null } && !source["lasts"].Items.Any())
@@ -76,7 +76,7 @@ internal static class DeadlineReader
         return null;
     }
 
-    /// <summary>Reads reminder rows in the order of the file. A faulty row keeps its place, so that checks can point at the others.</summary>
+    /// <summary>Reads reminder rows in the order of the file. An invalid row keeps its index, so that checks can point at the others.</summary>
     public static ImmutableArray<LadderRung>? Schedule(Source source)
     {
         if (source.IsNothing)
@@ -150,7 +150,7 @@ internal static class DeadlineReader
         return new Text(vietnamese, english.Length == 0 ? null : english);
     }
 
-    private static ImmutableArray<int>? Days(Source source)
+    private static ImmutableArray<int>? ReminderOffsets(Source source)
     {
         if (source.IsNothing)
             return null;

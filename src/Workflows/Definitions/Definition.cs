@@ -35,7 +35,7 @@ public sealed record Definition
     /// <summary>Until when its cases have <see cref="Class"/>; null: forever.</summary>
     public PassingClass? Passing { get; init; }
 
-    /// <summary>Who may know its restricted cases. Null: the people who have or had work in the case.</summary>
+    /// <summary>Who has access to its restricted cases. Null: the people who have or had a task in the case.</summary>
     public Circle? Circle { get; init; }
     public bool HasCircle => Circle is not null && Class.IsNeedToKnow();
 
@@ -164,7 +164,7 @@ public sealed record StartRule(ImmutableArray<Who> Who, DailyStart? Daily)
     public bool ByOrder { get; init; }
 
     /// <summary>
-    /// The words with which the page asks for the name of somebody who is not in the register yet; null: it asks for an applicant.
+    /// The label of the name field for a subject who is not in the register yet. Null: the label for an applicant.
     /// </summary>
     public Text? Asks { get; init; }
 }
@@ -176,6 +176,7 @@ public sealed record DailyStart(Condition Members, Term On, ImmutableArray<strin
 /// <param name="Rules">rule ids, or id prefixes followed by a star: "rating.*"</param>
 public sealed record RulesOn(ImmutableArray<string> Rules, Term On)
 {
+    /// <summary>Checks whether the rule id matches one of the patterns.</summary>
     public bool Names(string rule) =>
         Rules.Any(pattern =>
             pattern.EndsWith('*') ? rule.StartsWith(pattern[..^1], StringComparison.Ordinal) : rule == pattern
@@ -314,7 +315,7 @@ public sealed record Who(string? Role, string? Of, string? Person, Who? OrElse, 
     public string? Part { get; init; }
 }
 
-/// <summary>Class of a case, a step or an event: A public, B internal, C restricted. (D and E are not used by these procedures.)</summary>
+/// <summary>The confidentiality class of a case, a step or an event: A public, B internal, C restricted.</summary>
 public enum Confidentiality
 {
     A,
@@ -322,7 +323,7 @@ public enum Confidentiality
     C,
 }
 
-/// <summary>The lines by source and which node can still reach which.</summary>
+/// <summary>The connections of a workflow, indexed by their source, and which nodes can reach which.</summary>
 public sealed class LineMap
 {
     private readonly FrozenDictionary<(string Node, string Port), ImmutableArray<Line>> from;

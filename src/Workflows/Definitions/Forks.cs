@@ -55,15 +55,15 @@ public sealed class Forks
     /// Checks whether the target comes before the fork and is not in one of its branches. The path must stay inside the enclosing fork, if
     /// any.
     /// </summary>
-    internal bool IsBefore(string target, string fork, string? around) =>
+    internal bool IsBefore(string target, string fork, string? enclosingFork) =>
         target == fork
         || (
             !IsInside(fork, target)
             && (
-                around is null
+                enclosingFork is null
                     ? map.Leads(target, fork)
-                    : Cached("before", around, target, fork, () =>
-                        Reaches(target, fork, map.Onward, node => IsBorder(around, node))
+                    : Cached("before", enclosingFork, target, fork, () =>
+                        Reaches(target, fork, map.Onward, node => IsBorder(enclosingFork, node))
                     )
             )
         );

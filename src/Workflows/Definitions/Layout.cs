@@ -3,7 +3,7 @@ using System.Collections.Frozen;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// How a definition was drawn: the positions of nodes, the bends of lines, and the names of the ports of forks and switches. The layout has
+/// The diagram of a workflow: the positions of nodes, the bends of lines, and the names of the ports of forks and switches. The layout has
 /// no effect on how a case runs.
 /// </summary>
 /// <param name="Spots">A spot is on the upper edge of a card. The middle of a card of the usual width is 130 units to its right.</param>
@@ -23,7 +23,7 @@ public sealed record Layout(
     internal Lazy<ImmutableArray<Phase>> Reading { get; init; } = new(() => []);
 }
 
-/// <summary>A point of a drawing in the drawing's own units; y grows downwards.</summary>
+/// <summary>A position on the diagram. Y grows downwards.</summary>
 public readonly record struct Spot(double X, double Y)
 {
     /// <summary>Returns null for anything that is not a point, so that a workflow can be read whatever an editor left in it.</summary>

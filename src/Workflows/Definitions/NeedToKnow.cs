@@ -7,8 +7,8 @@ using Procedures.Steps;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// Decides whether something is restricted ("need to know") to the people with access. For everybody else such a thing does not exist. Other code must not compare classes
-/// itself, so that a stricter class that is added later also stays secret.
+/// Decides whether something is restricted ("need to know") to the people with access. For everybody else
+/// it does not exist. Other code must not compare classes itself, so that a stricter class can be added later.
 /// </summary>
 public static class NeedToKnow
 {
@@ -104,19 +104,23 @@ public static class NeedToKnow
 
     private static Definition WithoutSecrets(Definition whole)
     {
-        var secret = whole.SecretSteps();
-        var papers = whole.Dossier.Where(line => line.Class.IsNeedToKnow()).Select(line => line.Code).ToHashSet();
+        var secretSteps = whole.SecretSteps();
+        var secretPaperCodes = whole
+            .Dossier.Where(line => line.Class.IsNeedToKnow())
+            .Select(line => line.Code)
+            .ToHashSet();
         var outcomes = whole.Nodes.Values.OfType<HumanStep>().SelectMany(step => step.Outcomes);
-        var hasSecrets = !secret.IsEmpty || papers.Count > 0 || outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
+        var hasSecrets =
+            !secretSteps.IsEmpty || secretPaperCodes.Count > 0 || outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
         if (whole.Class.IsNeedToKnow() || !hasSecrets)
             return whole;
-        return WithoutSecretNodes(whole, secret, papers) with
+        return WithoutSecretNodes(whole, secretSteps, secretPaperCodes) with
         {
-            Dossier = [.. whole.Dossier.Where(line => !papers.Contains(line.Code))],
+            Dossier = [.. whole.Dossier.Where(line => !secretPaperCodes.Contains(line.Code))],
             Spans =
             [
                 .. whole
-                    .Spans.Where(span => !secret.Contains(span.StartsAt ?? ""))
+                    .Spans.Where(span => !secretSteps.Contains(span.StartsAt ?? ""))
                     .Select(span =>
                         span with
                         {
@@ -137,23 +141,23 @@ public static class NeedToKnow
             [
                 .. whole
                     .Papers.Where(paper => paper.Of.IsEmpty || paper.Of.Any(IsVisible))
-                    .Where(paper => !papers.Contains(paper.Code))
+                    .Where(paper => !secretPaperCodes.Contains(paper.Code))
                     .Select(paper => paper with { Of = [.. paper.Of.Where(IsVisible)] }),
             ],
         };
 
-        bool IsVisible(string step) => !secret.Contains(step);
+        bool IsVisible(string step) => !secretSteps.Contains(step);
     }
 
     private static Definition WithoutSecretNodes(
         Definition whole,
-        ImmutableHashSet<string> secret,
-        HashSet<string> papers
+        ImmutableHashSet<string> secretSteps,
+        HashSet<string> secretPaperCodes
     )
     {
         // drop the lines of a secret outcome that is shown as an open outcome: outsiders see the lines of the open one
         var lines = whole
-            .Lines.Where(line => !secret.Contains(line.From) && !secret.Contains(line.To))
+            .Lines.Where(line => !secretSteps.Contains(line.From) && !secretSteps.Contains(line.To))
             .Select(line =>
                 (
                     Original: line,
@@ -162,7 +166,7 @@ public static class NeedToKnow
             )
             .Where(line => line.Original == line.Visible || line.Visible.Port == Outcome.Veiled)
             .ToList();
-        var nodes = whole.Nodes.Where(node => !secret.Contains(node.Key)).ToDictionary();
+        var nodes = whole.Nodes.Where(node => !secretSteps.Contains(node.Key)).ToDictionary();
         // remove the routing nodes to which no line leads any more
         while (
             nodes.Values.FirstOrDefault(node =>
@@ -171,16 +175,16 @@ public static class NeedToKnow
                 && whole.Map.Incoming(node.Id) > 0
                 && lines.All(line => line.Visible.To != node.Id)
             )
-                is { } dead
+                is { } orphan
         )
         {
-            nodes.Remove(dead.Id);
-            lines.RemoveAll(line => line.Visible.From == dead.Id);
+            nodes.Remove(orphan.Id);
+            lines.RemoveAll(line => line.Visible.From == orphan.Id);
         }
         foreach (var (id, node) in nodes.ToArray())
             nodes[id] = node switch
             {
-                HumanStep step => WithoutSecrets(step, secret, papers),
+                HumanStep step => WithoutSecrets(step, secretSteps, secretPaperCodes),
                 FlowFork fork => fork with
                 {
                     Branches =
@@ -212,7 +216,11 @@ public static class NeedToKnow
         };
     }
 
-    private static HumanStep WithoutSecrets(HumanStep step, ImmutableHashSet<string> secret, HashSet<string> papers) =>
+    private static HumanStep WithoutSecrets(
+        HumanStep step,
+        ImmutableHashSet<string> secretSteps,
+        HashSet<string> secretPaperCodes
+    ) =>
         step with
         {
             Outcomes =
@@ -223,12 +231,12 @@ public static class NeedToKnow
                     .Select(outcome =>
                         outcome with
                         {
-                            ReturnsTo = [.. outcome.ReturnsTo.Where(to => !secret.Contains(to))],
-                            Lapse = [.. outcome.Lapse.Where(code => !papers.Contains(code))],
+                            ReturnsTo = [.. outcome.ReturnsTo.Where(to => !secretSteps.Contains(to))],
+                            Lapse = [.. outcome.Lapse.Where(code => !secretPaperCodes.Contains(code))],
                         }
                     ),
             ],
-            Dossier = [.. step.Dossier.Where(line => !papers.Contains(line.Code))],
+            Dossier = [.. step.Dossier.Where(line => !secretPaperCodes.Contains(line.Code))],
         };
 
     private static DossierLine RestrictUnlessUsed(DossierLine line, Definition definition, IEnumerable<string> steps)

@@ -20,17 +20,17 @@ internal readonly record struct NodeSources(JsonElement Activities)
         "reminders",
     ];
 
-    private static readonly string[] WordsOfPaper = ["html", "wording"];
+    private static readonly string[] PaperTextProperties = ["html", "wording"];
 
     /// <summary>The ids of the nodes that the next version has dropped, and of the steps whose forms it has changed.</summary>
     public static ImmutableArray<string> ChangedNodeIds(Definition version, Definition next)
     {
         var before = version.Sources.ById();
         var after = next.Sources.ById();
-        var redrawn = version.Nodes.Values.Where(node =>
+        var changed = version.Nodes.Values.Where(node =>
             !next.Nodes.ContainsKey(node.Id) || node is HumanStep && !IsSame(node.Id)
         );
-        return [.. redrawn.Select(node => node.Id).Order(StringComparer.Ordinal)];
+        return [.. changed.Select(node => node.Id).Order(StringComparer.Ordinal)];
 
         bool IsSame(string id) =>
             before.TryGetValue(id, out var oldNode)
@@ -60,7 +60,7 @@ internal readonly record struct NodeSources(JsonElement Activities)
 
     private static bool HasSame(JsonElement value, JsonProperty part) =>
         part is { Name: "document", Value.ValueKind: JsonValueKind.Object } && value.ValueKind == JsonValueKind.Object
-            ? Contains(value, part.Value, WordsOfPaper)
+            ? Contains(value, part.Value, PaperTextProperties)
             : JsonElement.DeepEquals(value, part.Value);
 
     private Dictionary<string, JsonElement> ById()

@@ -16,9 +16,9 @@ internal sealed class ReadingOrder(
 )
 {
     private const int Letters = 26;
-    private static readonly Text Whole = new("Các bước", "Steps");
-    private static readonly Text Opening = new("Mở đầu", "Initial steps");
-    private static readonly Text Other = new("Trường hợp khác", "Other situations");
+    private static readonly Text SinglePhaseName = new("Các bước", "Steps");
+    private static readonly Text FirstPhaseName = new("Mở đầu", "Initial steps");
+    private static readonly Text OtherPhaseName = new("Trường hợp khác", "Other situations");
 
     private readonly ILookup<string, Line> linesFrom = lines.ToLookup(line => line.From);
     private readonly HashSet<string> visited = [];
@@ -49,12 +49,12 @@ internal sealed class ReadingOrder(
 
         Text? NameAt(NumberedStep step)
         {
-            if (names.TryGetValue(step.Id, out var own))
-                return own;
+            if (names.TryGetValue(step.Id, out var customName))
+                return customName;
             if (previous is null)
-                return names.Count > 0 ? Opening : Whole;
+                return names.Count > 0 ? FirstPhaseName : SinglePhaseName;
             // no line leads here: either an interrupt leads here, or the step is not connected yet
-            return previous.Next is null && phases[^1].Name != Other ? Other : null;
+            return previous.Next is null && phases[^1].Name != OtherPhaseName ? OtherPhaseName : null;
         }
     }
 

@@ -235,6 +235,7 @@ internal static class StepReader
         return source.Condition ?? new All([]);
     }
 
+    /// <summary>Reads the date of a wait step. If it is missing, reports that and returns today.</summary>
     public static Term RequiredTerm(Source source)
     {
         if (source.IsNothing)
@@ -242,6 +243,7 @@ internal static class StepReader
         return source.Term ?? new PathTerm("today");
     }
 
+    /// <summary>Reads one of the allowed values. The first is the default, and also replaces an invalid one.</summary>
     public static string Mode(Source source, params string[] allowed)
     {
         if (source.Text is not { Length: > 0 } text)

@@ -181,6 +181,7 @@ public abstract record ComputedTerm : Term
 {
     private protected ComputedTerm() { }
 
+    /// <summary>The name of the operation in JSON.</summary>
     internal abstract string Name { get; }
     internal abstract ImmutableArray<Term> Parts { get; }
 
@@ -189,6 +190,7 @@ public abstract record ComputedTerm : Term
     public override JsonNode ToJson() =>
         new JsonObject { [Name] = new JsonArray([.. Parts.Select(part => part.ToJson())]) };
 
+    /// <summary>Returns null for a fraction, and for a number whose size is 100,000 or more.</summary>
     private protected static int? Whole(Value value) =>
         value.Number is { } n && n == decimal.Truncate(n) && Math.Abs(n) < 100_000 ? (int)n : null;
 }

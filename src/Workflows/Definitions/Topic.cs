@@ -25,7 +25,7 @@ public sealed record Topic(string Id, Text Name)
         Other,
     ];
 
-    /// <summary>Whether a new installation is offered to begin with the procedures of this topic.</summary>
+    /// <summary>Whether the initial setup suggests starting with this topic's procedures.</summary>
     public bool IsInFirstSet { get; init; }
 
     /// <summary>The topic with this id, or <see cref="Other"/>.</summary>

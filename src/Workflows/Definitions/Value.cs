@@ -75,7 +75,9 @@ public abstract record Value
     /// <summary>As it is stored: dates "2026-02-05"; empty is null.</summary>
     public abstract JsonNode? ToJson();
 
-    /// <summary>What <see cref="CompareTo"/> gives for two values that have no order: neither at least nor at most.</summary>
+    /// <summary>
+    /// The result of <see cref="CompareTo"/> for values without an order. It is positive, so callers must exclude it.
+    /// </summary>
     internal const int NotComparable = int.MaxValue;
 
     /// <summary>Compares days by date, numbers by value and texts by their characters.</summary>

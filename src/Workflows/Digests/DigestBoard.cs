@@ -16,12 +16,12 @@ public sealed class DigestBoard
     public DigestBoard(IEnumerable<DigestItem> items, OrganisationDirectory tree, DateOnly today)
     {
         var all = items.ToArray();
-        var open = all.Where(item => !item.Secret && !item.IsParked).ToArray();
+        var visibleToLeaders = all.Where(item => !item.Secret && !item.IsParked).ToArray();
         parked = [.. all.Where(item => item.IsParked && !item.Secret)];
         ofPerson = Pairs(all.Where(item => !item.IsParked), item => item.Handlers)
             .ToLookup(pair => pair.Key, pair => pair.Item);
-        ofPlace = Pairs(open, item => item.Places).ToLookup(pair => pair.Key, pair => pair.Item);
-        ofLevelBelow = Pairs(open.Where(item => today > item.Due), item =>
+        ofPlace = Pairs(visibleToLeaders, item => item.Places).ToLookup(pair => pair.Key, pair => pair.Item);
+        ofLevelBelow = Pairs(visibleToLeaders.Where(item => today > item.Due), item =>
                 item.Places.Where(place => tree.Find(place) is not null && place != tree.Root)
                     .Select(place => tree.Place("above", place, today)!.Value)
             )

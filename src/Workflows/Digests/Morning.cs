@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Digests;
 
-/// <summary>Open work of a person on a morning.</summary>
+/// <summary>One of the reader's own open tasks.</summary>
 /// <param name="Returned">true if the work was returned</param>
 /// <param name="Restricted">restricted: the email says only that there is work</param>
 /// <param name="Told">true if an email has already reported it to the person</param>
@@ -22,7 +22,7 @@ public sealed record OwnWork(
     /// <summary>True if it opened automatically for a month or quarter. It appears beside other news, but never causes an email.</summary>
     public bool ComesRound { get; init; }
 
-    /// <summary>All limits over it. <see cref="Due"/> is the day of the one that binds.</summary>
+    /// <summary>All deadlines that apply to the task. <see cref="Due"/> is the date of the binding one.</summary>
     public WorkLimits Limits { get; init; } = WorkLimits.None;
 
     /// <summary>True if this work is a reason to send an email.</summary>
@@ -53,7 +53,7 @@ public sealed record MorningPlan(
 /// </summary>
 public static class Morning
 {
-    /// <summary>People do not read longer lists in an email. The rest is one click away.</summary>
+    /// <summary>The maximum length of each list in an email. The email links to the full lists.</summary>
     public const int MostTasks = 10,
         MostUnits = 10,
         MostParked = 5;
@@ -69,12 +69,12 @@ public static class Morning
         DateOnly today
     )
     {
-        var open = own.Where(work => !work.Restricted)
+        var unrestricted = own.Where(work => !work.Restricted)
             .OrderBy(work => work.Due ?? DateOnly.MaxValue)
             .ThenBy(work => work.Told)
             .ToArray();
         var ownLines = lines.Where(line => line.Item.Handlers.Contains(reader.Person) && !line.Item.Secret).ToArray();
-        var below = lines
+        var overdueBelow = lines
             .Where(line =>
                 line.Consequence is Consequence.StatutoryLate or Consequence.InternalLate
                 && !line.Item.Handlers.Contains(reader.Person)
@@ -83,22 +83,22 @@ public static class Morning
         var parked = lines.Where(line => line.Consequence == Consequence.Parked).ToArray();
         var hasNews =
             reminded
-            || open.Any(work => work.IsNews)
+            || unrestricted.Any(work => work.IsNews)
             || ownLines
                 .Where(line => line.Consequence != Consequence.DueSoon)
-                .Concat(below)
+                .Concat(overdueBelow)
                 .Concat(parked)
                 .Any(line => line.IsNews && !line.Item.ComesRound);
         return new MorningPlan(
             hasNews,
-            [.. open.Take(MostTasks)],
-            Math.Max(0, open.Length - MostTasks),
-            [.. LateUnits(below, reader, tree, today).Take(MostUnits)],
+            [.. unrestricted.Take(MostTasks)],
+            Math.Max(0, unrestricted.Length - MostTasks),
+            [.. LateUnits(overdueBelow, reader, tree, today).Take(MostUnits)],
             [.. parked.Select(line => line.Item.Case).Distinct().Take(MostParked)],
             own.Count(work => work.Restricted),
             [
                 .. ownLines
-                    .Concat(below)
+                    .Concat(overdueBelow)
                     .Concat(parked)
                     .Where(line => line.IsNews)
                     .Select(line => new ToldLine(

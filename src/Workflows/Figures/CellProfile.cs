@@ -5,7 +5,7 @@ namespace Procedures.Figures;
 /// <summary>A village, a hamlet or a street group of a cell.</summary>
 public readonly record struct Village(bool HeadIsMember, bool HeadIsSecretary)
 {
-    /// <summary>"Thôn 1"</summary>
+    /// <summary>The name of the village; null if not entered.</summary>
     public string? Name { get; init; }
 
     /// <summary>The head of the village; null if not entered.</summary>
@@ -69,7 +69,9 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
     {
         if (profile?.Kind is { } kind)
             return kind == Residential;
-        var shortName = name.StartsWith("Chi bộ ", StringComparison.OrdinalIgnoreCase) ? name.AsSpan(7) : name;
+        var shortName = name.StartsWith("Chi bộ ", StringComparison.OrdinalIgnoreCase)
+            ? name.AsSpan("Chi bộ ".Length)
+            : name;
         foreach (var word in Settlements)
             if (
                 shortName.StartsWith(word, StringComparison.OrdinalIgnoreCase)

@@ -5,7 +5,7 @@ namespace Procedures.Figures;
 /// </summary>
 /// <param name="Kind"><see cref="Target"/> or <see cref="Typed"/></param>
 /// <param name="Figure">its id</param>
-/// <param name="Number">null: it was taken back</param>
+/// <param name="Number">null: the entry was cancelled</param>
 /// <param name="Source">where it comes from: a resolution, "Biểu 1 năm 2025"</param>
 public sealed record FigureEntry(string Kind, string Figure, FigurePeriod Period, long? Number, string Source)
 {
@@ -25,7 +25,7 @@ public sealed record FigureEntry(string Kind, string Figure, FigurePeriod Period
             .MinBy(entry => entry.Period.First);
 
     /// <summary>
-    /// Returns the last entry of each figure and period, without those that were taken back. The entries must be in the order of writing.
+    /// Returns the last entry of each figure and period, without those that were cancelled. The entries must be in the order of writing.
     /// </summary>
     public static ImmutableArray<FigureEntry> Standing(IEnumerable<FigureEntry> entries)
     {

@@ -20,10 +20,10 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
     /// <summary>The register knows only a part of the period a year earlier.</summary>
     public bool IsBeforePartial { get; init; }
 
-    /// <summary>"giảm 32"; null where the two years cannot be compared.</summary>
+    /// <summary>The change since the year before: "down 32". Null if the two years cannot be compared.</summary>
     public Text? Change => IsBeforePartial ? null : Now.ChangeSince(Before);
 
-    /// <summary>"nhập sau khi chốt: +2"; null: nothing came later.</summary>
+    /// <summary>The difference since locking: "entered after locking: +2". Null if there is none.</summary>
     public Text? Later =>
         Live is { N: { } live } && Now.N is { } locked && live != locked
             ? new(

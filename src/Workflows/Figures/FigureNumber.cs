@@ -35,7 +35,7 @@ public readonly record struct FigureNumber(
     public string? PercentIn(Language language) =>
         N is { } part && Of is { } whole and > 0 ? Procedures.Percent.InFull(part, whole, language) : null;
 
-    /// <summary>"1.465/1.576", "787", "chưa có", "–".</summary>
+    /// <summary>The number as it is shown: "1,465/1,576", "787", "none yet" or "–".</summary>
     [JsonIgnore]
     public Text Words =>
         (N, Of) switch
@@ -56,7 +56,7 @@ public readonly record struct FigureNumber(
     /// <summary>By how much it has changed since another; null where one of them is not known.</summary>
     public long? Since(FigureNumber before) => N - before.N;
 
-    /// <summary>"giảm 32", "tăng 739", "không đổi"; null where one of them is not known.</summary>
+    /// <summary>Describes the change: "down 32", "up 739" or "no change". Null if either number is unknown.</summary>
     public Text? ChangeSince(FigureNumber before) =>
         Since(before) switch
         {
@@ -77,6 +77,6 @@ public readonly record struct FigureNumber(
             ? $"{(now < then ? "−" : "+")}{Procedures.Percent.InFull(Math.Abs(now - then), then, language)}"
             : null;
 
-    /// <summary>147.994</summary>
+    /// <summary>Formats a number in Vietnamese: 147.994.</summary>
     public static string Written(long number) => Language.Vietnamese.Number(number);
 }

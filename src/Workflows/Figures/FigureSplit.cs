@@ -13,6 +13,8 @@ public static class FigureSplit
     public const string ByUnit = "unit",
         ByKind = "kind",
         ByArea = "area";
+
+    /// <summary>The dimensions by which a figure can be broken down.</summary>
     public static readonly ImmutableArray<string> Ways = [ByUnit, ByKind, ByArea];
 
     public static ImmutableArray<FigurePart> Of(
@@ -26,7 +28,7 @@ public static class FigureSplit
         var parts = new Dictionary<string, int>();
         var cells = new List<int>();
         // a cell belongs to the part that it was in on the day being counted
-        int PartFor(OrganisationId cell, DateOnly day)
+        int FindOrAddPart(OrganisationId cell, DateOnly day)
         {
             if (PartOf(way, cell, unit, tree, day) is not { } id)
                 return -1;
@@ -40,15 +42,15 @@ public static class FigureSplit
                 .Within(unit, tree, period.Last)
                 .Where(candidate => OrganisationTypes.IsCell(tree.TypeAt(candidate.Id, period.Last)))
         )
-            if (PartFor(organisation.Id, period.Last) is >= 0 and var at)
+            if (FindOrAddPart(organisation.Id, period.Last) is >= 0 and var at)
                 cells[at]++;
         // parts that no longer exist on the last day still keep their events
         foreach (var move in register.Members.In(period).Moves)
-            PartFor(move.Cell, move.Day);
-        int Known(OrganisationId cell, DateOnly day) =>
+            FindOrAddPart(move.Cell, move.Day);
+        int FindPart(OrganisationId cell, DateOnly day) =>
             PartOf(way, cell, unit, tree, day) is { } id ? parts.GetValueOrDefault(id, -1) : -1;
-        var now = MemberCounts.Of(register.Members, period, cells.Count, Known);
-        var before = MemberCounts.Of(register.Members, period.YearBefore, cells.Count, Known);
+        var now = MemberCounts.Of(register.Members, period, cells.Count, FindPart);
+        var before = MemberCounts.Of(register.Members, period.YearBefore, cells.Count, FindPart);
         var isKnownBefore = register.IsKnown(unit, period.YearBefore);
         return
         [

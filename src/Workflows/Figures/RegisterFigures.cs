@@ -51,7 +51,7 @@ public sealed record RegisterFigures(
     public DateOnly? Begins(OrganisationId unit, FigurePeriod period) =>
         Members.Begins(Tree.WithinAt(unit, period.Last));
 
-    /// <summary>"số liệu một phần: sổ đảng viên có từ 01/07/2025". Null unless the register began within the period.</summary>
+    /// <summary>A note that the data is partial. Null unless the register began within the period.</summary>
     public Text? PartialNote(OrganisationId unit, FigurePeriod period) =>
         Begins(unit, period) is { } day && day > period.First && day <= period.Last
             ? new(

@@ -38,6 +38,7 @@ public sealed class SmallGroups
         hidden = [.. figures.Select(row => row.Select(IsSmall).ToArray())];
     }
 
+    /// <summary>Adds the sums and returns the table for publishing, with its small figures hidden.</summary>
     /// <param name="counted">rows of equal length, without sums</param>
     /// <param name="least">the smallest figure that is shown; zero may always be shown</param>
     public static ToldFigures Tell(IReadOnlyList<IReadOnlyList<int>> counted, int least)
@@ -52,13 +53,13 @@ public sealed class SmallGroups
                 nameof(counted)
             );
         var table = new SmallGroups(counted, least);
-        return table.Protect() ? table.ToTable(table.UnlessHidden) : table.ToTable(table.OnlyIfTotal);
+        return table.TryHideRings() ? table.ToTable(table.UnlessHidden) : table.ToTable(table.OnlyIfTotal);
     }
 
     private bool IsSmall(int figure) => figure > 0 && figure < least;
 
     /// <summary>Hides a ring for each small figure. Returns false if that is impossible, so that only the total can be shown.</summary>
-    private bool Protect()
+    private bool TryHideRings()
     {
         for (var row = 0; row <= rows; row++)
         for (var column = 0; column <= columns; column++)
@@ -94,7 +95,7 @@ public sealed class SmallGroups
     /// <summary>The cheapest ring through a figure along which it would be one more, or one less; null when there is none.</summary>
     private (int Cost, List<(int Row, int Column)> Cells)? Ring(int row, int column, int step)
     {
-        if (!MayMove(row, column, step))
+        if (!CanChangeUnnoticed(row, column, step))
             return null;
         // finds a path from the figure's column back to its row; columns are numbered after the rows
         var start = rows + 1 + column;
@@ -110,7 +111,10 @@ public sealed class SmallGroups
             foreach (var to in isRow ? Enumerable.Range(rows + 1, columns + 1) : Enumerable.Range(0, rows + 1))
             {
                 var (ringRow, ringColumn) = isRow ? (from, to - rows - 1) : (to, from - rows - 1);
-                if ((ringRow, ringColumn) == (row, column) || !MayMove(ringRow, ringColumn, isRow ? step : -step))
+                if (
+                    (ringRow, ringColumn) == (row, column)
+                    || !CanChangeUnnoticed(ringRow, ringColumn, isRow ? step : -step)
+                )
                     continue;
                 var sum = cost + CostOf(ringRow, ringColumn);
                 if (sum >= costs[to])
@@ -132,7 +136,7 @@ public sealed class SmallGroups
     /// Checks whether a figure can be one more or less and keep its label. A sum takes the opposite step, because it must change with its
     /// row or column.
     /// </summary>
-    private bool MayMove(int row, int column, int step)
+    private bool CanChangeUnnoticed(int row, int column, int step)
     {
         var figure = figures[row][column];
         var moved = (row == rows) == (column == columns) ? figure + step : figure - step;

@@ -23,7 +23,16 @@ internal static class ProcedureFormat
                 "Our additions to Elsa's format."
             ),
             Required("root", Flowchart, "The steps and their connections."),
-            .. Kept("toolVersion", "isLatest", "isPublished", "createdAt", "variables", "inputs", "outputs", "options"),
+            .. Unread(
+                "toolVersion",
+                "isLatest",
+                "isPublished",
+                "createdAt",
+                "variables",
+                "inputs",
+                "outputs",
+                "options"
+            ),
         ]);
 
     private static ObjectShape Flowchart =>
@@ -31,7 +40,7 @@ internal static class ProcedureFormat
             Required("type", OneOf("Elsa.Flowchart"), "Always Elsa.Flowchart."),
             Required("activities", ListOf(AStep), "The steps."),
             new("connections", ListOf(Connection), "Where each outcome leads."),
-            .. Kept("id", "nodeId", "name", "version", "customProperties", "metadata", "variables"),
+            .. Unread("id", "nodeId", "name", "version", "customProperties", "metadata", "variables"),
         ]);
 
     private static ObjectShape Connection =>
@@ -39,7 +48,7 @@ internal static class ProcedureFormat
             Required("source", End("The outcome or branch. Default: Done."), "Where the connection begins."),
             Required("target", End("Always In."), "The step to which it leads."),
             new("vertices", Anything, "Where the line bends."),
-            .. Kept("sourcePort", "targetPort"),
+            .. Unread("sourcePort", "targetPort"),
         ]);
 
     private static ObjectShape End(string port) =>

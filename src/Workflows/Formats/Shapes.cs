@@ -1,6 +1,6 @@
 namespace Procedures.Formats;
 
-/// <summary>The words in which the formats are described.</summary>
+/// <summary>The building blocks for describing the file formats.</summary>
 internal static class Shapes
 {
     public static readonly Shape Anything = new ValueShape();
@@ -45,6 +45,6 @@ internal static class Shapes
     public static ValueShape SuchAs(params IEnumerable<string> values) => new("string") { Values = [.. values] };
 
     /// <summary>Properties that belong to Elsa or to an editor. The engine does not read them.</summary>
-    public static IEnumerable<Property> Kept(params IEnumerable<string> names) =>
+    public static IEnumerable<Property> Unread(params IEnumerable<string> names) =>
         names.Select(name => new Property(name, Anything));
 }

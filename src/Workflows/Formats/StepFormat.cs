@@ -109,7 +109,7 @@ internal static class StepFormat
                 new("phase", Words, "A phase of the diagram begins here."),
                 new("mainWay", AText, "The port that the main path follows."),
                 new("ports", MapOf(Words), "The labels of branches and cases."),
-                .. Kept("designer", "comments", "original", "description", "showDescription"),
+                .. Unread("designer", "comments", "original", "description", "showDescription"),
             ])
         );
 
@@ -131,8 +131,8 @@ internal static class StepFormat
                     Shape = new InputShape(ShapeOf(input)) { IsWrapped = input.IsWrapped || !IsOurs(kind) },
                 }
             ),
-            .. Kept("nodeId", "version", "customProperties", "ports"),
-            .. Kept("canStartWorkflow", "runAsynchronously", "commitStrategy"),
+            .. Unread("nodeId", "version", "customProperties", "ports"),
+            .. Unread("canStartWorkflow", "runAsynchronously", "commitStrategy"),
         ])
         {
             IsOpen = !IsOurs(kind),

@@ -4,7 +4,9 @@ using Procedures.Steps;
 
 namespace Procedures.Guarding;
 
-/// <summary>Finds the publications that can show restricted content to more people. It looks at workflows, never at cases.</summary>
+/// <summary>
+/// Checks whether publishing a workflow could show restricted content to more people. It reads no cases.
+/// </summary>
 public static class GuardedDrawings
 {
     private const string GivesPost = "post-given";
@@ -44,14 +46,14 @@ public static class GuardedDrawings
 
         public Dictionary<string, JsonNode> Parts()
         {
-            AddHead();
+            AddProcedureProperties();
             var activities = document.Json["root"]?["activities"] as JsonArray ?? [];
             foreach (var activity in activities.OfType<JsonObject>())
                 AddNode(activity);
             return parts;
         }
 
-        private void AddHead()
+        private void AddProcedureProperties()
         {
             foreach (var (name, value) in document.Json["customProperties"]?["procedure"] as JsonObject ?? [])
                 if (givesPosts || NamesSecret(value) || (name is "matter" or "matterAt" && secretSteps.Count > 0))

@@ -40,7 +40,7 @@ public sealed class GuardedPosts
             rules.All.Select(value => value.Content).OfType<RecordRule>().SelectMany(kind => kind.Readers)
         );
 
-    /// <summary>The holders of these posts approve what others ask for.</summary>
+    /// <summary>Checks whether the post can be the second person who approves a guarded action.</summary>
     public static bool Approves(string role) => role is Roles.InspectionHead or Roles.CommitteeSecretary;
 
     public bool Contains(string role) => guarded.Contains(role);

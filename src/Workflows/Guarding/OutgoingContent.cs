@@ -30,7 +30,7 @@ public static class OutgoingContent
         "place.grassroots.name",
     ];
 
-    /// <summary>Whether the step may send nothing at all, because a message would already tell a secret.</summary>
+    /// <summary>Whether the step may send nothing at all, because a message would itself reveal restricted information.</summary>
     public static bool IsRestrictedStep(Definition definition, string step) =>
         definition.Class.IsNeedToKnow()
         || definition.SecretSteps().Contains(step)

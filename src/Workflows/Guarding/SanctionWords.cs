@@ -24,7 +24,10 @@ public static class SanctionWords
 
     private static readonly Text NeutralLabel = new("Trường hợp riêng theo quy định", "Special case under the rules");
 
-    /// <summary>The member may know their own sanction. <see cref="SanctionRights"/> says who else may.</summary>
+    /// <summary>
+    /// Checks whether the reader may see the subject's sanctions. The subject may, and so may those in
+    /// <see cref="SanctionRights"/>.
+    /// </summary>
     public static bool AreToldTo(PersonId reader, CaseState @case, OrganisationDirectory directory, DateOnly today) =>
         reader == @case.Subject.Person
         || SanctionRights.Of(@case.Organisation, reader, directory, today) != SanctionsTold.Nothing;

@@ -37,7 +37,7 @@ public sealed class MailKind : OwnKind
     public override Text NameOf(string key, JsonElement content) =>
         MailTemplate.Words(content) is { Vi.Length: > 0 } name ? name : new(key);
 
-    /// <summary>Returns the email's first sentences, with the merge fields written as words.</summary>
+    /// <summary>Returns all texts of the email, with the merge fields written as words.</summary>
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         if (!look.Shipped.Mails.TryGetValue(key, out var mail))

@@ -6,7 +6,7 @@ public sealed class MailWords(MailTemplate template, JsonElement? own, Language 
 {
     public MailTemplate Template => template;
 
-    /// <summary>A text with its values put in.</summary>
+    /// <summary>Returns one text with its merge fields filled in.</summary>
     public string Say(string id, params ReadOnlySpan<(string Field, object? Value)> values)
     {
         var text = template.Find(id)

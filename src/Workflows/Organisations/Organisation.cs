@@ -22,7 +22,7 @@ public sealed record Organisation(
     private const string FormerKind = "kind:";
 
     /// <summary>
-    /// Loại hình: one of <see cref="OrganisationKinds"/>, or null if not entered. Former kinds are stored among the flags, with their
+    /// Its sector: one of <see cref="OrganisationKinds"/>, or null if not entered. Former kinds are stored among the flags, with their
     /// dates.
     /// </summary>
     public string? Kind { get; init; }
@@ -107,7 +107,7 @@ public sealed record Position(
     DateOnly? To = null
 )
 {
-    /// <summary>The holder works on paper alone, without an account: the work of the post goes to others, who enter it from the signed paper.</summary>
+    /// <summary>The holder has no account. Their tasks go to others, who enter them from the signed paper.</summary>
     public bool OnPaper { get; init; }
 
     /// <summary>Whether it is held on that day or will be later.</summary>
@@ -151,7 +151,10 @@ public sealed record BodyMember(
     public bool Covers(DateOnly on) => From <= on && (To is null || on <= To);
 }
 
-/// <summary>Somebody who gets a task, and why: as holder of the post, as substitute or deputy of the one who is away, or on behalf.</summary>
+/// <summary>
+/// An assignee of a task, with the reason: they hold the post, cover for its absent holder, or act on the holder's
+/// behalf.
+/// </summary>
 /// <param name="Role">The post through which the person gets it (a substitute gets it through the post of the absent one).</param>
 /// <param name="How"><see cref="AsHolder"/>, <see cref="AsSubstitute"/>, <see cref="AsDeputy"/>, <see cref="OnBehalf"/> or <see cref="Colleague"/>.</param>
 /// <param name="For">The person in whose place it is, when there is one: absent, or concerned by the case.</param>

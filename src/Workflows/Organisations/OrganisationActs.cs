@@ -37,7 +37,10 @@ public sealed record OrganisationDecision(
 /// <summary>Decides manual changes to the tree. It stays a tree, nobody is left without a cell, and no code is used twice.</summary>
 public static partial class OrganisationActs
 {
-    /// <summary>An act with a past day must be possible on that day and on every later one.</summary>
+    /// <summary>
+    /// Validates a manual change and returns its result. A backdated change must be valid on its date and on all later
+    /// dates.
+    /// </summary>
     public static OrganisationDecision Decide(OrganisationAct act, OrganisationFacts facts)
     {
         if (Remarks.TooLongIn(act) is { } tooLong)
@@ -52,8 +55,8 @@ public static partial class OrganisationActs
 
     private static OrganisationDecision DecideByKind(OrganisationAct act, OrganisationFacts facts)
     {
-        if (act is FoundOrganisation found)
-            return Found(found, facts);
+        if (act is FoundOrganisation founding)
+            return Establish(founding, facts);
         if (facts.Directory.Find(act.Organisation) is not { } organisation)
             return Refuse("not-found", "Không tìm thấy tổ chức này.", "Organisation not found.");
         if (act is RestoreOrganisation restore)
@@ -95,19 +98,19 @@ public static partial class OrganisationActs
                 return code;
     }
 
-    private static OrganisationDecision Found(FoundOrganisation found, OrganisationFacts facts)
+    private static OrganisationDecision Establish(FoundOrganisation founding, OrganisationFacts facts)
     {
         var errors = new Dictionary<string, Text>();
-        var profile = Tidied(found.Profile);
-        if (facts.Directory.Find(found.Parent) is not { } parent || !parent.Exists(facts.Today))
+        var profile = Tidied(founding.Profile);
+        if (facts.Directory.Find(founding.Parent) is not { } parent || !parent.Exists(facts.Today))
             errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên.", "Choose the parent organisation."));
         else if (OrganisationTypes.IsCell(facts.Directory.TypeAt(parent.Id, facts.Today)))
-            errors.Add("parent", NothingBelow);
+            errors.Add("parent", CellCannotHaveChildren);
         else if (profile.Code.Length == 0 && OrganisationTypes.IsKnown(profile.Type))
-            profile = profile with { Code = NextCode(facts.Directory, found.Parent, profile.Type, facts.Today) };
-        Check(profile, default, facts, errors);
-        if (found.From > facts.Today)
-            errors.Add("from", MemberActs.FutureDate("from", found.From).Sentence);
+            profile = profile with { Code = NextCode(facts.Directory, founding.Parent, profile.Type, facts.Today) };
+        Validate(profile, default, facts, errors);
+        if (founding.From > facts.Today)
+            errors.Add("from", MemberActs.FutureDate("from", founding.From).Sentence);
         if (errors.Count > 0)
             return Refuse(errors);
         var created = Apply(
@@ -117,11 +120,11 @@ public static partial class OrganisationActs
                 profile.Code,
                 profile.Name,
                 profile.NameEn,
-                Dated.Since<OrganisationId?>(found.Parent, found.From),
-                Dated.Since(profile.Type, found.From),
-                [.. OrganisationProfile.Split(profile.Flags).Select(flag => new Dated<string>(flag, found.From))],
+                Dated.Since<OrganisationId?>(founding.Parent, founding.From),
+                Dated.Since(profile.Type, founding.From),
+                [.. OrganisationProfile.Split(profile.Flags).Select(flag => new Dated<string>(flag, founding.From))],
                 profile.Area,
-                found.From
+                founding.From
             )
         );
         return new(
@@ -130,8 +133,8 @@ public static partial class OrganisationActs
             [],
             null,
             new(
-                $"{OrganisationTypes.NameOf(profile.Type)}, {facts.Directory.NameOf(found.Parent)}",
-                $"{OrganisationTypes.LabelOf(profile.Type).En}, {facts.Directory.LabelOf(found.Parent).En}"
+                $"{OrganisationTypes.NameOf(profile.Type)}, {facts.Directory.NameOf(founding.Parent)}",
+                $"{OrganisationTypes.LabelOf(profile.Type).En}, {facts.Directory.LabelOf(founding.Parent).En}"
             )
         );
     }
@@ -151,7 +154,7 @@ public static partial class OrganisationActs
                     + "Review the change and try again."
             );
         var errors = new Dictionary<string, Text>();
-        Check(wanted, organisation.Id, facts, errors);
+        Validate(wanted, organisation.Id, facts, errors);
         if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason))
             errors.Add("reason", Refusal.ReasonMissing.Sentence);
         if (edit.From > facts.Today)
@@ -173,7 +176,7 @@ public static partial class OrganisationActs
             else if (
                 OrganisationTypes.IsCell(wanted.Type) && facts.Directory.ChildrenAt(organisation.Id, facts.Today).Any()
             )
-                errors.TryAdd("type", NothingBelow);
+                errors.TryAdd("type", CellCannotHaveChildren);
             else if (!OrganisationTypes.IsCell(wanted.Type) && facts.Members > 0)
                 errors.TryAdd("type", MembersWithoutCell(facts.Members));
             types = SetDated(organisation.Types, wanted.Type, edit.From, facts.Today, errors);
@@ -225,7 +228,7 @@ public static partial class OrganisationActs
                 )
             );
         else if (OrganisationTypes.IsCell(directory.TypeAt(parent.Id, move.From)))
-            errors.Add("parent", NothingBelow);
+            errors.Add("parent", CellCannotHaveChildren);
         else if (directory.ParentAt(organisation.Id, move.From) == parent.Id)
             errors.Add(
                 "parent",
@@ -290,7 +293,7 @@ public static partial class OrganisationActs
                     "into",
                     isCell
                         ? new("Chi bộ chỉ sáp nhập được vào một chi bộ.", "A cell can only be merged into a cell.")
-                        : NothingBelow
+                        : CellCannotHaveChildren
                 );
         }
         else if (facts.Members > 0)
@@ -400,7 +403,7 @@ public static partial class OrganisationActs
             : bare;
     }
 
-    private static void Check(
+    private static void Validate(
         OrganisationProfile profile,
         OrganisationId ownId,
         OrganisationFacts facts,
@@ -423,7 +426,7 @@ public static partial class OrganisationActs
             errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose a sector from the list."));
         if (profile.Area is { } area && !OrganisationAreas.IsKnown(area))
             errors.TryAdd("area", new("Đề nghị chọn khu vực trong danh sách.", "Choose the area from the list."));
-        if (!CodeForm().IsMatch(profile.Code))
+        if (!CodePattern().IsMatch(profile.Code))
             errors.TryAdd(
                 "code",
                 new(
@@ -512,7 +515,7 @@ public static partial class OrganisationActs
             $"A change is already recorded from {day.Print()}. Choose that date or a later one."
         );
 
-    private static readonly Text NothingBelow = new(
+    private static readonly Text CellCannotHaveChildren = new(
         "Chi bộ không có tổ chức trực thuộc.",
         "A cell cannot have subordinate organisations."
     );
@@ -530,5 +533,5 @@ public static partial class OrganisationActs
         OrganisationDecision.Refuse(MemberActs.Invalid(errors));
 
     [GeneratedRegex(@"^[\p{L}0-9][\p{L}0-9.\-]{0,39}$")]
-    private static partial Regex CodeForm();
+    private static partial Regex CodePattern();
 }

@@ -3,9 +3,9 @@ namespace Procedures.Organisations;
 public sealed partial class OrganisationDirectory
 {
     /// <summary>
-    /// As <see cref="Holders"/>, for work that is restricted. Nobody enters it on behalf of others, and no substitute gets it. If
-    /// neither the holders of the post nor the role's chain at the organisation can act, the same post at the next organisation above gets
-    /// the work. If everybody is away, the work waits with the nearest person who may know of it.
+    /// As <see cref="Holders"/>, for a restricted task. It goes to no substitute, and does not fall back to the
+    /// organisation officers. It tries the post and its stand-ins, first here and then at each organisation above. If
+    /// everybody is away, the task waits for the first of them.
     /// </summary>
     public ImmutableArray<Holder> HoldersWithin(
         string role,
@@ -22,15 +22,15 @@ public sealed partial class OrganisationDirectory
                     Roles.ChainOf(Roles.Above(role)).Prepend(Roles.Above(role)).Select(next => (place, next))
                 ),
         ];
-        PersonId? missing = null;
+        PersonId? absentHolder = null;
         foreach (var (place, next) in chain)
         {
-            var found = At(role, next, place, on, excluding, restricted: true, out var away);
-            missing ??= away;
+            var found = AvailableHolders(role, next, place, on, excluding, restricted: true, out var away);
+            absentHolder ??= away;
             if (!found.IsEmpty)
-                return missing is null || next == role
+                return absentHolder is null || next == role
                     ? found
-                    : [.. found.Select(holder => holder with { For = missing })];
+                    : [.. found.Select(holder => holder with { For = absentHolder })];
         }
         return
         [

@@ -37,8 +37,8 @@ public sealed partial class OrganisationDirectory
     /// Returns who gets the work of a post on a day. It tries, in order: the holders who are present; the substitutes that they named; the
     /// role's chain at the same organisation; and, on behalf, the organisation officer of the grassroots organisation, of each committee
     /// above, and of the province. For inspection posts, the inspection officers and the secretary replace the organisation officer. People
-    /// in <paramref name="excluding"/> (the person concerned) never get the work. The result is empty only if the province itself has no
-    /// organisation officer or head outside that set.
+    /// in <paramref name="excluding"/> (the person concerned) never get the work. The last resort is an administrator.
+    /// The result is empty if even that person is missing or excluded.
     /// </summary>
     public ImmutableArray<Holder> Holders(
         string role,
@@ -64,16 +64,18 @@ public sealed partial class OrganisationDirectory
         bool restricted
     )
     {
-        var here = At(role, role, organisation, on, excluding, restricted, out var missing);
-        if (!here.IsEmpty)
-            return here;
+        var holders = AvailableHolders(role, role, organisation, on, excluding, restricted, out var absentHolder);
+        if (!holders.IsEmpty)
+            return holders;
         foreach (var next in Roles.ChainOf(role))
         {
-            var standIns = At(role, next, organisation, on, excluding, restricted, out _);
+            var standIns = AvailableHolders(role, next, organisation, on, excluding, restricted, out _);
             if (!standIns.IsEmpty)
-                return missing is null ? standIns : [.. standIns.Select(holder => holder with { For = missing })];
+                return absentHolder is null
+                    ? standIns
+                    : [.. standIns.Select(holder => holder with { For = absentHolder })];
         }
-        return OnBehalf(Roles.OnBehalfOf(role), organisation, on, excluding, restricted, missing);
+        return OnBehalf(Roles.OnBehalfOf(role), organisation, on, excluding, restricted, absentHolder);
     }
 
     private ImmutableArray<Holder> OnBehalf(
@@ -82,7 +84,7 @@ public sealed partial class OrganisationDirectory
         DateOnly on,
         IReadOnlySet<PersonId>? excluding,
         bool restricted,
-        PersonId? missing
+        PersonId? absentHolder
     )
     {
         var start = Place("grassroots", organisation, on)!.Value;
@@ -90,9 +92,9 @@ public sealed partial class OrganisationDirectory
         {
             foreach (var officer in officers)
             {
-                var found = At(officers[0], officer, place, on, excluding, restricted, out _);
+                var found = AvailableHolders(officers[0], officer, place, on, excluding, restricted, out _);
                 if (!found.IsEmpty)
-                    return [.. found.Select(holder => holder with { How = Holder.OnBehalf, For = missing })];
+                    return [.. found.Select(holder => holder with { How = Holder.OnBehalf, For = absentHolder })];
             }
         }
         // Everybody up to the province is away without a substitute, or on paper: work waits with the provincial officers rather than with nobody.
@@ -117,30 +119,30 @@ public sealed partial class OrganisationDirectory
                     post.Role,
                     post.Organisation,
                     Holder.OnBehalf,
-                    missing
+                    absentHolder
                 )),
         ];
     }
 
-    // missing: the first holder of the post who cannot act, so that a deputy's task can say in whose place it is
-    private ImmutableArray<Holder> At(
+    // absentHolder: the first holder of the post who cannot act, so that a deputy's task can say in whose place it is
+    private ImmutableArray<Holder> AvailableHolders(
         string wantedRole,
         string role,
         OrganisationId organisation,
         DateOnly on,
         IReadOnlySet<PersonId>? excluding,
         bool restricted,
-        out PersonId? missing
+        out PersonId? absentHolder
     )
     {
-        missing = null;
+        absentHolder = null;
         var present = ImmutableArray.CreateBuilder<Holder>();
         var substitutes = ImmutableArray.CreateBuilder<Holder>();
         foreach (var post in PostAt(organisation, role, on))
         {
             if (post.OnPaper || excluding?.Contains(post.Person) == true)
             {
-                missing ??= post.Person;
+                absentHolder ??= post.Person;
                 continue;
             }
             if (!IsAbsent(post.Person, on))
@@ -148,7 +150,7 @@ public sealed partial class OrganisationDirectory
                 present.Add(new Holder(post.Person, post.Name, role, organisation, HowOf(wantedRole, role)));
                 continue;
             }
-            missing ??= post.Person;
+            absentHolder ??= post.Person;
             if (!restricted && SubstituteOf(post.Person, on, excluding) is { } substitute)
                 substitutes.Add(
                     new Holder(

@@ -10,7 +10,7 @@ public sealed partial class OrganisationDirectory
 {
     private readonly Dictionary<OrganisationId, Organisation> organisations;
     private readonly Dictionary<OrganisationId, Text> labels;
-    private readonly Dictionary<OrganisationId, ImmutableArray<OrganisationId>> everChildren;
+    private readonly Dictionary<OrganisationId, ImmutableArray<OrganisationId>> childrenOfAnyDate;
     private readonly Dictionary<(OrganisationId, string), ImmutableArray<Position>> posts;
     private readonly Dictionary<PersonId, ImmutableArray<Position>> postsOfPerson;
     private readonly Dictionary<PersonId, ImmutableArray<Absence>> absences;
@@ -20,7 +20,7 @@ public sealed partial class OrganisationDirectory
     private readonly Recent<(OrganisationId, DateOnly), string> paths;
 
     /// <summary>
-    /// Refuses two organisations with one id, a parent that does not exist, several roots, and a cycle on any day when a parent changes.
+    /// Throws for two organisations with one id, a parent that does not exist, several roots, and a cycle on any day when a parent changes.
     /// </summary>
     /// <param name="known">the kinds of posts and bodies; null: those that the program ships with</param>
     public OrganisationDirectory(
@@ -41,7 +41,7 @@ public sealed partial class OrganisationDirectory
             organisation => organisation.Id,
             organisation => new Text(organisation.Name, organisation.NameEn)
         );
-        everChildren = all.SelectMany(organisation =>
+        childrenOfAnyDate = all.SelectMany(organisation =>
                 organisation
                     .Parents.Where(row => row.Value is not null)
                     .Select(row => (Parent: row.Value!.Value, Child: organisation.Id))
@@ -72,7 +72,7 @@ public sealed partial class OrganisationDirectory
                 names.TryAdd(substitute, name);
 
         Root = RootOf(all);
-        RefuseCycles(all);
+        ThrowIfCyclic(all);
     }
 
     /// <summary>Changes whenever any row behind the directory changes. Facts that were read from the directory carry this version.</summary>
@@ -149,7 +149,7 @@ public sealed partial class OrganisationDirectory
 
     /// <summary>Returns the direct children on that day, ordered by id, without dissolved organisations.</summary>
     public IEnumerable<OrganisationId> ChildrenAt(OrganisationId id, DateOnly on) =>
-        everChildren.TryGetValue(id, out var children)
+        childrenOfAnyDate.TryGetValue(id, out var children)
             ? children.Where(child => ParentAt(child, on) == id && (Get(child).Dissolved is not { } end || on <= end))
             : [];
 
@@ -168,7 +168,7 @@ public sealed partial class OrganisationDirectory
     /// <summary>Returns the organisation and everything below it on that day, including organisations that were dissolved by then.</summary>
     public IEnumerable<OrganisationId> EverWithinAt(OrganisationId id, DateOnly on)
     {
-        var children = everChildren.GetValueOrDefault(id, []).Where(child => ParentAt(child, on) == id);
+        var children = childrenOfAnyDate.GetValueOrDefault(id, []).Where(child => ParentAt(child, on) == id);
         return Find(id) is null ? [] : children.SelectMany(child => EverWithinAt(child, on)).Prepend(id);
     }
 
@@ -196,7 +196,7 @@ public sealed partial class OrganisationDirectory
     private bool HasSeats(OrganisationId organisation, string body, DateOnly on) =>
         bodies.TryGetValue((organisation, body), out var members) && members.Any(seat => seat.Covers(on));
 
-    /// <summary>Returns the name of a person whom the directory knows from a post or a seat.</summary>
+    /// <summary>Returns the name of a person whom the directory knows from a post, a seat or an absence.</summary>
     public string? NameOf(PersonId person) => names.GetValueOrDefault(person);
 
     /// <summary>The posts a person holds on that day.</summary>
@@ -313,7 +313,7 @@ public sealed partial class OrganisationDirectory
             );
     }
 
-    private void RefuseCycles(Organisation[] all)
+    private void ThrowIfCyclic(Organisation[] all)
     {
         foreach (var organisation in all)
         {

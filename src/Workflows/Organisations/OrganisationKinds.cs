@@ -1,6 +1,8 @@
 namespace Procedures.Organisations;
 
-/// <summary>Loại hình cơ sở: what kind of place an organisation is formed at, as the figures ask for it.</summary>
+/// <summary>
+/// The sectors (loại hình) by which the figures group organisations, such as commune, army or enterprise.
+/// </summary>
 public static class OrganisationKinds
 {
     public const string Commune = "commune",

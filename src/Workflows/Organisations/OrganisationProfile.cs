@@ -136,7 +136,7 @@ public sealed record OrganisationField(
         Changes.Describe(Name, Print(from), Print(to));
 }
 
-/// <summary>Khu vực.</summary>
+/// <summary>The kinds of area (khu vực) in which an organisation can be.</summary>
 public static class OrganisationAreas
 {
     public static readonly ImmutableArray<(string Id, Text Name)> All =

@@ -36,6 +36,7 @@ public abstract record RegisterAct
     [JsonIgnore]
     public abstract DateOnly? Since { get; }
 
+    /// <summary>The paper on which the change is based.</summary>
     [JsonIgnore]
     public virtual PaperMark? On => null;
 
@@ -81,7 +82,7 @@ public sealed record EditMember(
     public override string? Why => Reason;
 }
 
-/// <summary>Chuyển sinh hoạt, decided on paper.</summary>
+/// <summary>A transfer to another cell, decided on paper.</summary>
 public sealed record MoveMember(PersonId Person, OrganisationId To, DateOnly From, PaperMark? Paper) : MemberAct(Person)
 {
     [JsonIgnore]

@@ -56,15 +56,15 @@ public static class RegisterRights
         DateOnly today
     )
     {
-        HashSet<PersonId> Holding(Func<Position, bool> which) =>
+        HashSet<PersonId> HoldersWhere(Func<Position, bool> matches) =>
             [
                 .. directory
-                    .AllPosts.Where(post => post.Covers(today) && post.Person != concerned && which(post))
+                    .AllPosts.Where(post => post.Covers(today) && post.Person != concerned && matches(post))
                     .Select(post => post.Person),
             ];
         for (OrganisationId? at = cell; at is { } here; at = directory.ParentAt(here, today))
             if (
-                Holding(post =>
+                HoldersWhere(post =>
                     post.Organisation == here
                     && (
                         directory.Roles.May(post.Role, PostRight.KeepMembers)
@@ -74,9 +74,9 @@ public static class RegisterRights
                 { Count: > 0 } officers
             )
                 return officers;
-        return Holding(post => directory.Roles.May(post.Role, PostRight.KeepRegister)) is { Count: > 0 } provincial
+        return HoldersWhere(post => directory.Roles.May(post.Role, PostRight.KeepRegister)) is { Count: > 0 } provincial
             ? provincial
-            : Holding(post => post.Role == Roles.Administrator);
+            : HoldersWhere(post => post.Role == Roles.Administrator);
     }
 
     /// <summary>Checks whether a person may propose a correction to those who may make it.</summary>

@@ -105,40 +105,45 @@ internal sealed class RoutingComparison(
 
     private IEnumerable<RoutingChange> Posts()
     {
-        var oldPosts = SeatsOn(before, on);
-        var newPosts = SeatsOn(after, then);
+        var oldPosts = HoldersOn(before, on);
+        var newPosts = HoldersOn(after, then);
         foreach (var id in oldPosts.Select(group => group.Key).Union(newPosts.Select(group => group.Key)).Order())
         {
             if (oldPosts[id].SequenceEqual(newPosts[id]))
                 continue;
-            var oldSeats = InOrder(oldPosts[id]);
-            var newSeats = InOrder(newPosts[id]);
-            if (oldSeats.SequenceEqual(newSeats))
+            var oldHolders = InOrder(oldPosts[id]);
+            var newHolders = InOrder(newPosts[id]);
+            if (oldHolders.SequenceEqual(newHolders))
                 continue;
-            var words = PostWords(oldSeats, newSeats).ToArray();
+            var words = PostWords(oldHolders, newHolders).ToArray();
             yield return new(
                 RoutingChangeKind.Posts,
                 id,
-                [.. oldSeats.SelectMany(seat => new[] { seat.Person, seat.Substitute }).OfType<PersonId>().Distinct()],
+                [
+                    .. oldHolders
+                        .SelectMany(holder => new[] { holder.Person, holder.Substitute })
+                        .OfType<PersonId>()
+                        .Distinct(),
+                ],
                 Join(words)
             );
         }
     }
 
-    private sealed record Seat(string Role, PersonId Person, bool OnPaper, bool Away, PersonId? Substitute)
+    private sealed record PostHolder(string Role, PersonId Person, bool OnPaper, bool Away, PersonId? Substitute)
     {
         public (string, PersonId) Key => (Role, Person);
     }
 
-    private static Seat[] InOrder(IEnumerable<Seat> seats) =>
-        [.. seats.OrderBy(seat => seat.Role, StringComparer.Ordinal).ThenBy(seat => seat.Person)];
+    private static PostHolder[] InOrder(IEnumerable<PostHolder> holders) =>
+        [.. holders.OrderBy(holder => holder.Role, StringComparer.Ordinal).ThenBy(holder => holder.Person)];
 
-    private static ILookup<OrganisationId, Seat> SeatsOn(OrganisationDirectory directory, DateOnly day) =>
+    private static ILookup<OrganisationId, PostHolder> HoldersOn(OrganisationDirectory directory, DateOnly day) =>
         directory
             .AllPosts.Where(post => post.Covers(day))
             .ToLookup(
                 post => post.Organisation,
-                post => new Seat(
+                post => new PostHolder(
                     post.Role,
                     post.Person,
                     post.OnPaper,
@@ -147,32 +152,35 @@ internal sealed class RoutingComparison(
                 )
             );
 
-    private IEnumerable<Text> PostWords(Seat[] oldSeats, Seat[] newSeats)
+    private IEnumerable<Text> PostWords(PostHolder[] oldHolders, PostHolder[] newHolders)
     {
-        foreach (var leaver in oldSeats.ExceptBy(newSeats.Select(seat => seat.Key), seat => seat.Key))
+        foreach (var leaver in oldHolders.ExceptBy(newHolders.Select(holder => holder.Key), holder => holder.Key))
             yield return new(
                 $"Đồng chí {Name(leaver.Person)} thôi giữ chức danh {after.Roles.NameOf(leaver.Role).LowerFirst()}.",
                 $"{Name(leaver.Person)} no longer holds the post of {after.Roles.LabelOf(leaver.Role).En.LowerFirst()}."
             );
-        foreach (var newcomer in newSeats.ExceptBy(oldSeats.Select(seat => seat.Key), seat => seat.Key))
+        foreach (var newcomer in newHolders.ExceptBy(oldHolders.Select(holder => holder.Key), holder => holder.Key))
             yield return new(
                 $"Đồng chí {Name(newcomer.Person)} giữ chức danh {after.Roles.NameOf(newcomer.Role).LowerFirst()}.",
                 $"{Name(newcomer.Person)} holds the post of {after.Roles.LabelOf(newcomer.Role).En.LowerFirst()}."
             );
         foreach (
-            var seat in newSeats
-                .Where(seat => oldSeats.Any(before => before.Key == seat.Key && before.OnPaper != seat.OnPaper))
-                .DistinctBy(seat => seat.Person)
+            var holder in newHolders
+                .Where(holder => oldHolders.Any(before => before.Key == holder.Key && before.OnPaper != holder.OnPaper))
+                .DistinctBy(holder => holder.Person)
         )
-            yield return seat.OnPaper
-                ? new($"Đồng chí {Name(seat.Person)} không dùng máy.", $"{Name(seat.Person)} now works offline.")
-                : new($"Đồng chí {Name(seat.Person)} nay dùng máy.", $"{Name(seat.Person)} no longer works offline.");
+            yield return holder.OnPaper
+                ? new($"Đồng chí {Name(holder.Person)} không dùng máy.", $"{Name(holder.Person)} now works offline.")
+                : new(
+                    $"Đồng chí {Name(holder.Person)} nay dùng máy.",
+                    $"{Name(holder.Person)} no longer works offline."
+                );
         foreach (
-            var seat in newSeats
-                .IntersectBy(oldSeats.Select(seat => seat.Person), seat => seat.Person)
-                .DistinctBy(seat => seat.Person)
+            var holder in newHolders
+                .IntersectBy(oldHolders.Select(holder => holder.Person), holder => holder.Person)
+                .DistinctBy(holder => holder.Person)
         )
-            if (PresenceWords(seat.Person) is { } words)
+            if (PresenceWords(holder.Person) is { } words)
                 yield return words;
     }
 

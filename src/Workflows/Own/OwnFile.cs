@@ -31,7 +31,7 @@ public static class OwnFile
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] JsonElement? Content = null
     );
 
-    /// <summary>All entries that no later one replaced.</summary>
+    /// <summary>Returns the export file, with all entries that have not been replaced.</summary>
     public static string Write(OwnLayer layer, string office, DateOnly today)
     {
         var current = layer.Entries.Where(entry =>
@@ -51,7 +51,7 @@ public static class OwnFile
     }
 
     /// <summary>Returns the entries that a file would add. Those that already exist unchanged are marked as known.</summary>
-    /// <exception cref="FormatException">The file is not a rule file.</exception>
+    /// <exception cref="FormatException">The file is invalid, or of an unsupported type.</exception>
     public static ImmutableArray<OwnProposal> Read(string name, string text, OwnLook look)
     {
         if (ReadPack(name, text) is { } pack)
@@ -108,7 +108,7 @@ public static class OwnFile
         {
             var content =
                 stretch.From is null && shipped is [var only]
-                    ? Completed(stretch.Content, only.Content)
+                    ? WithShippedDefaults(stretch.Content, only.Content)
                     : stretch.Content;
             var isAsShipped = shipped.Any(other =>
                 other.From == stretch.From
@@ -130,7 +130,7 @@ public static class OwnFile
     /// <summary>
     /// Fills in missing properties from the shipped content. A template's file holds only its text, so its name stays as shipped.
     /// </summary>
-    private static JsonElement Completed(JsonElement written, JsonElement shipped)
+    private static JsonElement WithShippedDefaults(JsonElement written, JsonElement shipped)
     {
         if (written.ValueKind != JsonValueKind.Object || shipped.ValueKind != JsonValueKind.Object)
             return written;

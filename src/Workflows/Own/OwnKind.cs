@@ -43,7 +43,7 @@ public abstract class OwnKind
     /// <summary>Returns a long text by which two versions are compared line by line. Null if the description is enough.</summary>
     public virtual string? LongText(JsonElement content) => null;
 
-    /// <summary>What is not certain about it.</summary>
+    /// <summary>Returns the item's note on points that still need to be confirmed.</summary>
     public virtual string? NoteOf(JsonElement content) => null;
 
     /// <summary>Whether an item's page shows the rows of its form beside its sentence, because the sentence does not list them.</summary>
@@ -53,7 +53,7 @@ public abstract class OwnKind
     /// <param name="now">the content on the first day of the change; null: the item is new</param>
     public abstract ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look);
 
-    /// <summary>What the form shows at first.</summary>
+    /// <summary>Returns the initial values of the form.</summary>
     public abstract JsonObject Fill(string key, JsonElement now, OwnLook look);
 
     /// <summary>
@@ -92,7 +92,7 @@ public abstract class OwnKind
     public virtual IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) => null;
 }
 
-/// <summary>What was typed, or what is wrong with it.</summary>
+/// <summary>The content read from an override's form, or its errors.</summary>
 public sealed record OwnContent(JsonElement? Content, ImmutableArray<FieldError> Errors)
 {
     public static OwnContent Of(JsonNode content) => new(JsonSerializer.SerializeToElement(content), []);
@@ -100,7 +100,7 @@ public sealed record OwnContent(JsonElement? Content, ImmutableArray<FieldError>
     public static OwnContent Wrong(string path, string vi, string en) => new(null, [new FieldError(path, new(vi, en))]);
 }
 
-/// <summary>A place of a workflow.</summary>
+/// <summary>Where a workflow uses an item.</summary>
 /// <param name="Node">the step; null: the procedure itself</param>
 /// <param name="Paper">the printed paper that uses it</param>
 public sealed record UsedAt(string? Node, Text? Paper = null);

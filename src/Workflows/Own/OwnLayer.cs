@@ -1,6 +1,6 @@
 namespace Procedures.Own;
 
-/// <summary>All overrides of the office, queried by kind, key and day. It is immutable and part of the register that every step reads.</summary>
+/// <summary>All overrides of the office, queried by kind, key and day. Immutable.</summary>
 public sealed class OwnLayer
 {
     public static readonly OwnLayer Empty = new([]);

@@ -1,6 +1,6 @@
 namespace Procedures.Papers;
 
-/// <summary>Says how the words for a paper's blanks are kept among the passages of its step.</summary>
+/// <summary>The ids under which a step stores the text typed into a paper's blanks.</summary>
 public static class BlankIds
 {
     /// <summary>The id of every blank begins with it.</summary>

@@ -4,22 +4,23 @@ namespace Procedures.Papers;
 /// <param name="Begins">the first day of the committee's term, as 20251005; a year for books that were begun before terms were known</param>
 public readonly record struct PaperBook(OrganisationId Issuer, string Series, int Begins)
 {
-    private const int FirstTerm = 10_000_000;
+    /// <summary>Separates dates written as yyyyMMdd from plain years.</summary>
+    private const int SmallestDateNumber = 10_000_000;
 
-    /// <summary>The book that is open on a day.</summary>
+    /// <summary>Returns the <see cref="Begins"/> value of the book in use on a date.</summary>
     /// <param name="begun">the newest book that holds numbers on or before that day; null if there is none</param>
     /// <param name="term">first day of the committee's term, as far as the register knows it</param>
     public static int On(DateOnly day, int? begun, DateOnly? term)
     {
-        var now = term is { } first && first <= day ? Of(first) : 0;
-        if (begun >= FirstTerm)
-            return Math.Max(begun.Value, now);
+        var currentTerm = term is { } first && first <= day ? Of(first) : 0;
+        if (begun >= SmallestDateNumber)
+            return Math.Max(begun.Value, currentTerm);
         // an office that numbers by year continues so until it enters the next number of its term's book
-        return begun is null && now > 0 ? now : day.Year;
+        return begun is null && currentTerm > 0 ? currentTerm : day.Year;
     }
 
     public static int Of(DateOnly term) =>
         int.Parse(term.ToString("yyyyMMdd", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
-    public bool IsOfTerm => Begins >= FirstTerm;
+    public bool IsOfTerm => Begins >= SmallestDateNumber;
 }

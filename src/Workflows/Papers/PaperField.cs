@@ -14,7 +14,7 @@ public sealed record PaperField(string Path, Text Label, Text Group)
     /// <summary>The columns, if the field is a list of rows. A row without named columns is <c>this</c>.</summary>
     public ImmutableArray<PaperField> Columns { get; init; } = [];
 
-    /// <summary>What is put into the text when it is chosen.</summary>
+    /// <summary>The Handlebars markup that is inserted when the field is chosen.</summary>
     public string Mark =>
         IsAsked ? $"{{{{#if {Path}}}}}…{{{{/if}}}}"
         : Columns.IsEmpty ? $"{{{{{Path}}}}}"

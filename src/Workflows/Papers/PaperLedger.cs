@@ -20,7 +20,7 @@ public sealed record BookedNumber(
 
 /// <summary>
 /// A book with all its numbers. It computes the next number and the missing ones, and checks new entries.
-/// Numbers run from the first to the last without a gap. For a number without a paper, the office records a reason.
+/// Every number from the first to the last must be accounted for. For a number without a paper, the office records a reason.
 /// </summary>
 /// <param name="before">the last number that was used before this program took over the book; 0 if none</param>
 /// <param name="closedOn">the day on which the book was closed to new entries</param>
@@ -108,7 +108,9 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             : null;
     }
 
-    /// <summary>Checks whether the book's first numbers can be marked as used before this program. None of them may be recorded already.</summary>
+    /// <summary>
+    /// Returns why the numbers up to this one cannot be marked as used before this system, or null if they can.
+    /// </summary>
     public Refusal? BeginsAfter(int last) =>
         Shut is { } refusal ? refusal
         : last <= before || ordered.FirstOrDefault(booked => booked.Serial <= last) is not null

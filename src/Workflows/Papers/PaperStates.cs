@@ -1,6 +1,6 @@
 namespace Procedures.Papers;
 
-/// <summary>Whether a paper that is issued now can have a number.</summary>
+/// <summary>Whether a number is available for a new paper.</summary>
 public enum NumberStanding
 {
     Free,
@@ -28,7 +28,7 @@ public static class PaperStates
     /// <summary>Never given to a paper.</summary>
     public const string Unused = "unused";
 
-    /// <summary>The paper has lost its force.</summary>
+    /// <summary>The paper is no longer valid.</summary>
     public const string Lapsed = "lapsed";
 
     public static IReadOnlyList<string> All { get; } = [Issued, Outside, Held, Cancelled, Lapsed, Unused];

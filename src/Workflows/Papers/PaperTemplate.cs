@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Papers;
 
-/// <summary>A place in a template that prints or tests a value of the case.</summary>
+/// <summary>A placeholder in a template, which prints or tests a value of the case.</summary>
 /// <param name="Path">"cell-vote.meetingDate"</param>
 /// <param name="Rows">the repeats around it, outermost first</param>
 /// <param name="Each">true if the template loops over the value's rows</param>

@@ -5,7 +5,7 @@ namespace Procedures.Papers;
 
 /// <summary>
 /// A paper that is written at its step, in plain text with fields such as <c>{subject.name}</c>.
-/// Its pattern adds the head and the signature. It belongs to the workflow, so it is published and exported with it.
+/// Its pattern (the layout) adds the letterhead and the signature. It belongs to the workflow, so it is published and exported with it.
 /// </summary>
 /// <param name="Body">a paragraph on each line</param>
 /// <param name="Recipients">one on each line</param>
@@ -82,7 +82,9 @@ public sealed partial record PaperWording(string Pattern, string About, string B
                 );
     }
 
-    /// <summary>A list has a line for each row. What an official typed keeps its lines.</summary>
+    /// <summary>
+    /// Returns a field's markup. Each row of a list gets a line, and typed text keeps its line breaks.
+    /// </summary>
     private static string MarkOf(PaperField field) =>
         field.Columns.IsEmpty
             ? $"<span class=\"words\">{field.Mark}</span>"

@@ -36,13 +36,13 @@ public static class PaperWords
         OfTotals = ["grade", "count", "share"],
         OfMissing = ["name", "reason"];
 
-    /// <summary>Whether the template of this paper may name the path there.</summary>
+    /// <summary>Checks whether a placeholder is valid in the template of this paper.</summary>
     public static bool Knows(Definition definition, PrintedPaper paper, TemplatePlace place)
     {
         var rows = place.Rows;
         var path = place.Path;
         if (path.StartsWith("@root.", StringComparison.Ordinal))
-            (path, rows) = (path[6..], []);
+            (path, rows) = (path["@root.".Length..], []);
         if (path is "this" or "@index" or "@first" or "@last")
             return !rows.IsEmpty;
         return paper.Of.All(sourceId =>
@@ -90,22 +90,22 @@ public static class PaperWords
             return true;
         if (path is "list" or "totals" or "ballots" or "missing" or "quotas")
             return paper.List;
-        var (head, rest) = SplitHead(path);
-        if (rest.Length == 0)
+        var (head, tail) = SplitHead(path);
+        if (tail.Length == 0)
             return false;
         return head switch
         {
-            "from" => definition.Nodes.GetValueOrDefault(rest) is HumanStep,
-            "step" => IsStepPath(definition, paper, sourceId, rest),
-            "row" => paper.Rows is { } own
-                && Mentions.FieldsOf(definition, sourceId).FirstOrDefault(field => field.Id == own) is { } repeat
-                && HasPath(definition, repeat.Fields, rest),
+            "from" => definition.Nodes.GetValueOrDefault(tail) is HumanStep,
+            "step" => IsStepPath(definition, paper, sourceId, tail),
+            "row" => paper.Rows is { } rowsField
+                && Mentions.FieldsOf(definition, sourceId).FirstOrDefault(field => field.Id == rowsField) is { } repeat
+                && HasPath(definition, repeat.Fields, tail),
             "paper" or "case" or "subject" => Common.Contains(path),
-            _ => IsStepPath(definition, paper, head, rest),
+            _ => IsStepPath(definition, paper, head, tail),
         };
     }
 
-    private static bool IsStepPath(Definition definition, PrintedPaper paper, string step, string rest)
+    private static bool IsStepPath(Definition definition, PrintedPaper paper, string step, string tail)
     {
         var node = definition.Nodes.GetValueOrDefault(step) as HumanStep;
         // data of a restricted step may be printed only on restricted papers
@@ -117,16 +117,16 @@ public static class PaperWords
             )
         )
             return false;
-        if (HasPath(definition, Mentions.FieldsOf(definition, step), rest))
+        if (HasPath(definition, Mentions.FieldsOf(definition, step), tail))
             return true;
         if (node is null)
-            return definition.Interrupts.Any(interrupt => interrupt.Id == step) && rest is "eventDate" or "times";
+            return definition.Interrupts.Any(interrupt => interrupt.Id == step) && tail is "eventDate" or "times";
         // a path below a repeat of the form can name only the repeat's own fields
         return node.MergeFields.Any(word =>
-                word.Path == rest && node.Field(SplitHead(rest).Head)?.Type != FieldType.Repeat
+                word.Path == tail && node.Field(SplitHead(tail).Head)?.Type != FieldType.Repeat
             )
-            || OfStep.Contains(rest)
-            || node.Outcomes.Any(outcome => rest == $"outcome-{outcome.Id}");
+            || OfStep.Contains(tail)
+            || node.Outcomes.Any(outcome => tail == $"outcome-{outcome.Id}");
     }
 
     /// <summary>Returns the fields of the rows that enclose a place in the template. Empty if there are none.</summary>
@@ -137,7 +137,7 @@ public static class PaperWords
         ImmutableArray<string> rows
     )
     {
-        var (head, rest) = SplitHead(
+        var (head, tail) = SplitHead(
             rows[^1].EndsWith(ByName, StringComparison.Ordinal) ? rows[^1][..^ByName.Length] : rows[^1]
         );
         var fields = rows.Length > 1 ? RowsAt(definition, paper, sourceId, rows[..^1]) : [];
@@ -146,21 +146,21 @@ public static class PaperWords
         var step = head == "step" ? sourceId : head;
         // the grades that the points rule out, each with its reason
         if (
-            SplitHead(rest) is var (points, scorePart)
+            SplitHead(tail) is var (points, scorePart)
             && scorePart == Scores.Blocked
             && Mentions.FieldsOf(definition, step).Any(field => field.Id == points && field.Scores is not null)
         )
             return BlockedGradeColumns;
         if (
             definition.Nodes.GetValueOrDefault(step) is HumanStep node
-            && node.MergeFields.FirstOrDefault(path => path.Path == rest) is { Columns.IsEmpty: false } found
+            && node.MergeFields.FirstOrDefault(path => path.Path == tail) is { Columns.IsEmpty: false } found
         )
-            return IsStepPath(definition, paper, step, rest)
+            return IsStepPath(definition, paper, step, tail)
                 ? [.. found.Columns.Select(column => new Field(column.Path, FieldType.Text, column.Label))]
                 : [];
         return
-            IsStepPath(definition, paper, step, rest)
-            && Mentions.FieldsOf(definition, step).FirstOrDefault(field => field.Id == rest)
+            IsStepPath(definition, paper, step, tail)
+            && Mentions.FieldsOf(definition, step).FirstOrDefault(field => field.Id == tail)
                 is { Type: FieldType.Repeat } repeat
             ? repeat.Fields
             : [];
@@ -171,9 +171,9 @@ public static class PaperWords
 
     private static bool HasPath(Definition definition, Field field, string path)
     {
-        var (head, rest) = SplitHead(path);
+        var (head, tail) = SplitHead(path);
         if (field.Scores is not null)
-            return head == field.Id && Scores.Holds(rest);
+            return head == field.Id && Scores.Holds(tail);
         if (path == field.Id || IsSuffixedPath(field, path))
             return true;
         if (head != field.Id || field.OptionsFrom is null)
@@ -181,7 +181,7 @@ public static class PaperWords
         // a choice from the rows of an earlier step has the fields of those rows
         var (step, repeatId) = SplitHead(field.OptionsFrom);
         var repeat = Mentions.FieldsOf(definition, step).FirstOrDefault(candidate => candidate.Id == repeatId);
-        return repeat is not null && HasPath(definition, repeat.Fields, rest);
+        return repeat is not null && HasPath(definition, repeat.Fields, tail);
     }
 
     private static bool IsSuffixedPath(Field field, string path) =>

@@ -3,7 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Papers;
 
 /// <summary>
-/// A paper that a procedure prints. One that a <c>Procedures.Document</c> issues takes a number of its register; the others (minutes, reports,
+/// The declaration of a paper that a procedure prints.
+/// One that a <c>Procedures.Document</c> issues takes a number of its register; the others (minutes, reports,
 /// letters) are printed from what a step or an interrupt recorded.
 /// </summary>
 /// <param name="Of">the steps and interrupts that it is printed from</param>

@@ -114,7 +114,9 @@ internal static partial class TemplateHtml
         return [.. faults.OrderBy(fault => fault.Line)];
     }
 
-    /// <summary>Comments are no part of a paper: <c>{{! note}}</c> leaves nothing in the page.</summary>
+    /// <summary>
+    /// Matches a tag or a lone "&lt;". An HTML comment is therefore an error; authors use <c>{{! note}}</c>.
+    /// </summary>
     [GeneratedRegex(
         """<(?<end>/?)(?<name>[A-Za-z][A-Za-z0-9]*)(?<rest>[^<>]*)>|<""",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture

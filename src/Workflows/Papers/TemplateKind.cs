@@ -19,6 +19,8 @@ public sealed partial class TemplateKind : OwnKind
     /// <summary>The first character of a shared part's name.</summary>
     public const char Part = '_';
 
+    private const int MaxSummaryLength = 240;
+
     public override string Id => Kind;
     public override Text Name => new("Mẫu văn bản", "Paper templates");
     public override Text New => new("Thêm mẫu văn bản", "Add a template");
@@ -57,7 +59,7 @@ public sealed partial class TemplateKind : OwnKind
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         var words = Spaces().Replace(Marks().Replace(TextOf(content), " "), " ").Trim();
-        return new(words.Length > 240 ? words[..words.LastIndexOf(' ', 240)] + " …" : words);
+        return new(words.Length > MaxSummaryLength ? words[..words.LastIndexOf(' ', MaxSummaryLength)] + " …" : words);
     }
 
     public override string LongText(JsonElement content) => TextOf(content);

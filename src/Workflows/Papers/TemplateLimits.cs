@@ -4,7 +4,8 @@ namespace Procedures.Papers;
 
 /// <summary>
 /// Walks a template and its parts as printing would, and stops at the first limit that is exceeded.
-/// The checks of workflows do not call it, because a template stored by an earlier release must not block a procedure.
+/// Workflow checks apply it only to a template that is written in the workflow. An office's template from an
+/// earlier release must not block a procedure.
 /// </summary>
 internal sealed class TemplateLimits
 {

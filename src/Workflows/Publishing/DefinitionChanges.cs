@@ -157,12 +157,12 @@ public static class DefinitionChanges
                 Add("Lời hỏi tên khi lập hồ sơ thay đổi.", "The prompt for the subject's name changed.");
             if (StartChanged("who"))
                 Add(
-                    $"Người được mở hồ sơ: {People(after.Start.Who).Vi} thay vì {People(before.Start.Who).Vi}.".Replace(
+                    $"Người được mở hồ sơ: {AssigneesInWords(after.Start.Who).Vi} thay vì {AssigneesInWords(before.Start.Who).Vi}.".Replace(
                         "  ",
                         " ",
                         StringComparison.Ordinal
                     ),
-                    $"Who may open a case: {People(after.Start.Who).En} instead of {People(before.Start.Who).En}."
+                    $"Who may open a case: {AssigneesInWords(after.Start.Who).En} instead of {AssigneesInWords(before.Start.Who).En}."
                 );
         }
 
@@ -189,7 +189,7 @@ public static class DefinitionChanges
                         $"Thêm thời hạn “{span.Name.Vi}”{Length(span.Rule, ": {0}").Vi}.",
                         $"The deadline “{span.Name.En}” was added{Length(span.Rule, ": {0}").En}."
                     );
-                else if (previous.Rule != span.Rule && Instead(previous.Rule, span.Rule) is { } instead)
+                else if (previous.Rule != span.Rule && DescribeReplacement(previous.Rule, span.Rule) is { } instead)
                     Add($"Thời hạn “{span.Name.Vi}”: {instead.Vi}.", $"The deadline “{span.Name.En}”: {instead.En}.");
                 else if (Differs(file => SpanWithoutReminders(file, span.Id)))
                     Add($"Thời hạn “{span.Name.Vi}” thay đổi.", $"The deadline “{span.Name.En}” changed.");
@@ -300,13 +300,13 @@ public static class DefinitionChanges
             CompareDeadline(previous, step);
             if (Differs(file => NodeJson(file, step.Id)["who"]))
             {
-                var vi = People(step.Who).Vi;
-                var en = People(step.Who).En;
-                if (vi != People(previous.Who).Vi)
+                var vi = AssigneesInWords(step.Who).Vi;
+                var en = AssigneesInWords(step.Who).En;
+                if (vi != AssigneesInWords(previous.Who).Vi)
                     AddForNode(
                         step,
-                        $"do {vi} xử lý thay vì {People(previous.Who).Vi}",
-                        $"assigned to {en} instead of {People(previous.Who).En}"
+                        $"do {vi} xử lý thay vì {AssigneesInWords(previous.Who).Vi}",
+                        $"assigned to {en} instead of {AssigneesInWords(previous.Who).En}"
                     );
                 else
                     AddForNode(step, "điều kiện chọn người xử lý thay đổi", "the assignment conditions changed");
@@ -395,7 +395,7 @@ public static class DefinitionChanges
                     old.Rule is not null
                     && current.Rule is not null
                     && old.Rule != current.Rule
-                    && Instead(old.Rule, current.Rule) is { } instead
+                    && DescribeReplacement(old.Rule, current.Rule) is { } instead
                 )
                     AddForNode(step, $"hạn {instead.Vi}", $"due in {instead.En}");
                 else if (
@@ -406,8 +406,8 @@ public static class DefinitionChanges
                 )
                     AddForNode(
                         step,
-                        $"hạn {Instead(oldDuration, newDuration).Vi}",
-                        $"due in {Instead(oldDuration, newDuration).En}"
+                        $"hạn {DescribeReplacement(oldDuration, newDuration).Vi}",
+                        $"due in {DescribeReplacement(oldDuration, newDuration).En}"
                     );
                 else if ((old.Rule is null) != (current.Rule is null) || HasChanged("lasts"))
                     AddForNode(step, "cách đặt thời hạn thay đổi", "its deadline type changed");
@@ -526,7 +526,7 @@ public static class DefinitionChanges
                 : new($"“{node.Label.Vi}”", $"“{node.Label.En}”");
 
         /// <summary>Returns "10 thay vì 15 ngày làm việc". If the units differ, both durations are written in full.</summary>
-        private Text? Instead(string? previous, string? current)
+        private Text? DescribeReplacement(string? previous, string? current)
         {
             var old = Duration(previous);
             var next = Duration(current);
@@ -540,10 +540,10 @@ public static class DefinitionChanges
                     $"vẫn {next.Vi}, theo quy định khác ({RuleWords(current).Vi})",
                     $"{next.En} as before, under a different rule ({RuleWords(current).En})"
                 );
-            return Instead(old, next);
+            return DescribeReplacement(old, next);
         }
 
-        private static Text Instead(Deadlines.Duration previous, Deadlines.Duration current) =>
+        private static Text DescribeReplacement(Deadlines.Duration previous, Deadlines.Duration current) =>
             previous.Unit == current.Unit
                 ? new Text(
                     $"{Math.Abs(current.Amount)} thay vì {previous.Vi}",
@@ -578,7 +578,7 @@ public static class DefinitionChanges
             : rules.TryAt(rule, on, out var value, province) ? new($"“{value.Vi}”", $"“{value.En}”")
             : new($"“{rule}”");
 
-        private Text People(ImmutableArray<Who> who)
+        private Text AssigneesInWords(ImmutableArray<Who> who)
         {
             if (who.IsEmpty)
                 return new("chưa chọn ai", "nobody");

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Records;
 
-/// <summary>Counts the figures of one kind of record for an organisation. Stocks are counted on the period's last day.</summary>
+/// <summary>Counts the figures of one kind of record for an organisation. Records in force are counted on the period's last day.</summary>
 public sealed class RecordCounter(
     RecordRule kind,
     OrganisationId unit,

@@ -8,7 +8,7 @@ namespace Procedures.Rules;
 public sealed record CriteriaRule(ImmutableArray<Criterion> Criteria, ImmutableArray<CriteriaGroup> Groups = default)
     : RuleContent
 {
-    public ImmutableArray<Criterion> Criteria { get; init; } = Distinct(Criteria, criterion => criterion.Id);
+    public ImmutableArray<Criterion> Criteria { get; init; } = RequireValidList(Criteria, criterion => criterion.Id);
 
     /// <summary>The names of the groups. A group without a name is shown by its id.</summary>
     public ImmutableArray<CriteriaGroup> Groups { get; init; } = Groups.IsDefault ? [] : Groups;
@@ -43,7 +43,7 @@ public sealed record CriteriaGroup(string Id, string Vi, string En)
 /// <param name="Max">the most points</param>
 /// <param name="Step">points are given in steps of this size; 0: any precision</param>
 /// <param name="Of">for a computed criterion: the path of the value from which it is computed</param>
-/// <param name="Worth">what that value is worth; none: it is a share of <paramref name="Max"/></param>
+/// <param name="Worth">the scale that turns that value into points; empty: the value is a share of <paramref name="Max"/></param>
 /// <param name="When">the criterion applies only if this holds; otherwise the other criteria are scaled up to the full total</param>
 public sealed record Criterion(
     string Id,

@@ -14,10 +14,10 @@ public sealed record GradesRule(
     string? OneEn = null
 ) : RuleContent
 {
-    public ImmutableArray<Grade> Grades { get; init; } = Distinct(Grades, grade => grade.Id);
+    public ImmutableArray<Grade> Grades { get; init; } = RequireValidList(Grades, grade => grade.Id);
 
     internal override RuleForm Form => RuleForms.Grades;
-    internal override IEnumerable<string> Names => Grades.Select(grade => grade.ToPropose).OfType<string>();
+    internal override IEnumerable<string> ReferencedRuleIds => Grades.Select(grade => grade.ToPropose).OfType<string>();
 
     [JsonIgnore]
     public Text? Called => Vi is null ? null : new(Vi, En);
@@ -72,10 +72,11 @@ public sealed record BandsRule(ImmutableArray<Band> Bands) : RuleContent
 {
     /// <summary>The best first, whatever their order in the file.</summary>
     public ImmutableArray<Band> Bands { get; init; } =
-    [.. Distinct(Bands, band => band.Id).OrderByDescending(band => band.From)];
+    [.. RequireValidList(Bands, band => band.Id).OrderByDescending(band => band.From)];
 
     internal override RuleForm Form => RuleForms.Bands;
 
+    /// <summary>Returns the best band that the points reach, or null.</summary>
     public Band? Of(decimal points) => Bands.FirstOrDefault(band => points >= band.From);
 }
 

@@ -32,7 +32,7 @@ public sealed record RecordRule(string Vi, string En, bool OfOrganisations = fal
 
     internal override RuleForm Form => RuleForms.Record;
 
-    internal override IEnumerable<string> Names =>
+    internal override IEnumerable<string> ReferencedRuleIds =>
         Fields
             .Select(column => column.Options)
             .Concat(Figures.SelectMany(figure => new[] { figure.Rule, figure.ProvinceRule, figure.Aim }))

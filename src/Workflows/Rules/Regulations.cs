@@ -1,6 +1,6 @@
 namespace Procedures.Rules;
 
-/// <summary>One text of a regulation. A later generation replaces it.</summary>
+/// <summary>One edition of a regulation. A later edition replaces it.</summary>
 /// <param name="From">the first day in force; null: its date</param>
 public sealed record Generation(string Type, string Number, DateOnly Date, string Issuer, DateOnly? From)
 {
@@ -27,7 +27,9 @@ public sealed class Regulations
             ),
         ]);
 
-    /// <summary>Returns the generation in force on the day, of the regulation that has a named generation.</summary>
+    /// <summary>
+    /// Finds the regulation with an edition that matches, and returns its edition in force on the date.
+    /// </summary>
     /// <returns>Null if no regulation has such a generation, or none is in force yet.</returns>
     public Generation? InForce(Func<Generation, bool> isNamed, DateOnly day) =>
         regulations

@@ -4,13 +4,13 @@ using Procedures.Own;
 
 namespace Procedures.Rules;
 
-/// <summary>Every rule value, to be asked by id and day. Immutable.</summary>
+/// <summary>All rule values, looked up by id and date. Immutable.</summary>
 public sealed class RuleBook
 {
     // newest first, so that the first value that has begun by the day is the one that counts
     private readonly FrozenDictionary<(string Id, string Scope), ImmutableArray<RuleValue>> values;
-    private readonly FrozenDictionary<string, RuleValue> recorded;
-    private readonly OwnLayer own;
+    private readonly FrozenDictionary<string, RuleValue> valuesByRecordedId;
+    private readonly OwnLayer overrides;
 
     private RuleBook(IEnumerable<RuleValue> all)
     {
@@ -21,26 +21,29 @@ public sealed class RuleBook
                 group => group.OrderByDescending(value => value.From).ToImmutableArray()
             );
         foreach (var group in values.Values)
-            RefuseOverlaps(group);
-        own = OwnLayer.Empty;
-        recorded = All.DistinctBy(value => value.Recorded).ToFrozenDictionary(value => value.Recorded);
+            ThrowIfOverlapping(group);
+        overrides = OwnLayer.Empty;
+        valuesByRecordedId = All.DistinctBy(value => value.Recorded).ToFrozenDictionary(value => value.Recorded);
     }
 
-    private RuleBook(RuleBook shipped, OwnLayer own)
+    private RuleBook(RuleBook shipped, OwnLayer overrides)
     {
         values = shipped.values;
-        this.own = own;
-        var entered = own
+        this.overrides = overrides;
+        var overrideValues = overrides
             .Entries.Where(entry => entry is { Kind: RuleOverride.Kind, Content: not null })
             .ToDictionary(entry => entry.Number, RuleOverride.Value);
         All = InOrder([
             .. shipped.All,
-            .. own.Keys(RuleOverride.Kind)
-                .SelectMany(key => own.Standing(RuleOverride.Kind, key))
+            .. overrides
+                .Keys(RuleOverride.Kind)
+                .SelectMany(key => overrides.Standing(RuleOverride.Kind, key))
                 .Where(entry => entry.Content is not null)
-                .Select(entry => entered[entry.Number]),
+                .Select(entry => overrideValues[entry.Number]),
         ]);
-        recorded = shipped.recorded.Values.Concat(entered.Values).ToFrozenDictionary(value => value.Recorded);
+        valuesByRecordedId = shipped
+            .valuesByRecordedId.Values.Concat(overrideValues.Values)
+            .ToFrozenDictionary(value => value.Recorded);
     }
 
     /// <summary>All values, by id, scope and first day. Overrides that a later one replaced are left out.</summary>
@@ -51,9 +54,9 @@ public sealed class RuleBook
     public RuleBook Over(OwnLayer layer) => layer.Keys(RuleOverride.Kind).Any() ? new(this, layer) : this;
 
     /// <summary>Returns the value that a case recorded as "id@version", even if it was replaced. Null if it is unknown.</summary>
-    public RuleValue? Find(string used) => recorded.GetValueOrDefault(used);
+    public RuleValue? Find(string used) => valuesByRecordedId.GetValueOrDefault(used);
 
-    /// <summary>Reads rule files: <c>{"rules": [{id, version, content: {kind, …}, basis, from, to, scope, state, vi, en, note?}]}</c>. The competence table, an object with "rows", is left alone.</summary>
+    /// <summary>Reads rule files: <c>{"rules": [{id, version, content: {kind, …}, basis, from, to, scope, state, vi, en, note?}]}</c>. The competence table, an object with "rows", is ignored.</summary>
     /// <exception cref="FormatException">
     /// A file is neither a rule file nor the competence table, a property is unknown or missing, or two values of one id and scope share a
     /// day or a version.
@@ -61,10 +64,12 @@ public sealed class RuleBook
     public static RuleBook Load(IEnumerable<string> jsonTexts) => new(jsonTexts.SelectMany(Read));
 
     /// <summary>A book of values that were read elsewhere.</summary>
-    /// <exception cref="FormatException">Two values of one id and scope that hold on the same day or bear one version.</exception>
+    /// <exception cref="FormatException">Two values of one id and scope overlap or have the same version.</exception>
     public static RuleBook Of(IEnumerable<RuleValue> values) => new(values);
 
-    /// <summary>The value in force on the day of the event; the province's own before the country's.</summary>
+    /// <summary>
+    /// Returns the value in force on a date. A provincial value takes precedence over the national one.
+    /// </summary>
     /// <exception cref="UnknownRule">No value holds on that day.</exception>
     public RuleValue At(string id, DateOnly on, string? province = null) =>
         TryAt(id, on, out var value, province) ? value : throw new UnknownRule(id, on);
@@ -77,12 +82,13 @@ public sealed class RuleBook
 
     /// <summary>Whether the id is known at all, on any day. For the checks of a definition.</summary>
     public bool Knows(string id) =>
-        values.Keys.Any(key => key.Id == id) || own.Keys(RuleOverride.Kind).Any(key => RuleOverride.IdOf(key).Id == id);
+        values.Keys.Any(key => key.Id == id)
+        || overrides.Keys(RuleOverride.Kind).Any(key => RuleOverride.IdOf(key).Id == id);
 
     private RuleValue? InScope(string id, string scope, DateOnly on)
     {
-        if (own.At(RuleOverride.Kind, RuleOverride.Key(id, scope), on) is { } entry)
-            return recorded[RuleOverride.Recorded(entry)];
+        if (overrides.At(RuleOverride.Kind, RuleOverride.Key(id, scope), on) is { } entry)
+            return valuesByRecordedId[RuleOverride.Recorded(entry)];
         if (!values.TryGetValue((id, scope), out var group))
             return null;
         foreach (var value in group)
@@ -98,7 +104,7 @@ public sealed class RuleBook
                 .ThenBy(value => value.From),
         ];
 
-    private static void RefuseOverlaps(ImmutableArray<RuleValue> newestFirst)
+    private static void ThrowIfOverlapping(ImmutableArray<RuleValue> newestFirst)
     {
         for (var i = 0; i < newestFirst.Length; i++)
         {

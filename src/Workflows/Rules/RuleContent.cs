@@ -6,7 +6,10 @@ using Procedures.Votes;
 
 namespace Procedures.Rules;
 
-/// <summary>What a rule value holds. A closed set: a new kind is added here and nowhere else.</summary>
+/// <summary>
+/// The content of a rule value. A new kind needs a derived record, an attribute here, and a form in
+/// <see cref="RuleForms"/>.
+/// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(ThresholdRule), "threshold")]
 [JsonDerivedType(typeof(DurationRule), "duration")]
@@ -29,14 +32,14 @@ public abstract record RuleContent
     /// <summary>The form in which it is edited in the browser.</summary>
     internal abstract RuleForm Form { get; }
 
-    /// <summary>Other rules that it names.</summary>
-    internal virtual IEnumerable<string> Names => [];
+    /// <summary>The ids of the other rules that this one depends on.</summary>
+    internal virtual IEnumerable<string> ReferencedRuleIds => [];
 
     /// <summary>The values of a case that it reads.</summary>
     internal virtual IEnumerable<Reference> References => [];
 
     /// <summary>Returns the list unchanged. Refuses an empty list, and a list with the same id twice.</summary>
-    private protected static ImmutableArray<T> Distinct<T>(ImmutableArray<T> items, Func<T, string> id) =>
+    private protected static ImmutableArray<T> RequireValidList<T>(ImmutableArray<T> items, Func<T, string> id) =>
         items.IsDefaultOrEmpty ? throw new FormatException($"{typeof(T).Name}: the list is empty")
         : items.GroupBy(id).FirstOrDefault(same => same.Count() > 1) is { } twice
             ? throw new FormatException($"{typeof(T).Name} {twice.Key} appears twice in a list")
@@ -48,12 +51,12 @@ public abstract record RuleContent
 public sealed record ThresholdRule(Threshold Threshold, string Base) : RuleContent
 {
     internal override RuleForm Form => RuleForms.Threshold;
-    internal override IEnumerable<string> Names => [Base];
+    internal override IEnumerable<string> ReferencedRuleIds => [Base];
 }
 
 /// <summary>A time limit.</summary>
-/// <param name="CountedFrom">the date of the case it is counted from ("resolutionDate"); null when the step that uses it says so</param>
-/// <param name="ChosenBy">the date of the case that chooses between dated values of this rule, where that is not the date it is counted from</param>
+/// <param name="CountedFrom">the name of the start date ("resolutionDate"); null: the step chooses it</param>
+/// <param name="ChosenBy">the name of the date on which this rule is looked up, if that is not the start date</param>
 public sealed record DurationRule(Duration Duration, string? CountedFrom = null, string? ChosenBy = null) : RuleContent
 {
     internal override RuleForm Form => RuleForms.Duration;
@@ -79,13 +82,13 @@ public sealed record FlagRule(bool On) : RuleContent
     internal override RuleForm Form => RuleForms.Flag;
 }
 
-/// <summary>Ids that are allowed, barred or asked for, as the rule's words say.</summary>
+/// <summary>A list of ids or texts. The rule's sentence explains what they mean.</summary>
 public sealed record ListRule(ImmutableArray<string> Items) : RuleContent
 {
     internal override RuleForm Form => RuleForms.List;
 }
 
-/// <summary>Which date of the case something runs from.</summary>
+/// <summary>Names the date of a case from which something is counted, such as "decisionDate".</summary>
 public sealed record DateRule(string Date) : RuleContent
 {
     internal override RuleForm Form => RuleForms.Date;
@@ -100,7 +103,7 @@ public sealed record ExtensionRule(Duration AtMost, int Times, string By) : Rule
     internal override RuleForm Form => RuleForms.Extension;
 }
 
-/// <summary>Reminders around a deadline.</summary>
+/// <summary>A reminder schedule, which files call a ladder.</summary>
 public sealed record LadderRule(Ladder Ladder) : RuleContent
 {
     internal override RuleForm Form => RuleForms.Ladder;
@@ -122,24 +125,26 @@ public sealed record CapRule(int Part, int Whole, int AtLeast = 0, string? Of = 
     public int Allowed(int count) =>
         Math.Max(AtLeast, (int)((long)Part * Math.Max(0, count) / (Of == Others ? Whole + Part : Whole)));
 
-    /// <summary>Which groups are counted together, by their places in the list.</summary>
+    /// <summary>
+    /// Merges the groups that are smaller than <see cref="JoinBelow"/>. Returns the indexes in each merged group.
+    /// </summary>
     public ImmutableArray<ImmutableArray<int>> Together(IReadOnlyList<int> sizes)
     {
-        var joined = new List<ImmutableArray<int>>();
-        ImmutableArray<int> open = [];
-        for (var at = 0; at < sizes.Count; at++)
+        var merged = new List<ImmutableArray<int>>();
+        ImmutableArray<int> pending = [];
+        for (var position = 0; position < sizes.Count; position++)
         {
-            open = open.Add(at);
-            if (open.Sum(index => sizes[index]) < JoinBelow)
+            pending = pending.Add(position);
+            if (pending.Sum(index => sizes[index]) < JoinBelow)
                 continue;
-            joined.Add(open);
-            open = [];
+            merged.Add(pending);
+            pending = [];
         }
-        if (open.IsEmpty)
-            return [.. joined];
-        if (joined.Count == 0)
-            return [open];
-        joined[^1] = joined[^1].AddRange(open);
-        return [.. joined];
+        if (pending.IsEmpty)
+            return [.. merged];
+        if (merged.Count == 0)
+            return [pending];
+        merged[^1] = merged[^1].AddRange(pending);
+        return [.. merged];
     }
 }

@@ -206,7 +206,7 @@ internal sealed class RuleKind : OwnKind
         HashSet<string> named = [id];
         while (
             rules
-                ?.All.Where(value => !named.Contains(value.Id) && value.Content.Names.Any(named.Contains))
+                ?.All.Where(value => !named.Contains(value.Id) && value.Content.ReferencedRuleIds.Any(named.Contains))
                 .Select(value => value.Id)
                 .Distinct()
                 .ToArray()

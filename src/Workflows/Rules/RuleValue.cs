@@ -33,43 +33,43 @@ public sealed record RuleValue(
     public const string Country = "country";
 
     [JsonIgnore]
-    public ThresholdRule Threshold => Is<ThresholdRule>();
+    public ThresholdRule Threshold => ContentAs<ThresholdRule>();
 
     [JsonIgnore]
-    public DurationRule Duration => Is<DurationRule>();
+    public DurationRule Duration => ContentAs<DurationRule>();
 
     [JsonIgnore]
-    public int Count => Is<CountRule>().Count;
+    public int Count => ContentAs<CountRule>().Count;
 
     [JsonIgnore]
-    public bool On => Is<FlagRule>().On;
+    public bool On => ContentAs<FlagRule>().On;
 
     [JsonIgnore]
-    public ImmutableArray<string> Items => Is<ListRule>().Items;
+    public ImmutableArray<string> Items => ContentAs<ListRule>().Items;
 
     [JsonIgnore]
-    public string Date => Is<DateRule>().Date;
+    public string Date => ContentAs<DateRule>().Date;
 
     [JsonIgnore]
-    public ExtensionRule Extension => Is<ExtensionRule>();
+    public ExtensionRule Extension => ContentAs<ExtensionRule>();
 
     [JsonIgnore]
-    public Ladder Ladder => Is<LadderRule>().Ladder;
+    public Ladder Ladder => ContentAs<LadderRule>().Ladder;
 
     [JsonIgnore]
-    public CapRule Cap => Is<CapRule>();
+    public CapRule Cap => ContentAs<CapRule>();
 
     [JsonIgnore]
-    public GradesRule Grades => Is<GradesRule>();
+    public GradesRule Grades => ContentAs<GradesRule>();
 
     [JsonIgnore]
-    public BandsRule Bands => Is<BandsRule>();
+    public BandsRule Bands => ContentAs<BandsRule>();
 
     [JsonIgnore]
-    public GatesRule Gates => Is<GatesRule>();
+    public GatesRule Gates => ContentAs<GatesRule>();
 
     [JsonIgnore]
-    public CriteriaRule Criteria => Is<CriteriaRule>();
+    public CriteriaRule Criteria => ContentAs<CriteriaRule>();
 
     /// <summary>
     /// The text for papers and emails, with the source if there is one. Only the person who prepares a paper sees that a value is assumed;
@@ -116,11 +116,11 @@ public sealed record RuleValue(
     /// <summary>Whether the day is within from and to.</summary>
     public bool CoversDay(DateOnly day) => From <= day && (To is null || day <= To);
 
-    /// <summary>What a case notes of a value that it used.</summary>
+    /// <summary>The reference that a case stores when it uses this value: "id@version".</summary>
     [JsonIgnore]
     public string Recorded => $"{Id}@{Version}";
 
-    private T Is<T>()
+    private T ContentAs<T>()
         where T : RuleContent => Content as T ?? throw new UnfitRule(Id, Content.GetType().Name, typeof(T).Name);
 
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Id} {Version}");

@@ -604,7 +604,7 @@ public sealed partial class ScenarioRun
 
     private static string? Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
-    /// <summary>What happened beside the steps themselves, in words.</summary>
+    /// <summary>The Vietnamese sentences that a scenario's "history" is matched against.</summary>
     private IEnumerable<string> History() =>
         Current
             .Events.Select(@event =>

@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>What the register knows before the scenario begins.</summary>
+/// <summary>Adds the records that the register has before the scenario begins.</summary>
 public sealed partial class ScenarioRun
 {
     private void AddRecord(ScenarioRecord record)

@@ -32,7 +32,9 @@ public sealed partial class ScenarioRun
         Current.State.Deadlines.Values.Any(deadline => deadline.IsWait)
         && Province.AdvanceUntil("task", Province.Today.AddYears(MaxYears)) is not null;
 
-    /// <summary>After years of waiting in vain, returns the run as it was before the wait, with the failure added.</summary>
+    /// <summary>
+    /// When the awaited event never came, returns the run as it was before the wait, with the failure added.
+    /// </summary>
     private ScenarioRun BeforeWaiting(ScenarioRun earlierRun)
     {
         (earlierRun.number, earlierRun.decision) = (number, decision);

@@ -8,6 +8,9 @@ namespace Procedures.Simulation;
 /// <summary>Runs one variant of a scenario in a province of its own. See docs/reference/scenario-format.md.</summary>
 public sealed partial class ScenarioRun
 {
+    /// <summary>How many steps one "go" command may complete before it counts as an endless loop.</summary>
+    private const int MaxStepsToGo = 200;
+
     private readonly Scenario scenario;
     private readonly ScenarioGround ground;
     private readonly ScenarioSubject subject;
@@ -286,7 +289,7 @@ public sealed partial class ScenarioRun
     {
         if (step.To is { } target && !Current.Definition.Nodes.ContainsKey(target))
             throw new InvalidOperationException($"the procedure has no step “{target}”");
-        for (var done = 0; done < 200; done++)
+        for (var done = 0; done < MaxStepsToGo; done++)
         {
             if (
                 Current.State.IsClosed

@@ -15,7 +15,7 @@ public sealed record SimulationTables(
 
 /// <summary>
 /// Builds a scene from its description: province, commune committee, grassroots organisation and cell, with their types on each day.
-/// Every post has a different holder with an account, and bodies have the requested size. Ids are the same in every scene.
+/// Every holder of a post has an account, and bodies have the requested size. Ids are the same in every scene.
 /// </summary>
 public sealed class SceneTree
 {

@@ -14,7 +14,7 @@ public sealed partial class SimulatedProvince
 
     private DateOnly lastOpening;
 
-    /// <summary>Moves the clock forward and does everything that falls due on the way, in order: deadlines, reminders, waits, daily openings. Refuses to go back.</summary>
+    /// <summary>Moves the clock forward and does everything that falls due on the way, in order: deadlines, reminders, waits, daily openings. Throws for an earlier time.</summary>
     public SimulatedRun AdvanceTo(Instant to)
     {
         if (to < Now)
@@ -90,7 +90,7 @@ public sealed partial class SimulatedProvince
         return reminders?.Select(reminder => (DateOnly?)reminder.On).ElementAtOrDefault(row);
     }
 
-    /// <summary>To 08:00 of a day.</summary>
+    /// <summary>Moves the clock to 08:00 on a date.</summary>
     public SimulatedRun AdvanceTo(DateOnly day) => AdvanceTo(Instant.StartOf(day) + TimeSpan.FromHours(8));
 
     private (Instant At, SimulatedCase Case, Deadline Deadline)? NextDeadline()

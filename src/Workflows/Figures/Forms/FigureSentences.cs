@@ -40,7 +40,9 @@ public static class FigureSentences
             )
             .Where(part => !part.Sentences.IsEmpty);
 
-    /// <summary>"Kết nạp đảng viên: 787, đạt 43,72 % chỉ tiêu năm (787/1.800); tăng 85 so với cùng kỳ năm trước." · "Chi bộ thôn có chi ủy: 1.465/1.576, đạt 92,95 %."</summary>
+    /// <summary>
+    /// Returns one sentence with the figure's name, its number and percentage, and the change since the year before.
+    /// </summary>
     public static string Of(FigureLine line)
     {
         var now = line.Now;

@@ -26,7 +26,7 @@ public sealed record PeriodFacts(
 }
 
 /// <summary>
-/// A period as the register knows it today, ready to be counted for any organisation of the province. All members are read only once.
+/// Computes the figures of a period's forms for any organisation, from today's register, and caches them.
 /// </summary>
 public sealed class PeriodBook
 {

@@ -8,13 +8,13 @@ public sealed record FormRow(string? Figure, Text Name, int Level = 0)
     /// <summary>The figures that this line adds up. Unknown figures add nothing.</summary>
     public ImmutableArray<string> Sum { get; init; } = [];
 
-    /// <summary>The average of what it counts.</summary>
+    /// <summary>True if the line shows an average.</summary>
     public bool IsMean { get; init; }
 
     /// <summary>True if the line appears only when it counts somebody. A missing figure then means zero.</summary>
     public bool IsRare { get; init; }
 
-    /// <summary>"A", "1"</summary>
+    /// <summary>The letter or number that is printed before the line.</summary>
     public string Mark { get; init; } = "";
 
     /// <summary>Returns the line's number from the figures of a unit.</summary>
@@ -39,15 +39,15 @@ public sealed record FormLook(
 )
 {
     /// <summary>Returns the suffixes of the shown figure ids that have this prefix.</summary>
-    internal IEnumerable<string> EndsOf(string beginning) =>
+    internal IEnumerable<string> EndsOf(string prefix) =>
         Shown
-            .Where(id => id.StartsWith(beginning, StringComparison.Ordinal))
-            .Select(id => id[beginning.Length..])
-            .Where(end => !end.Contains('.', StringComparison.Ordinal))
+            .Where(id => id.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(id => id[prefix.Length..])
+            .Where(suffix => !suffix.Contains('.', StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
 }
 
-/// <summary>One of the forms that the level above asks for. A new one is added to <see cref="All"/> and nowhere else.</summary>
+/// <summary>One of the forms that the level above asks for. List a new one in <see cref="All"/>.</summary>
 public abstract record ReportForm(int Number, Text Name)
 {
     public static readonly ImmutableArray<ReportForm> All =
@@ -61,7 +61,7 @@ public abstract record ReportForm(int Number, Text Name)
         new ServiceForm(),
     ];
 
-    /// <summary>"Biểu số 1-BTCTW"</summary>
+    /// <summary>The form's official code, in Vietnamese.</summary>
     public string Code => $"Biểu số {Number}-BTCTW";
 
     public abstract IEnumerable<FormRow> Rows(FormLook look);

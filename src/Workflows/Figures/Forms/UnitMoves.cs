@@ -8,7 +8,7 @@ namespace Procedures.Figures.Forms;
 /// </summary>
 public sealed class UnitMoves
 {
-    /// <summary>From, and to, another organisation of the province.</summary>
+    /// <summary>Transfers from and to another organisation of the province.</summary>
     public const string ArrivedWithin = "arrived-within",
         DepartedWithin = "departed-within";
 

@@ -11,7 +11,7 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
     /// <summary>By how much the list differs from the sum; null where there is no sum.</summary>
     public long? Off => Opening is { } opening ? Members - (opening + Increase - Decrease) : null;
 
-    /// <summary>"40.120 + 812 − 644 = 40.288; danh sách có 40.290: lệch 2"</summary>
+    /// <summary>The calculation in words: "100 + 8 − 6 = 102; the member list shows 104, a difference of 2".</summary>
     public Text Words
     {
         get

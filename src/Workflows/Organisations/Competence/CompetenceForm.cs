@@ -90,7 +90,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     Fields =
                     [
                         new(Of, FieldType.Choice, new("Tổ chức", "Organisation")) { Required = true, Options = Levels },
-                        new(What, FieldType.Choice, new("Là", "Is")) { Required = true, Options = Marks },
+                        new(What, FieldType.Choice, new("Là", "Is")) { Required = true, Options = AttributeOptions },
                     ],
                 },
                 new(Basis, FieldType.Text, new("Căn cứ", "Legal basis"))
@@ -124,7 +124,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
             .SelectMany(party => new[] { party.Body, party.OrElse, party.Rule })
             .ToHashSet();
         var bodies = context.Known.Bodies.Kinds.Where(body => !body.Retired || named.Contains(body.Id)).ToArray();
-        var shares = context
+        var thresholds = context
             .Rules.All.Where(value =>
                 value.Content is ThresholdRule && (value.CoversDay(context.Today) || named.Contains(value.Id))
             )
@@ -189,7 +189,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     Required = true,
                     Options =
                     [
-                        .. shares.Select(value => new FieldOption(value.Id, new(value.Vi, value.En))
+                        .. thresholds.Select(value => new FieldOption(value.Id, new(value.Vi, value.En))
                         {
                             Short = value.Short,
                         }),
@@ -226,7 +226,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
             ),
             [When] = new JsonArray([
                 .. row.When.SelectMany(condition =>
-                    MarksOf(condition).Select(mark => new JsonObject { [Of] = condition.Of, [What] = mark })
+                    AttributesOf(condition).Select(mark => new JsonObject { [Of] = condition.Of, [What] = mark })
                 ),
             ]),
         };
@@ -249,7 +249,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         };
 
     /// <summary>Reads the rows in their new order. Inconsistent input throws an error that names its field.</summary>
-    /// <exception cref="RuleInputException">A grade that nobody may decide, a row in which nobody decides.</exception>
+    /// <exception cref="RuleInputException">A row or a grade has no deciding body.</exception>
     public CompetenceOverride Read(RuleInput typed)
     {
         var rows = typed.Rows(Rows);
@@ -316,13 +316,13 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     : $"No body is authorised to decide on {GradeName(undecidedGrade).En.ToLowerInvariant()}."
             );
         // the short form, where nothing depends on a grade
-        var isPlain =
+        var fitsShortForm =
             current?.Rows.Any(other => other.Bodies is not null) != true
             && parties.Length <= 2
             && parties[^1].May!.WithAll == Power.Decide
             && (parties.Length == 1 || parties[0].May!.WithAll == Power.Propose)
             && parties.All(party => party.OrElse is null);
-        return isPlain
+        return fitsShortForm
             ? row with
             {
                 Proposer = parties.Length == 2 ? parties[0] with { May = null } : null,
@@ -384,16 +384,16 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                 .Select(row => (Of: row.TextOf(Of)!, What: row.TextOf(What)!))
                 .Select(row => new CompetenceCondition(
                     row.Of,
-                    After(row.What, Type),
-                    After(row.What, With),
-                    After(row.What, Without)
+                    WithoutPrefix(row.What, Type),
+                    WithoutPrefix(row.What, With),
+                    WithoutPrefix(row.What, Without)
                 )),
         ];
 
-    private static string? After(string word, string prefix) =>
+    private static string? WithoutPrefix(string word, string prefix) =>
         word.StartsWith(prefix, StringComparison.Ordinal) ? word[prefix.Length..] : null;
 
-    private static IEnumerable<string> MarksOf(CompetenceCondition condition) =>
+    private static IEnumerable<string> AttributesOf(CompetenceCondition condition) =>
         new[]
         {
             condition.Type is { } type ? Type + type : null,
@@ -436,7 +436,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
     [.. CompetenceWords.Named.Select(level => new FieldOption(level.Id, level.Name))];
 
     /// <summary>The conditions that a row can set on an organisation: its type, or a flag that it has or lacks.</summary>
-    private static ImmutableArray<FieldOption> Marks { get; } =
+    private static ImmutableArray<FieldOption> AttributeOptions { get; } =
     [
         .. OrganisationTypes.All.Select(type => new FieldOption(Type + type, OrganisationTypes.LabelOf(type))),
         .. OrganisationFlags.All.SelectMany(flag =>

@@ -16,20 +16,21 @@ public sealed class CompetenceTable
         UnmappedMemberHandling = System.Text.Json.Serialization.JsonUnmappedMemberHandling.Disallow,
     };
     private readonly CompetenceFile file;
-    private readonly OwnLayer own;
+    private readonly OwnLayer overrides;
     private readonly FrozenDictionary<int, CompetenceOverride> overridesByNumber;
 
-    private CompetenceTable(CompetenceFile file, OwnLayer own)
+    private CompetenceTable(CompetenceFile file, OwnLayer overrides)
     {
         this.file = file;
-        this.own = own;
-        overridesByNumber = own
+        this.overrides = overrides;
+        overridesByNumber = overrides
             .Entries.Where(entry => entry is { Kind: CompetenceOverride.Kind, Content: not null })
             .ToFrozenDictionary(entry => entry.Number, entry => CompetenceOverride.Read(entry.Content!.Value));
         Matters =
         [
             .. file.Matters,
-            .. own.Keys(CompetenceOverride.Kind)
+            .. overrides
+                .Keys(CompetenceOverride.Kind)
                 .Where(key => file.Matters.All(matter => matter.Id != key))
                 .Select(CustomMatter),
         ];
@@ -77,10 +78,12 @@ public sealed class CompetenceTable
 
     /// <summary>Returns the rows to search for a matter, in order. The first matching row applies.</summary>
     private IEnumerable<CompetenceRow> RowsOf(string matter, DateOnly on) =>
-        own.At(CompetenceOverride.Kind, matter, on) is { } entry ? overridesByNumber[entry.Number].Rows : file.Rows;
+        overrides.At(CompetenceOverride.Kind, matter, on) is { } entry
+            ? overridesByNumber[entry.Number].Rows
+            : file.Rows;
 
     private Matter CustomMatter(string key) =>
-        own.Standing(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
+        overrides.Standing(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
         && overridesByNumber[last.Number] is { Vi: { } name } named
             ? new(key, name, named.En ?? name)
             : new(key, key, key);
@@ -121,7 +124,7 @@ public sealed class CompetenceTable
         FindRow(matter, cell, on, directory, isTarget, termOf) switch
         {
             { Refused: { } refused } => throw new NotOpenedHere(new(refused.Vi, refused.En)),
-            { } row when Read(row, cell, on, directory) is { } found => found,
+            { } row when Resolve(row, cell, on, directory) is { } found => found,
             _ => throw new NobodyCompetent(directory.NameOf(cell), directory.LabelOf(cell).En, on),
         };
 
@@ -143,7 +146,7 @@ public sealed class CompetenceTable
         Func<string, Value>? termOf = null
     ) =>
         FindRow(matter, cell, on, directory, isTarget, termOf) is { Refused: null } row
-            ? Read(row, cell, on, directory)
+            ? Resolve(row, cell, on, directory)
             : null;
 
     /// <summary>Returns why no case of a matter may be opened for a person, or null if one may be opened.</summary>
@@ -168,7 +171,7 @@ public sealed class CompetenceTable
             .. (
                 on is { } date
                     ? RowsOf(matter, date)
-                    : [.. file.Rows, .. overridesByNumber.Values.SelectMany(own => own.Rows)]
+                    : [.. file.Rows, .. overridesByNumber.Values.SelectMany(entry => entry.Rows)]
             )
                 .Where(row =>
                     row.Refused is null && (on is { } day ? row.Holds(matter, day) : row.Matters.Contains(matter))
@@ -193,7 +196,7 @@ public sealed class CompetenceTable
     /// <summary>Returns the ids of the thresholds that votes on a matter must reach, on any day.</summary>
     public IEnumerable<string> RulesOf(string matter) =>
         file
-            .Rows.Concat(overridesByNumber.Values.SelectMany(own => own.Rows))
+            .Rows.Concat(overridesByNumber.Values.SelectMany(entry => entry.Rows))
             .Where(row => row.Matters.Contains(matter))
             .SelectMany(row => row.Named)
             .Select(party => party.Rule)
@@ -227,7 +230,7 @@ public sealed class CompetenceTable
         };
 
     /// <summary>Applies a row to a case. Returns null if the case's organisations have none of the bodies that the row names.</summary>
-    private static Competence? Read(
+    private static Competence? Resolve(
         CompetenceRow row,
         OrganisationId cell,
         DateOnly on,

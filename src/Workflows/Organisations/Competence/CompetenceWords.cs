@@ -74,21 +74,21 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             return string.Join(
                     "; ",
                     all.Select(party =>
-                        $"{Party(party, language)} ({Share(party, language)}) {DescribePowers(party.May!, language)}"
+                        $"{DescribeBody(party, language)} ({DescribeThreshold(party, language)}) {DescribePowers(party.May!, language)}"
                     )
                 )
                 .UpperFirst();
         var decides =
-            $"{Party(row.Decider!, language)} {language.Say("quyết định", "decides")} ({Share(row.Decider!, language)})";
+            $"{DescribeBody(row.Decider!, language)} {language.Say("quyết định", "decides")} ({DescribeThreshold(row.Decider!, language)})";
         return (
             row.Proposer is { } proposer
-                ? $"{Party(proposer, language)} {language.Say("đề nghị", "proposes")} ({Share(proposer, language)}), {decides}"
+                ? $"{DescribeBody(proposer, language)} {language.Say("đề nghị", "proposes")} ({DescribeThreshold(proposer, language)}), {decides}"
                 : decides
         ).UpperFirst();
     }
 
-    /// <summary>"ban thường vụ cấp trên trực tiếp"</summary>
-    private string Party(CompetentParty party, Language language)
+    /// <summary>Names a body with its level: "the standing committee at the next level up".</summary>
+    private string DescribeBody(CompetentParty party, Language language)
     {
         var of = party.Of == Places.Cell ? "" : " " + Levels.First(level => level.Id == party.Of).Of.In(language);
         var instead = party.OrElse is { } other
@@ -100,8 +100,8 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         return $"{language.Say("", "the ")}{bodies.LabelOf(party.Body).In(language).LowerFirst()}{of}{instead}";
     }
 
-    /// <summary>"trên 1/2"</summary>
-    private string Share(CompetentParty party, Language language) =>
+    /// <summary>Names the voting threshold: "more than 1/2".</summary>
+    private string DescribeThreshold(CompetentParty party, Language language) =>
         rules.TryAt(party.Rule, on, out var rule)
             ? rule.Short?.In(language) ?? language.Say(rule.Vi, rule.En)
             : party.Rule;

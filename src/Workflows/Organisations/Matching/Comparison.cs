@@ -65,7 +65,7 @@ public static class Comparison
     /// <summary>The fields that cases decide. A list does not change them by itself while a case about the person is open.</summary>
     private static readonly string[] DecidedByCases = [State, Cell, JoinDate, DecisionDate, OfficialDate];
 
-    /// <param name="personal">whether the list has the person's personal number</param>
+    /// <param name="personal">whether the list gives the person's national identity number</param>
     /// <param name="openCase">an open case about the person: "Công nhận đảng viên chính thức 2026-000123"</param>
     /// <param name="cellName">returns the name of a cell</param>
     /// <param name="probation">the length of probation in months</param>

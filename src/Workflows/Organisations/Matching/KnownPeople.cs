@@ -4,7 +4,7 @@ namespace Procedures.Organisations.Matching;
 /// The keys by which a person is found. Numbers and names are hashes, so a province needs little memory and no number can be read back. 0
 /// means unknown.
 /// </summary>
-/// <param name="Personal">hash of the personal number</param>
+/// <param name="Personal">hash of the national identity number</param>
 /// <param name="Card">hash of the member card's number</param>
 /// <param name="Number">hash of the member number (số lý lịch)</param>
 /// <param name="Name">hash of the name with diacritics, ignoring case</param>
@@ -45,7 +45,7 @@ public readonly record struct FoundPerson(
 /// exactly one person decides: personal number, card number, member number, then name with date of birth and cell. A name alone is never
 /// enough.
 /// </summary>
-/// <param name="expected">how many people there will be</param>
+/// <param name="expected">the expected number of people, used to size the tables</param>
 public sealed class KnownPeople(int expected = 0)
 {
     private const int Personal = 1,
@@ -84,19 +84,19 @@ public sealed class KnownPeople(int expected = 0)
                 continue;
             var first = -1;
             var isAmbiguous = false;
-            foreach (var at in Chain(kind, key))
+            foreach (var index in Chain(kind, key))
             {
                 // two people may share this number: a different personal number means a different person
-                if (kind != Personal && Differ(entries[at].Personal, keys.Personal))
+                if (kind != Personal && Differ(entries[index].Personal, keys.Personal))
                     continue;
                 if (first >= 0)
                 {
                     isAmbiguous = true;
-                    (several ??= [first]).Add(at);
+                    (several ??= [first]).Add(index);
                 }
                 else
                 {
-                    first = at;
+                    first = index;
                 }
             }
             if (first >= 0 && !isAmbiguous)
@@ -109,9 +109,9 @@ public sealed class KnownPeople(int expected = 0)
 
         List<int> exact = [],
             near = [];
-        foreach (var at in Chain(Plain, keys.Plain))
+        foreach (var index in Chain(Plain, keys.Plain))
         {
-            var entry = entries[at];
+            var entry = entries[index];
             if (
                 entry.Born < 0
                 || !born.Agrees(new KnownDay(DateOnly.FromDayNumber(entry.Born), entry.Part))
@@ -121,10 +121,10 @@ public sealed class KnownPeople(int expected = 0)
             var sameName = entry.Name == keys.Name;
             var sameCell = cells.Contains(new OrganisationId(entry.Cell));
             if (sameName && sameCell)
-                exact.Add(at);
+                exact.Add(index);
             // two new people with the same name and date of birth in different cells are different people
             else if ((sameName || sameCell) && entry.Line == 0)
-                near.Add(at);
+                near.Add(index);
         }
         if (exact.Count == 1)
             return CertainMatch(line, exact[0], FoundBy.Name);
@@ -149,22 +149,22 @@ public sealed class KnownPeople(int expected = 0)
 
     private static bool Differ(long a, long b) => a != 0 && b != 0 && a != b;
 
-    private FoundPerson CertainMatch(int line, int at, FoundBy by)
+    private FoundPerson CertainMatch(int line, int index, FoundBy by)
     {
-        var entry = entries[at];
+        var entry = entries[index];
         if (entry.Line == 0)
-            entries[at] = entry with { Line = line };
+            entries[index] = entry with { Line = line };
         return new(by, new PersonId(entry.Person), entry.Line, []);
     }
 
     private FoundPerson UncertainMatch(FoundBy by, List<int> indexes)
     {
-        foreach (var at in indexes)
-            entries[at] = entries[at] with { Guessed = true };
+        foreach (var index in indexes)
+            entries[index] = entries[index] with { Guessed = true };
         ImmutableArray<PersonId> people =
         [
             .. indexes
-                .Select(at => entries[at])
+                .Select(index => entries[index])
                 .Where(entry => entry.Person != 0)
                 .Select(entry => new PersonId(entry.Person))
                 .Distinct(),
@@ -184,26 +184,30 @@ public sealed class KnownPeople(int expected = 0)
                 Part = keys.Born?.Part ?? default,
             }
         );
-        var at = entries.Count - 1;
-        Link(Personal, keys.Personal, at);
-        Link(Card, keys.Card, at);
-        Link(Number, keys.Number, at);
-        Link(Plain, keys.Plain, at);
+        var index = entries.Count - 1;
+        Link(Personal, keys.Personal, index);
+        Link(Card, keys.Card, index);
+        Link(Number, keys.Number, index);
+        Link(Plain, keys.Plain, index);
     }
 
-    private void Link(int kind, long key, int at)
+    private void Link(int kind, long key, int index)
     {
         if (key == 0)
             return;
         var salted = Salted(kind, key);
-        links.Add(new(at, heads.TryGetValue(salted, out var next) ? next : -1));
+        links.Add(new(index, heads.TryGetValue(salted, out var next) ? next : -1));
         heads[salted] = links.Count - 1;
     }
 
     private IEnumerable<int> Chain(int kind, long key)
     {
-        for (var at = heads.TryGetValue(Salted(kind, key), out var head) ? head : -1; at >= 0; at = links[at].Next)
-            yield return links[at].Entry;
+        for (
+            var index = heads.TryGetValue(Salted(kind, key), out var head) ? head : -1;
+            index >= 0;
+            index = links[index].Next
+        )
+            yield return links[index].Entry;
     }
 
     private static long Salted(int kind, long key) => unchecked(key * 31 + kind);
@@ -216,9 +220,11 @@ public sealed class KnownPeople(int expected = 0)
         public long Personal { get; init; }
         public int Person { get; init; }
         public int Cell { get; init; }
+
+        /// <summary>The day number of the date of birth; -1 if it is unknown.</summary>
         public int Born { get; init; }
 
-        /// <summary>The line that refers to this person.</summary>
+        /// <summary>The line that refers to this person; 0 if none does.</summary>
         public int Line { get; init; }
         public KnownPart Part { get; init; }
         public bool Member { get; init; }

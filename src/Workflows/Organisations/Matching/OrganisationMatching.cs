@@ -23,6 +23,10 @@ public sealed class OrganisationMatching
         Founded = "founded",
         Parent = "parent";
 
+    private const int MaxParentDepth = 10;
+    private const int MaxCycleLength = 20;
+    private const string PlaceholderProvinceCode = "000";
+
     private readonly IReadOnlyList<ListedOrganisation> lines;
     private readonly OrganisationDirectory directory;
     private readonly DateOnly from;
@@ -47,8 +51,8 @@ public sealed class OrganisationMatching
         this.directory = directory;
         this.from = from;
         this.now = now;
-        for (var at = 0; at < lines.Count; at++)
-            lineOf.TryAdd(lines[at].Code, at);
+        for (var index = 0; index < lines.Count; index++)
+            lineOf.TryAdd(lines[index].Code, index);
         Organisation[] existing =
         [
             .. directory.All.Where(organisation => organisation.Dissolved is not { } end || end >= from),
@@ -74,25 +78,28 @@ public sealed class OrganisationMatching
     {
         var seen = new Dictionary<OrganisationId, int>();
         var results = ImmutableArray.CreateBuilder<MatchedOrganisation>(lines.Count);
-        for (var at = 0; at < lines.Count; at++)
+        for (var index = 0; index < lines.Count; index++)
         {
-            Resolve(at, 0);
-            var (id, known, fault) = matches[at];
+            Resolve(index, 0);
+            var (id, known, fault) = matches[index];
             if (fault is not null || id is not { } found)
                 results.Add(Rejected(fault));
-            else if (!seen.TryAdd(found, at))
+            else if (!seen.TryAdd(found, index))
                 results.Add(
                     Rejected(
-                        new($"“{lines[at].Name}” có hai lần trong tệp.", $"“{lines[at].Name}” is in the file twice.")
+                        new(
+                            $"“{lines[index].Name}” có hai lần trong tệp.",
+                            $"“{lines[index].Name}” is in the file twice."
+                        )
                     )
                 );
             else
                 results.Add(
                     known
-                        ? Compare(lines[at], directory.Get(found), ParentOf(at))
+                        ? Compare(lines[index], directory.Get(found), ParentOf(index))
                         : new(
                             RowState.New,
-                            lines[at].Begin(found, ParentOf(at)!.Value, directory.Get(directory.Root).Founded),
+                            lines[index].Begin(found, ParentOf(index)!.Value, directory.Get(directory.Root).Founded),
                             []
                         )
                 );
@@ -101,33 +108,33 @@ public sealed class OrganisationMatching
     }
 
     /// <summary>Finds the organisation of a line, known or new. Its parent is resolved first.</summary>
-    private void Resolve(int at, int depth)
+    private void Resolve(int index, int depth)
     {
-        if (matches[at].Id is not null || matches[at].Fault is not null)
+        if (matches[index].Id is not null || matches[index].Fault is not null)
             return;
-        var line = lines[at];
-        if (depth > 10)
-            matches[at] = Unmatched(
+        var line = lines[index];
+        if (depth > MaxParentDepth)
+            matches[index] = Unmatched(
                 $"{line.Name} nằm trong chính nó.",
                 $"{line.Name} cannot be subordinate to itself."
             );
         else if (!line.Provisional && byCode.TryGetValue(line.Code, out var found))
-            matches[at] = (found, true, null);
+            matches[index] = (found, true, null);
         else if (line.Type == OrganisationTypes.Province)
-            matches[at] = Province(line);
+            matches[index] = Province(line);
         else if (line.Parent is { } parent && !lineOf.ContainsKey(parent) && !byCode.ContainsKey(parent))
-            matches[at] = Unmatched(
+            matches[index] = Unmatched(
                 $"Không có tổ chức cấp trên mã {parent}.",
                 $"There is no parent organisation with the code {parent}."
             );
         else
         {
-            if (line.Parent is { } other && lineOf.TryGetValue(other, out var above) && above != at)
+            if (line.Parent is { } other && lineOf.TryGetValue(other, out var above) && above != index)
             {
                 Resolve(above, depth + 1);
                 if (matches[above].Fault is not null)
                 {
-                    matches[at] = Unmatched(
+                    matches[index] = Unmatched(
                         $"Dòng của tổ chức cấp trên ({lines[above].Name}) chưa dùng được.",
                         $"The row for the parent organisation ({lines[above].Name}) cannot be used."
                     );
@@ -136,10 +143,10 @@ public sealed class OrganisationMatching
             }
             OrganisationId[] named =
             [
-                .. byName[(ParentOf(at)!.Value, SameWords.Of(line.Name))]
+                .. byName[(ParentOf(index)!.Value, SameWords.Of(line.Name))]
                     .Where(organisation => line.Provisional || !matchedByCode.Contains(organisation)),
             ];
-            matches[at] =
+            matches[index] =
                 named.Length == 1 ? (named[0], true, null)
                 : named.Length > 1
                     ? Unmatched(
@@ -159,7 +166,11 @@ public sealed class OrganisationMatching
     private (OrganisationId?, bool, Text?) Province(ListedOrganisation line)
     {
         var root = directory.Get(directory.Root);
-        return root.Code == "000" || root.ProvisionalCode || line.Provisional || SameWords.Are(root.Name, line.Name)
+        return
+            root.Code == PlaceholderProvinceCode
+            || root.ProvisionalCode
+            || line.Provisional
+            || SameWords.Are(root.Name, line.Name)
             ? (root.Id, true, null)
             : Unmatched(
                 $"Hệ thống này là của {root.Name}; mỗi hệ thống có một đảng bộ tỉnh.",
@@ -168,14 +179,14 @@ public sealed class OrganisationMatching
     }
 
     /// <summary>Returns the parent for a line. A new organisation without one goes under the province. Null for the province itself.</summary>
-    private OrganisationId? ParentOf(int at)
+    private OrganisationId? ParentOf(int index)
     {
-        var line = lines[at];
-        if (matches[at].Id == directory.Root || line.Type == OrganisationTypes.Province)
+        var line = lines[index];
+        if (matches[index].Id == directory.Root || line.Type == OrganisationTypes.Province)
             return null;
         if (line.Parent is not { } parent)
-            return matches[at] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
-        return lineOf.TryGetValue(parent, out var above) && above != at && matches[above].Id is { } placed ? placed
+            return matches[index] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
+        return lineOf.TryGetValue(parent, out var above) && above != index && matches[above].Id is { } placed ? placed
             : byCode.TryGetValue(parent, out var id) ? id
             : directory.Root;
     }
@@ -209,8 +220,8 @@ public sealed class OrganisationMatching
             yield return new(Area, was.Area, now.Area);
         if (was.Founded != now.Founded)
             yield return new(Founded, was.Founded.Print(), now.Founded.Print());
-        if (FlagsOf(was) is var flags && FlagsOf(now) is var then && flags != then)
-            yield return new(Flags, flags, then);
+        if (FlagsOf(was) is var flags && FlagsOf(now) is var newFlags && flags != newFlags)
+            yield return new(Flags, flags, newFlags);
     }
 
     private string? FlagsOf(Organisation organisation) =>
@@ -227,25 +238,25 @@ public sealed class OrganisationMatching
                 organisation => organisation.Organisation!.Id,
                 organisation => organisation.Organisation!.Parents.RowAt(from)?.Value
             );
-        for (var at = 0; at < results.Count; at++)
+        for (var index = 0; index < results.Count; index++)
         {
-            if (results[at] is not { State: RowState.Changed, Organisation: { } moved })
+            if (results[index] is not { State: RowState.Changed, Organisation: { } moved })
                 continue;
             var above = parents[moved.Id];
-            for (var steps = 0; above is { } up && steps < 20; steps++)
+            for (var steps = 0; above is { } ancestor && steps < MaxCycleLength; steps++)
             {
-                if (up == moved.Id)
+                if (ancestor == moved.Id)
                 {
-                    results[at] = Rejected(
+                    results[index] = Rejected(
                         new($"{moved.Name} nằm trong chính nó.", $"{moved.Name} cannot be subordinate to itself.")
                     );
                     parents[moved.Id] = directory.ParentAt(moved.Id, from);
                     break;
                 }
                 above =
-                    parents.TryGetValue(up, out var listed) ? listed
-                    : directory.Find(up) is null ? null
-                    : directory.ParentAt(up, from);
+                    parents.TryGetValue(ancestor, out var listed) ? listed
+                    : directory.Find(ancestor) is null ? null
+                    : directory.ParentAt(ancestor, from);
             }
         }
         return results.ToImmutable();

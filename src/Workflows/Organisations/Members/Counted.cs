@@ -1,21 +1,21 @@
 namespace Procedures.Organisations;
 
-/// <summary>Checks that exactly one cell counts a member on each day of the membership.</summary>
+/// <summary>Finds dates on which a member belongs to no existing cell.</summary>
 public static class Counted
 {
     /// <summary>The first day up to today on which no cell counts a member; null when there is none.</summary>
     /// <param name="rows">the member's history, in the order in which it was written</param>
     public static DateOnly? FirstDayWithout(IReadOnlyList<MemberRow> rows, OrganisationDirectory directory, Instant now)
     {
-        DateOnly? counted = null;
+        DateOnly? countedUntil = null;
         foreach (var (record, from, to) in MemberHistory.Known(rows, now))
         {
             if (from > now.Day)
                 break;
             // a gap in the history between two periods of membership
-            if (record.IsMember && counted is { } last && last.AddDays(1) < from)
+            if (record.IsMember && countedUntil is { } last && last.AddDays(1) < from)
                 return last.AddDays(1);
-            counted = record.IsMember ? to ?? now.Day : null;
+            countedUntil = record.IsMember ? to ?? now.Day : null;
             if (
                 record.IsMember
                 && WithoutCell(record.Cell, from, to < now.Day ? to.Value : now.Day, directory) is { } day

@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Procedures.Organisations;
 
-/// <summary>Dân tộc, by the ids that the forms use. A value that is not listed (an imported spelling) is shown unchanged.</summary>
+/// <summary>The ethnic groups (dân tộc), by the ids that the forms use. A value that is not listed (an imported spelling) is shown unchanged.</summary>
 public static class Ethnicities
 {
     private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>

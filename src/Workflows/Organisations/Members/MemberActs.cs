@@ -56,7 +56,10 @@ public static class MemberActs
         MemberStates.AdmissionCancelled,
     ];
 
-    /// <summary>An act with a past day must be possible on that day and on every later one.</summary>
+    /// <summary>
+    /// Validates a manual change and returns its rows. A backdated change must be valid on its date and on all later
+    /// dates.
+    /// </summary>
     public static MemberDecision Decide(MemberAct act, MemberFacts facts)
     {
         if (Remarks.TooLongIn(act) is { } tooLong)

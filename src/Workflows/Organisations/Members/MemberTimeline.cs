@@ -1,6 +1,6 @@
 namespace Procedures.Organisations;
 
-/// <summary>Days on which a person's record stays the same, both included.</summary>
+/// <summary>A range of dates, both included, in which a person's record does not change.</summary>
 internal sealed record MemberStretch(MemberRecord Record, DateOnly From, DateOnly? To);
 
 /// <summary>

@@ -12,7 +12,7 @@ public static class NameOrder
     private const char Breve = '\u0306',
         Circumflex = '\u0302',
         Horn = '\u031B';
-    private const string Tones = "\u0300\u0309\u0303\u0301\u0323"; // huyền, hỏi, ngã, sắc, nặng
+    private const string Tones = "\u0300\u0309\u0303\u0301\u0323"; // the five tone marks, in dictionary order
 
     // a few hundred words make up most names
     private static readonly Recent<string, string> Keys = new(2_048, Key);

@@ -1,6 +1,6 @@
 namespace Procedures.Organisations;
 
-/// <summary>In how many of the units that would run a procedure somebody holds a post.</summary>
+/// <summary>Counts the cells for which a post is vacant.</summary>
 /// <param name="Units">cells for which the place exists</param>
 /// <param name="Without">
 /// cells for which nobody holds the post there or stands in for its holder, so that somebody else enters the work on behalf

@@ -70,7 +70,7 @@ public enum PostRight
     Administer,
 }
 
-/// <summary>A body that meets and votes, or sits.</summary>
+/// <summary>A kind of body, such as a standing committee.</summary>
 /// <param name="At">types of organisation that have it</param>
 /// <param name="Drawn">a procedure may name this body; other bodies are named only by the competence table</param>
 /// <param name="Committee">its members belong to the organisation's committee</param>

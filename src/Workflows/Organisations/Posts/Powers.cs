@@ -27,7 +27,7 @@ public sealed record Powers(Power? WithAll, ImmutableSortedDictionary<string, Po
 
     public static Powers With(Power all) => new(all, None);
 
-    /// <summary>Null: the grade is not on its ballot.</summary>
+    /// <summary>Returns the body's power over a grade, or null if the grade is not on its ballot.</summary>
     public Power? Over(string grade) => WithAll ?? (ByGrade.TryGetValue(grade, out var power) ? power : null);
 }
 
@@ -37,7 +37,7 @@ internal sealed class PowersJson : JsonConverter<Powers>
     public override Powers Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         if (reader.TokenType == JsonTokenType.String)
-            return Powers.With(Word(ref reader));
+            return Powers.With(ReadPower(ref reader));
         if (reader.TokenType != JsonTokenType.StartObject)
             throw new JsonException("'may' must be propose or decide, either overall or for each grade.");
         var byGrade = ImmutableSortedDictionary.CreateBuilder<string, Power>(StringComparer.Ordinal);
@@ -45,12 +45,12 @@ internal sealed class PowersJson : JsonConverter<Powers>
         {
             var grade = reader.GetString()!;
             reader.Read();
-            byGrade[grade] = Word(ref reader);
+            byGrade[grade] = ReadPower(ref reader);
         }
         return new(null, byGrade.ToImmutable());
     }
 
-    private static Power Word(ref Utf8JsonReader reader) =>
+    private static Power ReadPower(ref Utf8JsonReader reader) =>
         (reader.TokenType == JsonTokenType.String ? reader.GetString() : null) switch
         {
             "propose" => Power.Propose,

@@ -36,7 +36,7 @@ public static class Sanctions
     public static bool IsInForce(RegisterRecord sanction, DateOnly on) =>
         sanction.Counts && sanction.From <= on && !(sanction.To < on);
 
-    /// <summary>The day of the decision, from which the bars run.</summary>
+    /// <summary>The date of the decision, from which the bars on posts and badges are counted.</summary>
     public static DateOnly DecidedOn(RegisterRecord sanction) =>
         Value.At(sanction.Data, "signedOn").Day ?? sanction.From;
 

@@ -42,7 +42,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                         Required = true,
                         Options = ScoringMethods(current),
                     },
-                    .. Worth(current),
+                    .. ScaleFields(current),
                     RowIdentity.Field(
                         (current?.Criteria ?? []).Select(criterion => (criterion.Id, criterion.Name)),
                         "Là tiêu chí nào trước đây",
@@ -54,13 +54,16 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
 
     private static ImmutableArray<FieldOption> ScoringMethods(CriteriaRule? current)
     {
-        var typed = Options((Points, new("cho điểm", "points")), (Met, new("đạt hoặc không đạt", "pass or fail")));
+        var manualMethods = Options(
+            (Points, new("cho điểm", "points")),
+            (Met, new("đạt hoặc không đạt", "pass or fail"))
+        );
         return current is not null && current.Criteria.Any(criterion => criterion.By == CriterionKind.Computed)
-            ? [.. typed, new(Computed, new("hệ thống tự tính", "calculated"))]
-            : typed;
+            ? [.. manualMethods, new(Computed, new("hệ thống tự tính", "calculated"))]
+            : manualMethods;
     }
 
-    private static ImmutableArray<Field> Worth(CriteriaRule? current) =>
+    private static ImmutableArray<Field> ScaleFields(CriteriaRule? current) =>
         current is null || current.Criteria.All(criterion => criterion.Worth.IsEmpty)
             ? []
             :

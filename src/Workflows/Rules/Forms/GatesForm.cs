@@ -93,7 +93,9 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     ["vi"] = gate.Vi,
                     ["blocks"] = new JsonArray([.. gate.Blocks.Select(id => JsonValue.Create(id))]),
                     ["unless"] = gate.Id,
-                    ["limit"] = Numbers(gate.Unless.ToJson()) is [var only] ? only["value"]!.DeepClone() : null,
+                    ["limit"] = NumericComparisons(gate.Unless.ToJson()) is [var only]
+                        ? only["value"]!.DeepClone()
+                        : null,
                     [RowIdentity.Was] = gate.Id,
                 }),
             ]),
@@ -126,10 +128,10 @@ internal sealed class GatesForm : RuleForm<GatesRule>
     private static Condition WithLimit(Condition unless, RuleInput row)
     {
         var json = unless.ToJson();
-        var numbers = Numbers(json);
+        var comparisons = NumericComparisons(json);
         if (!row.Has("limit"))
             return unless;
-        if (numbers is not [var only])
+        if (comparisons is not [var only])
             throw row.ErrorAt(
                 "limit",
                 "Điều kiện này không có con số để đổi; đề nghị để trống.",
@@ -142,14 +144,14 @@ internal sealed class GatesForm : RuleForm<GatesRule>
     }
 
     /// <summary>Finds all comparisons with a number in a condition, at any depth.</summary>
-    private static JsonObject[] Numbers(JsonNode? node) =>
+    private static JsonObject[] NumericComparisons(JsonNode? node) =>
         node switch
         {
             JsonObject row when row["op"] is not null => row["value"]?.GetValueKind() == JsonValueKind.Number
                 ? [row]
                 : [],
-            JsonObject group => [.. group.SelectMany(inside => Numbers(inside.Value))],
-            JsonArray list => [.. list.SelectMany(Numbers)],
+            JsonObject group => [.. group.SelectMany(inside => NumericComparisons(inside.Value))],
+            JsonArray list => [.. list.SelectMany(NumericComparisons)],
             _ => [],
         };
 }

@@ -51,7 +51,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                     new("to", FieldType.MultiChoice, new("Nhắc", "To"))
                     {
                         Required = true,
-                        Options = To(current, context),
+                        Options = RecipientOptions(current, context),
                     },
                     new(
                         "every",
@@ -79,7 +79,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
             },
         ];
 
-    private static ImmutableArray<FieldOption> To(LadderRule? current, RuleFormContext context) =>
+    private static ImmutableArray<FieldOption> RecipientOptions(LadderRule? current, RuleFormContext context) =>
         [
             .. new[] { "handler", "head", Roles.Helper }.Select(who => new FieldOption(
                 who,

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>"30 ngày làm việc".</summary>
+/// <summary>The form for a duration, such as 30 working days.</summary>
 internal sealed class DurationForm : RuleForm<DurationRule>
 {
     public override Text Name => new("Thời hạn", "Time limit");
@@ -56,7 +56,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
         );
 }
 
-/// <summary>"3 lần".</summary>
+/// <summary>The form for a whole number.</summary>
 internal sealed class CountForm : RuleForm<CountRule>
 {
     public override Text Name => new("Một số", "Number");
@@ -78,7 +78,7 @@ internal sealed class CountForm : RuleForm<CountRule>
         new(typed.Whole("count")) { Min = current?.Min, Max = current?.Max };
 }
 
-/// <summary>Có hoặc không.</summary>
+/// <summary>The form for a rule that is switched on or off.</summary>
 internal sealed class FlagForm : RuleForm<FlagRule>
 {
     public override Text Name => new("Có hoặc không", "Yes or no");
@@ -91,7 +91,7 @@ internal sealed class FlagForm : RuleForm<FlagRule>
     protected override FlagRule Read(RuleInput typed, FlagRule? current) => new(typed.IsYes("on"));
 }
 
-/// <summary>From which date of a case something runs.</summary>
+/// <summary>The form that chooses the date of a case from which something is counted.</summary>
 internal sealed class DateForm : RuleForm<DateRule>
 {
     public override Text Name => new("Tính từ ngày nào", "Start date");

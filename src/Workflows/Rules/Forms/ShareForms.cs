@@ -3,7 +3,7 @@ using Procedures.Votes;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>"ít nhất 2/3 …".</summary>
+/// <summary>The form for a threshold, such as at least 2/3 of the members.</summary>
 internal sealed class ThresholdForm : RuleForm<ThresholdRule>
 {
     private const string AtLeast = "at-least",
@@ -82,7 +82,7 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
     }
 }
 
-/// <summary>"nhiều nhất 3/10 …".</summary>
+/// <summary>The form for a cap, such as at most 3/10 of the seats.</summary>
 internal sealed class CapForm : RuleForm<CapRule>
 {
     public override Text Name => new("Mức tối đa theo tỷ lệ", "Proportional limit");

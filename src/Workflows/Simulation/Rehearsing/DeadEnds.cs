@@ -5,8 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Simulation;
 
 /// <summary>
-/// Tells a proven dead end from a mere stop. A proof rests only on the workflow and on what people have entered. It never rests on the
-/// register, the day, or the rehearsal's failure to invent a fitting value.
+/// Decides whether a stopped test case is a proven dead end. The proof uses only the workflow and the entered values.
+/// It never depends on the register, the date, or the rehearsal's failure to invent a valid value.
 /// </summary>
 internal sealed class DeadEnds(Walk walk)
 {
@@ -22,8 +22,8 @@ internal sealed class DeadEnds(Walk walk)
         var node = Definition[token.Node];
         var fault = walk.Case.Events.OfType<TokenFaulted>().Last(faulted => faulted.Token == token.Id);
         var lacking = Definition.Expand(fault.Lacking?.SelectMany(term => term.References) ?? []);
-        var own = node as HumanStep;
-        var fields = lacking.Select(path => Definition.FieldAt(path, own)).ToArray();
+        var currentStep = node as HumanStep;
+        var fields = lacking.Select(path => Definition.FieldAt(path, currentStep)).ToArray();
         if (!fields.All(IsTyped) || fields.FirstOrDefault(IsEmpty) is not var (step, field))
             return Stop(node, new(fault.Reason, fault.English));
 
@@ -48,7 +48,7 @@ internal sealed class DeadEnds(Walk walk)
             return Stop(step, refusal);
         if (
             step.Outcomes.All(FormReader.RequiresCompleteForm)
-            && step.Fields.Except(step.OwnFields).FirstOrDefault(HasNoAnswer) is { } field
+            && step.Fields.Except(step.OwnFields).FirstOrDefault(HasNoValidValue) is { } field
         )
         {
             Text why = new(
@@ -82,7 +82,7 @@ internal sealed class DeadEnds(Walk walk)
             .SelectMany(branch => branch.Uses.OfType<LookUse>())
             .SelectMany(use => use.References)
             .Any(path => path.IsRule);
-        if (readsRules || !causes.All(path => IsSettled(path, ahead)))
+        if (readsRules || !causes.All(path => CanNoLongerChange(path, ahead)))
             return null;
         Text why = new(
             "Hồ sơ cứ quay lại đây mãi, vì không bước nào trong vòng lặp đổi được câu trả lời. Đề nghị xem lại điều kiện.",
@@ -149,11 +149,11 @@ internal sealed class DeadEnds(Walk walk)
             .Append(outcome.When)
             .OfType<Condition>()
             .Where(condition => !condition.References.Any(path => path.IsRule))
-            .Where(condition => Definition.Expand(condition.References).All(path => IsSettled(path, [step.Id])))
+            .Where(condition => Definition.Expand(condition.References).All(path => CanNoLongerChange(path, [step.Id])))
             .FirstOrDefault(condition => !walk.Province.Evaluate(walk.Case, run => condition.Holds(run.Values())));
     }
 
-    private bool IsSettled(Reference path, HashSet<string> stepsAhead) =>
+    private bool CanNoLongerChange(Reference path, HashSet<string> stepsAhead) =>
         Definition.FieldAt(path) is { } found && IsTyped(found) && !stepsAhead.Contains(found.Step.Id);
 
     private bool IsEmpty((HumanStep Step, Field Field)? found) =>
@@ -163,7 +163,7 @@ internal sealed class DeadEnds(Walk walk)
     private static bool IsTyped((HumanStep Step, Field Field)? found) =>
         found?.Field is { Prefill: null, ReadOnly: false, IsFedByKind: false };
 
-    private static bool HasNoAnswer(Field field) =>
+    private static bool HasNoValidValue(Field field) =>
         field is { Required: true, ShownWhen: null, ReadOnly: false, IsFedByKind: false }
         && (
             field is { Type: FieldType.Choice or FieldType.MultiChoice, Options.IsEmpty: true, OptionsFrom: null }

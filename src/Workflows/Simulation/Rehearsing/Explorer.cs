@@ -5,8 +5,8 @@ using Procedures.Running;
 namespace Procedures.Simulation;
 
 /// <summary>
-/// Takes a case along the usual path, then returns to each step and takes its other turns (the other things that people can do). It follows each turn to an end, or to a
-/// position where it has been before. It does not try every combination of turns.
+/// Runs a case along the main path, then returns to each step and tries its other turns (the other things that people
+/// can do). It follows each turn to an end, or to a position that it has seen. It does not try every combination.
 /// </summary>
 internal sealed class Explorer(Definition definition, CancellationToken cancel)
 {
@@ -20,10 +20,10 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     private static readonly int[] DaysToWait = [10, 45, 400];
 
     private readonly PossibleTurns turns = new(definition);
-    private readonly Queue<(Walk From, Turn Turn)> forks = [];
+    private readonly Queue<(Walk From, Turn Turn)> pendingTurns = [];
     private readonly Dictionary<string, int> attempts = [];
     private readonly HashSet<string> playedTurns = [];
-    private readonly HashSet<string> forms = [];
+    private readonly HashSet<string> plannedForms = [];
     private readonly HashSet<string> positions = [];
     private readonly List<(Walk At, RehearsalFinding Finding)> stops = [];
 
@@ -36,15 +36,17 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     /// <summary>Returns every moment that the case reaches, as it reaches it.</summary>
     public IEnumerable<Walk> From(Walk start)
     {
-        for (var walk = start; walk is not null && !IsCutShort; walk = Continue(walk) ?? TakeFork())
+        for (var walk = start; walk is not null && !IsCutShort; walk = Continue(walk) ?? TakePendingTurn())
             yield return walk;
     }
 
-    private Walk? TakeFork()
+    private Walk? TakePendingTurn()
     {
-        while (!IsCutShort && forks.TryDequeue(out var fork))
+        while (!IsCutShort && pendingTurns.TryDequeue(out var pending))
         {
-            if (!playedTurns.Contains(fork.Turn.Name) && Take(fork.From, fork.Turn) is { Failure: null } turned)
+            if (
+                !playedTurns.Contains(pending.Turn.Name) && Take(pending.From, pending.Turn) is { Failure: null } turned
+            )
                 return turned;
         }
         return null;
@@ -79,7 +81,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     private Walk? Complete(Walk walk, WorkItem item)
     {
         Plan(walk, turns.Outcomes(walk, item).Concat(turns.Lateness(walk, item)));
-        if (forms.Add($"{item.Step}/{item.Part}"))
+        if (plannedForms.Add($"{item.Step}/{item.Part}"))
             Plan(walk, turns.Counts(walk, item).Concat(turns.Answers(walk, item)));
         var usual = PossibleTurns.Usual(item);
         // a check may demand a field that the form calls optional
@@ -116,7 +118,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     private void PlanInterrupts(Walk walk)
     {
         var untried = definition.Interrupts.Where(interrupt =>
-            interrupt is { GoTo: not null, Command: not "move" } && IsWanted(interrupt.Id)
+            interrupt is { GoTo: not null, Command: not "move" } && IsWorthTrying(interrupt.Id)
         );
         try
         {
@@ -130,14 +132,15 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
 
     private void Plan(Walk walk, IEnumerable<Turn> possible)
     {
-        foreach (var turn in possible.Where(turn => IsWanted(turn.Name)))
+        foreach (var turn in possible.Where(turn => IsWorthTrying(turn.Name)))
         {
             attempts[turn.Name] = attempts.GetValueOrDefault(turn.Name) + 1;
-            forks.Enqueue((walk, turn));
+            pendingTurns.Enqueue((walk, turn));
         }
     }
 
-    private bool IsWanted(string turn) => !playedTurns.Contains(turn) && attempts.GetValueOrDefault(turn) < MaxAttempts;
+    private bool IsWorthTrying(string turn) =>
+        !playedTurns.Contains(turn) && attempts.GetValueOrDefault(turn) < MaxAttempts;
 
     private Walk Take(Walk walk, Turn turn)
     {

@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>In the example of a count everybody comes and agrees. These are the other cases, in the short forms of a scenario.</summary>
+/// <summary>
+/// Alternative vote counts and attendances, in a scenario's shorthand. In the default example, everybody attends and
+/// agrees.
+/// </summary>
 internal static class OtherCounts
 {
     public static IEnumerable<JsonObject> At(HumanStep step, Offer offer)

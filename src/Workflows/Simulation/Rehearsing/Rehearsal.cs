@@ -10,16 +10,16 @@ namespace Procedures.Simulation;
 /// </summary>
 public sealed class Rehearsal
 {
-    private readonly Definition drawing;
+    private readonly Definition definition;
     private readonly List<RehearsalFinding> findings = [];
     private readonly List<PaperMoment> papers = [];
     private readonly HashSet<string> reached = [];
 
-    /// <param name="judge">may weaken a finding, given the moment of the case</param>
+    /// <param name="judge">may downgrade a dead end to a stop, given the case at that point</param>
     internal Rehearsal(Walk start, Func<Walk, RehearsalFinding, RehearsalFinding> judge, CancellationToken cancel)
     {
-        drawing = start.Case.Definition;
-        var explorer = new Explorer(drawing, cancel);
+        definition = start.Case.Definition;
+        var explorer = new Explorer(definition, cancel);
         foreach (var walk in explorer.From(start))
         foreach (var @event in walk.NewEvents)
             Record(walk, @event);
@@ -111,7 +111,7 @@ public sealed class Rehearsal
     private bool IsWorthReporting(Walk at, RehearsalFinding finding) =>
         finding.Kind == FindingKind.DeadEnd
         || at.Failure is null
-        || !reached.Contains($"{finding.Node}:{drawing[finding.Node].Ports[0]}");
+        || !reached.Contains($"{finding.Node}:{definition[finding.Node].Ports[0]}");
 
     private void Record(Walk walk, CaseEvent @event)
     {
@@ -122,11 +122,11 @@ public sealed class Rehearsal
                 break;
             case WorkItemCompleted done:
                 reached.Add($"{done.Step}:{done.Outcome}");
-                if (drawing.Papers.Any(paper => paper.IsOf(done.Step, done.Outcome)))
+                if (definition.Papers.Any(paper => paper.IsOf(done.Step, done.Outcome)))
                     papers.Add(new(done.Step, walk.Run, walk.Steps));
                 break;
             case NoticeSent { To.IsEmpty: true } notice
-                when drawing.Nodes.GetValueOrDefault(notice.Step) is { MailsTo.IsEmpty: false } node:
+                when definition.Nodes.GetValueOrDefault(notice.Step) is { MailsTo.IsEmpty: false } node:
                 Text sentence = new(
                     $"Thông báo “{node.Label.Vi}” không đến ai: người nhận để trống, không có ở nơi này hoặc chưa có tài khoản.",
                     $"The notice “{node.Label.En}” will not reach anyone: the recipient is not set, does not "

@@ -7,9 +7,9 @@ namespace Procedures.Simulation;
 /// <summary>Chooses where a workflow is rehearsed, and whom its case is about.</summary>
 public static class RehearsalPlaces
 {
-    private const int MostCells = 3;
+    private const int MaxCells = 3;
 
-    /// <summary>One cell for each chain of committees above it, the most common first. A cell with a secretary is preferred.</summary>
+    /// <summary>One cell for each of the three most common hierarchies. A cell with a secretary is preferred.</summary>
     public static ImmutableArray<OrganisationId> Cells(OrganisationDirectory tree, DateOnly today)
     {
         var kinds = tree
@@ -24,7 +24,7 @@ public static class RehearsalPlaces
         [
             .. kinds
                 .OrderByDescending(kind => kind.Count())
-                .Take(MostCells)
+                .Take(MaxCells)
                 .Select(kind => kind.FirstOrDefault(HasSecretary, kind.First())),
         ];
 

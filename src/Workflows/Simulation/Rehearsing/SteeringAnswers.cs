@@ -9,7 +9,7 @@ internal sealed class SteeringAnswers(Definition definition)
     private const int MaxPerCondition = 12;
 
     /// <summary>A larger number is not taken as a count of days or months.</summary>
-    private const int LongestSpan = 1_000;
+    private const int MaxDuration = 1_000;
 
     private readonly (HumanStep? At, Condition Condition)[] conditions =
     [
@@ -82,7 +82,7 @@ internal sealed class SteeringAnswers(Definition definition)
         if (limit.Day is { Year: > 1 and < 9999 } day)
             return [day.AddDays(-1), day, day.AddDays(1)];
         var direction = field.Future ? 1 : -1;
-        if (limit.Whole is not (>= 0 and < LongestSpan and var length))
+        if (limit.Whole is not (>= 0 and < MaxDuration and var length))
             return field.Future ? [today, today.AddYears(1)] : [today];
         return [today, today.AddDays(direction * (length + 1)), today.AddMonths(direction * (length + 1))];
     }

@@ -8,7 +8,7 @@ internal sealed record Walk(ScenarioRun Run, ImmutableList<ScenarioStep> Steps)
     /// <summary>A step that is done in parts may repeat a part. More rounds than this bring nothing new.</summary>
     private const int MaxParts = 6;
 
-    /// <summary>The unusual answers given so far. A later branch may depend on them.</summary>
+    /// <summary>Names the latest turn that gave unusual answers. A later branch may depend on them.</summary>
     public string Answers { get; init; } = "";
 
     /// <summary>The events that the last step caused.</summary>
