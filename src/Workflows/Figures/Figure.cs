@@ -119,7 +119,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         ),
         new(
             VillageHeads,
-            new("Trưởng thôn là đảng viên", "Village heads who are members"),
+            new("Trưởng thôn là đảng viên", "Village heads who are Party members"),
             new("trên tổng số thôn, làng, tổ dân phố", "of all villages and neighbourhoods")
         )
         {
@@ -128,7 +128,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         },
         new(
             VillageSecretaries,
-            new("Trưởng thôn là bí thư chi bộ", "Village heads who are secretaries"),
+            new("Trưởng thôn là bí thư chi bộ", "Village heads who are cell secretaries"),
             new("trên tổng số thôn, làng, tổ dân phố", "of all villages and neighbourhoods")
         )
         {
@@ -156,7 +156,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         )
         {
             IsFlow = true,
-            Counted = new("Đủ các kỳ", "All held"),
+            Counted = new("Đủ các kỳ", "All meetings held"),
             Missing = new("Chưa đủ", "Some missed"),
         },
         new(

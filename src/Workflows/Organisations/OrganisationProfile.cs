@@ -94,7 +94,7 @@ public sealed record OrganisationField(
         ),
         new(
             "symbol",
-            new("Ký hiệu văn bản", "Paper reference code"),
+            new("Ký hiệu văn bản", "Reference code on papers"),
             profile => profile.Symbol,
             (profile, from) => profile with { Symbol = from.Symbol }
         ),

@@ -159,7 +159,7 @@ public static class OwnFile
                 $"This version does not support the content type “{proposal.Kind}”."
             );
         if (proposal.To < proposal.From)
-            return new Text("Ngày cuối ở trước ngày đầu.", "The end date is before the start date.");
+            return new Text("Ngày cuối ở trước ngày đầu.", "The end date cannot be before the start date.");
         if (proposal.Content is { } content)
             return kind.Fault(proposal.Key, content, context);
         return context.Find(kind, proposal.Key) is null ? new Text("Ở đây không có mục này.", "Item not found.") : null;

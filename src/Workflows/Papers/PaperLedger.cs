@@ -154,7 +154,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public Text InAll()
     {
         if (Last == before)
-            return new("Sổ này chưa có số nào.", "This register has no entries.");
+            return new("Sổ này chưa có số nào.", "This book has no entries yet.");
         var count = Last - before;
         var first = before + 1;
         var vi = $"Sổ này có {count} số, từ {first:00} đến {Last:00}";

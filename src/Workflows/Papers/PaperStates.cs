@@ -41,7 +41,7 @@ public static class PaperStates
             Held => new("Giữ chỗ", "Reserved"),
             Cancelled => new("Đã hủy", "Cancelled"),
             Unused => new("Không dùng", "Not used"),
-            Lapsed => new("Hết hiệu lực", "No longer in force"),
+            Lapsed => new("Hết hiệu lực", "No longer valid"),
             _ => new(state),
         };
 }

@@ -35,7 +35,7 @@ public sealed record KindForm()
             if (look.Shown.Contains($"{part.Id}.{OrganisationKinds.Unsaid}"))
                 yield return new(
                     $"{part.Id}.{OrganisationKinds.Unsaid}",
-                    new("Chưa ghi loại hình", "Sector not recorded"),
+                    new("Chưa ghi loại hình", "Type not recorded"),
                     1
                 )
                 {

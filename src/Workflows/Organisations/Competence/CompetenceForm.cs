@@ -98,11 +98,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     Required = true,
                     Help = new("Số, ngày văn bản, điểm nào", "Number, date and article of the document"),
                 },
-                new(State, FieldType.Choice, new("Mức xác nhận", "Verification status"))
-                {
-                    Required = true,
-                    Options = States,
-                },
+                new(State, FieldType.Choice, new("Mức xác nhận", "Confidence")) { Required = true, Options = States },
             ],
         };
         return current is null
@@ -450,8 +446,8 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
 
     private static ImmutableArray<FieldOption> States { get; } =
     [
-        new("confirmed", new("Đã đọc văn bản", "Verified")),
+        new("confirmed", new("Đã đọc văn bản", "Confirmed")),
         new("reported", new("Đọc gián tiếp", "From a secondary source")),
-        new("assumed", new("Giả định, chờ văn bản", "Assumed, awaiting the regulation")),
+        new("assumed", new("Giả định, chờ văn bản", "Assumed until the document is issued")),
     ];
 }
