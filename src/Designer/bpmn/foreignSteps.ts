@@ -1,8 +1,8 @@
 import type { StepMapping } from '../elsa/stepMapping';
-import { joinMode } from '../elsa/stepMapping';
+import { forkBranches, joinMode } from '../elsa/stepMapping';
 import { Overdue } from '../model/kinds';
 import type { Text } from '../model/text';
-import { uniqueId, kebab, text } from '../model/text';
+import { kebab, text, uniqueId } from '../model/text';
 import { attributeOf, childOf, childrenOf, oneLine } from './xml';
 
 /** A flow that leaves a node, or an event on the node's edge. */
@@ -130,8 +130,7 @@ function join({ element, closesFork }: ForeignNode): StepMapping {
 
 export function fork(exits: readonly Exit[]): StepMapping {
   const ports = portsFor(exits);
-  const branches = { typeName: null, expression: { type: 'Object', value: JSON.stringify([...ports.values()]) } };
-  return { type: 'Elsa.FlowFork', own: { branches }, port: (flow) => ports.get(flow) ?? '' };
+  return { type: 'Elsa.FlowFork', own: forkBranches([...ports.values()]), port: (flow) => ports.get(flow) ?? '' };
 }
 
 function wait(event: Element): StepMapping {

@@ -18,7 +18,7 @@ export interface EditorActions {
 }
 
 /** What a card may ask. The object never changes, so that an edit redraws only the cards that differ. */
-export interface CardActions extends EditorActions {
+interface CardActions extends EditorActions {
   readonly unfold: (step: string, isUnfolded: boolean) => void;
   /** Highlights steps while the pointer is on a chip. */
   readonly point: (steps: readonly string[]) => void;

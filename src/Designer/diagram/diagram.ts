@@ -10,7 +10,7 @@ import type { Cell, Link } from './grid';
 import { gridOf } from './grid';
 import type { PathTree } from './paths';
 import type { Frame } from './routes';
-import { Anchor, Channel, Gutter, channelOf, routeOf } from './routes';
+import { Anchor, Channel, channelOf, Gutter, routeOf } from './routes';
 import { LineHeight, NameFont, widthOf, wrapped } from './text';
 
 /** The picture of a procedure, in pixels. See docs/developers/decisions/one-drawing.md. */
@@ -36,7 +36,7 @@ export interface Arrow {
   readonly points: readonly Point[];
 }
 
-export interface DiagramOptions {
+interface DiagramOptions {
   readonly width: number;
   readonly isUnfolded: (step: string) => boolean;
   readonly caption: Caption;

@@ -28,7 +28,7 @@ export interface Link {
   readonly to: Cell;
 }
 
-export interface Grid {
+interface Grid {
   readonly rows: readonly Row[];
   readonly links: readonly Link[];
 }

@@ -7,6 +7,11 @@ import { useSessionState } from './context';
 export function Banners({ saving, takeOver }: { readonly saving: Autosave; readonly takeOver: () => void }) {
   const save = useSessionState((state) => state.save);
   const lockedBy = useSessionState((state) => state.lockedBy);
+  const retry = (
+    <button type="button" className="button small" onClick={() => void saving.flush()}>
+      {t('Gửi lại', 'Retry')}
+    </button>
+  );
   return (
     <>
       {lockedBy !== undefined && (
@@ -40,9 +45,7 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
           >
             {t('Đăng nhập lại', 'Sign in again')}
           </a>
-          <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Retry')}
-          </button>
+          {retry}
         </div>
       )}
       {save.kind === 'offline' && (
@@ -54,9 +57,7 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
               'You are offline. You can keep editing: your changes are stored on this device and will be saved when you reconnect.',
             )}
           </span>
-          <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Retry')}
-          </button>
+          {retry}
         </div>
       )}
       {save.kind === 'refused' && (
@@ -65,9 +66,7 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
           <span>
             {save.sentences.join(' ') || t('Máy chủ không nhận bản nháp này.', 'The server rejected this draft.')}
           </span>
-          <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Retry')}
-          </button>
+          {retry}
         </div>
       )}
     </>

@@ -1,21 +1,19 @@
 import type { Catalogue } from '../api/vocabulary';
-import { plural } from '../model/text';
-import { graphOf, layout } from '../positions/layout';
+import type { Edit } from '../model/edits';
 import {
   add,
   addAfter,
-  freePositionNear,
   connect,
   copied,
   describeStep,
   disconnect,
+  freePositionNear,
   insertOn,
   paste,
   readClip,
+  RowPitch,
   stepOf,
 } from '../model/edits';
-import type { Edit } from '../model/edits';
-import { RowPitch } from '../model/edits';
 import type { Port } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import type { Outlet } from '../model/rewiring';
@@ -29,9 +27,11 @@ import {
   usualOutletOf,
   usualPathOf,
 } from '../model/rewiring';
+import { plural } from '../model/text';
 import type { Activity, Workflow } from '../model/workflow';
-import { activitiesOf, activityOf, connectionsOf, labelOf, lineId, portOf, positionOf } from '../model/workflow';
-import { t, localise } from '../words/locale';
+import { activitiesOf, activityOf, connectionsOf, lineId, portOf, positionOf } from '../model/workflow';
+import { graphOf, layout } from '../positions/layout';
+import { localise, t } from '../words/locale';
 import type { Session } from './session';
 import { workflowOf } from './session';
 
@@ -177,7 +177,4 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
   return actions;
 }
 
-export const stepName = (workflow: Workflow, id: string): string => {
-  const activity = activityOf(workflow, id);
-  return activity === undefined ? id : localise(labelOf(activity));
-};
+export const stepName = (workflow: Workflow, id: string): string => localise(describeStep(workflow, id));

@@ -27,8 +27,6 @@ export function indexProblems(problems: readonly Problem[], english = false): Pr
   return { all, of, errors, warnings: all.length - errors, untranslated: problems.filter(isUntranslated).length };
 }
 
-export const noProblems: ProblemIndex = indexProblems([]);
-
 export const worstOf = (problems: readonly Problem[]): 'error' | 'warning' | undefined =>
   problems.some((problem) => problem.severity === 'error') ? 'error' : problems.length > 0 ? 'warning' : undefined;
 

@@ -55,7 +55,7 @@ export function LoadFailure({ failure, reload }: { readonly failure: unknown; re
             'Phiên đăng nhập đã hết. Những thay đổi chưa gửi vẫn giữ trên máy này.',
             'Your session has expired. Unsaved changes are stored on this device.',
           ),
-          <a key="a" className="button main" href={`/sign-in?to=${here}`}>
+          <a className="button main" href={`/sign-in?to=${here}`}>
             {t('Đăng nhập', 'Sign in')}
           </a>,
         ];
@@ -66,7 +66,7 @@ export function LoadFailure({ failure, reload }: { readonly failure: unknown; re
             'Việc này dành cho người quản trị. Quy trình đã công bố vẫn chạy bình thường.',
             'Only administrators can do this. Published procedures are not affected.',
           ),
-          <a key="a" className="button" href="/work">
+          <a className="button" href="/work">
             {t('Về việc của tôi', 'Back to my work')}
           </a>,
         ];
@@ -74,7 +74,7 @@ export function LoadFailure({ failure, reload }: { readonly failure: unknown; re
         return [
           t('Không có quy trình này', 'Procedure not found'),
           t('Quy trình đã bị xóa, hoặc địa chỉ không đúng.', 'It was deleted, or the address is wrong.'),
-          <a key="a" className="button" href="/designer">
+          <a className="button" href="/designer">
             {t('Xem các quy trình', 'View procedures')}
           </a>,
         ];

@@ -34,6 +34,8 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
   const selectedStep = selection.length === 1 ? selection[0] : undefined;
   const hasSelection = selection.length > 0 || line !== undefined;
 
+  const saveAndOpen = (address: string): void => void saving.flush().then(() => location.assign(address));
+
   const pickControl = (): void => {
     flushSync(() => setInspectorOpen(true));
     const panel = inspectorPane();
@@ -289,29 +291,21 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       label: t('Chạy thử', 'Simulate'),
       icon: 'flask',
       group: groupLabels.procedure,
-      run: () => {
-        location.href = `/designer/${encodeURIComponent(id)}/simulator`;
-      },
+      run: () => location.assign(`/designer/${encodeURIComponent(id)}/simulator`),
     },
     {
       id: 'versions',
       label: t('Các phiên bản', 'Versions'),
       icon: 'history',
       group: groupLabels.procedure,
-      run: () => {
-        location.href = `/designer/${encodeURIComponent(id)}/versions`;
-      },
+      run: () => location.assign(`/designer/${encodeURIComponent(id)}/versions`),
     },
     {
       id: 'publish',
       label: t('Công bố', 'Publish'),
       icon: 'flag',
       group: groupLabels.procedure,
-      run: () => {
-        void saving.flush().then(() => {
-          location.href = `/designer/${encodeURIComponent(id)}/publish`;
-        });
-      },
+      run: () => saveAndOpen(`/designer/${encodeURIComponent(id)}/publish`),
     },
     {
       id: 'svg',
@@ -347,11 +341,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'printer',
       group: groupLabels.procedure,
       keys: 'Ctrl+P',
-      run: () => {
-        void saving.flush().then(() => {
-          location.href = `/procedures/${encodeURIComponent(id)}?draft=true`;
-        });
-      },
+      run: () => saveAndOpen(`/procedures/${encodeURIComponent(id)}?draft=true`),
     },
     {
       id: 'commands',

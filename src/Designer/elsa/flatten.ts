@@ -3,9 +3,9 @@ import { isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import type { Activity } from '../model/workflow';
+import { readConnections, readInput, shortType } from './reading';
 import type { StepMapping } from './stepMapping';
-import { mapContainer, mapTrigger, isTrigger, joinMode, mapActivity } from './stepMapping';
-import { readInput, shortType, readConnections } from './reading';
+import { forkBranches, isTrigger, joinMode, mapActivity, mapContainer, mapTrigger } from './stepMapping';
 
 export interface Exit {
   readonly step: string;
@@ -80,7 +80,10 @@ export function createFlattener(
     const type = shortType(activity);
     if (begins && isTrigger(activity)) return leaf(activity, mapTrigger(activity));
     if (type === 'Sequence') return chain(objectsOf(activity['activities']), begins);
-    if (type === 'Flowchart') return stacked(chart(activity, begins));
+    if (type === 'Flowchart') {
+      const nested = chart(activity, begins);
+      return stacked([...nested.pieces.values()], nested);
+    }
     const cases = objectsOf(activity['cases']);
     if (containers.has(type) || cases.some((switchCase) => activityIn(switchCase['activity']) !== undefined))
       return container(activity, type, cases);
@@ -92,26 +95,12 @@ export function createFlattener(
     const pieces = activities
       .map((activity, index) => piece(activity, ['Done'], isRoot && index === 0))
       .filter((part) => part.first !== undefined);
-    let row = 0;
-    const steps = pieces.flatMap((part) => {
-      const from = row;
-      row += part.rows;
-      return part.steps.map((step) => ({ ...step, row: step.row + from }));
-    });
     const lines = pieces.flatMap((part, index) => {
       const to = pieces[index + 1]?.first;
       return [...part.lines, ...(to === undefined ? [] : part.exits.map((exit) => ({ ...exit, to })))];
     });
     const exits = pieces.at(-1)?.exits ?? [];
-    return {
-      first: pieces[0]?.first,
-      steps,
-      lines,
-      exits,
-      leave: () => exits,
-      columns: Math.max(0, ...pieces.map((part) => part.columns)),
-      rows: row,
-    };
+    return stacked(pieces, { first: pieces[0]?.first, lines, exits });
   };
 
   /** Draws a step with branches, and the steps on each branch. */
@@ -138,20 +127,8 @@ export function createFlattener(
               { port: 'Default', inner: activityIn(activity['default']) },
             ];
     const mapping = mapContainer(activity, kinds);
-    const own = make(
-      activity,
-      forks
-        ? {
-            ...mapping,
-            own: {
-              branches: {
-                typeName: null,
-                expression: { type: 'Object', value: JSON.stringify(links.map((link) => link.port)) },
-              },
-            },
-          }
-        : mapping,
-    );
+    const ports = links.map((link) => link.port);
+    const own = make(activity, forks ? { ...mapping, own: forkBranches(ports) } : mapping);
     const steps: Placed[] = [{ activity: own, column: 0, row: 0 }];
     const lines: Line[] = [];
     const exits: Exit[] = loops ? [{ step: own.id, port: 'False' }] : [];
@@ -230,10 +207,10 @@ export function createFlattener(
   return { chart, chain };
 }
 
-/** Draws a nested flowchart with its steps one below the other. */
-function stacked({ pieces, lines, first, exits }: Chart): Piece {
+/** Combines pieces into one, each below the previous one. */
+function stacked(pieces: readonly Piece[], { lines, first, exits }: Omit<Chart, 'pieces'>): Piece {
   let row = 0;
-  const steps = [...pieces.values()].flatMap((part) => {
+  const steps = pieces.flatMap((part) => {
     const from = row;
     row += part.rows;
     return part.steps.map((step) => ({ ...step, row: step.row + from }));
@@ -244,7 +221,7 @@ function stacked({ pieces, lines, first, exits }: Chart): Piece {
     lines,
     exits,
     leave: () => exits,
-    columns: Math.max(0, ...[...pieces.values()].map((part) => part.columns)),
+    columns: Math.max(0, ...pieces.map((part) => part.columns)),
     rows: row,
   };
 }

@@ -1,23 +1,24 @@
+import { initialsOf } from '../model/copying';
 import { emptyWorkflow, remove, resultsFollow } from '../model/edits';
 import type { JsonObject } from '../model/json';
-import { isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
+import { isObject, listOf, objectOf, objectsOf, stringOf, valueAt } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
-import { kebab, plural, text, uniqueId } from '../model/text';
+import { kebab, pascal, plural, text, uniqueId } from '../model/text';
 import type { Activity, Point, Workflow } from '../model/workflow';
 import { activitiesOf, connectionsOf, portOf, positionOf, procedureOf } from '../model/workflow';
 import { localise } from '../words/locale';
 import { answersIn } from './answers';
-import type { StepMapping } from './stepMapping';
-import { joinMode, mapActivity } from './stepMapping';
-import { ColumnWidth, RowHeight, computePositions, runsAcross } from './positions';
-import { toCurrentFormat, shortType, readConnections, withoutScripts } from './reading';
-import type { ConvertedStep } from './steps';
-import { convertedStepOf, hasGeneratedName, isReadableId, nameFor, stepFrom } from './steps';
-import type { Added } from './forksAndJoins';
-import { addForksAndJoins } from './forksAndJoins';
 import type { Exit, Line, Piece, Placed } from './flatten';
 import { createFlattener } from './flatten';
+import type { Added } from './forksAndJoins';
+import { addForksAndJoins } from './forksAndJoins';
+import { ColumnWidth, computePositions, RowHeight, runsAcross } from './positions';
+import { readConnections, shortType, toCurrentFormat, withoutScripts } from './reading';
+import type { StepMapping } from './stepMapping';
+import { forkBranches, joinMode, mapActivity } from './stepMapping';
+import type { ConvertedStep } from './steps';
+import { convertedStepOf, hasGeneratedName, isReadableId, nameFor, stepFrom } from './steps';
 
 export interface ConversionResult {
   readonly workflow: Workflow;
@@ -59,12 +60,6 @@ function withSteps(file: Workflow, kinds: Kinds, at: string): ConversionResult {
   });
   return { workflow: { ...file, root: { ...file.root, activities, connections } }, convertedSteps, remarks: [] };
 }
-
-const pascal = (id: string): string =>
-  id
-    .split('-')
-    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
-    .join('');
 
 /**
  * Converts a procedure that was drawn with Elsa. Every step becomes a step that runs here. It keeps its original content, and gets a note
@@ -132,9 +127,7 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
       added.push(
         text('thêm bước tách ở chỗ một lối dẫn đến nhiều bước', 'a fork where one outcome led to several steps'),
       );
-      const fork = between('Elsa.FlowFork', text('Làm song song', 'In parallel'), {
-        branches: { typeName: null, expression: { type: 'Object', value: JSON.stringify(exits) } },
-      });
+      const fork = between('Elsa.FlowFork', text('Làm song song', 'In parallel'), forkBranches(exits));
       const labels = Object.fromEntries(
         exits.map((exit) => [exit, { vi: convertedSteps.find((converted) => converted.step === exit)?.name ?? exit }]),
       );
@@ -211,11 +204,7 @@ const ofChain = (piece: Piece) => ({
 function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): readonly Activity[] {
   const of = new Map(objectsOf(root.activities).map((step) => [stringOf(step['id']), step as unknown as Activity]));
   const all = [...pieces];
-  const known = all.some(
-    ([id]) =>
-      isObject(objectOf(objectOf(objectOf(of.get(id)?.metadata)['designer'])['position'])) &&
-      'x' in objectOf(objectOf(objectOf(of.get(id)?.metadata)['designer'])['position']),
-  );
+  const known = all.some(([id]) => 'x' in objectOf(valueAt(of.get(id), ['metadata', 'designer', 'position'])));
   if (!known) return all.flatMap(([, piece]) => piece.steps.map(({ activity }) => activity));
   const where = (id: string): Point => {
     const step = of.get(id);
@@ -291,16 +280,7 @@ class FlowchartBuilder {
       const { x, y } = positionOf(step);
       return hasPosition(step) ? withPosition(step, { x: x - from.x, y: y - from.y }) : step;
     });
-    const empty = emptyWorkflow(
-      file.definitionId,
-      file.name,
-      kebab(file.name)
-        .split('-')
-        .filter(Boolean)
-        .map((word) => word.charAt(0).toUpperCase())
-        .join('')
-        .slice(0, 4),
-    );
+    const empty = emptyWorkflow(file.definitionId, file.name, initialsOf(kebab(file.name)));
     const { $schema: _, ...normalised } = file;
     const connections = this.lines.map((line) => ({
       source: { activity: line.step, port: line.port },

@@ -35,7 +35,6 @@ interface ElsaConnection {
   readonly from: string;
   readonly port: string;
   readonly to: string;
-  readonly line: JsonObject;
 }
 
 /** The lines of a flowchart. It also reads Elsa's old flat format. */
@@ -46,7 +45,7 @@ export const readConnections = (flowchart: JsonObject): readonly ElsaConnection[
     const to = stringOf(flat ? line['target'] : objectOf(line['target'])['activity']);
     return from === '' || to === ''
       ? []
-      : [{ from, port: stringOf(flat ? line['sourcePort'] : objectOf(line['source'])['port']) || 'Done', to, line }];
+      : [{ from, port: stringOf(flat ? line['sourcePort'] : objectOf(line['source'])['port']) || 'Done', to }];
   });
 
 /** The kind of an activity without namespace, assembly and type arguments: "Elsa.SetVariable<String>" → "SetVariable". */

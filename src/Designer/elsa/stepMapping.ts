@@ -4,7 +4,7 @@ import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
 import { kebab, plural, text } from '../model/text';
 import { Day, daysOf, parseDuration } from './durations';
-import { readInput, readStrings, readItems, shortType, withoutScripts } from './reading';
+import { readInput, readItems, readStrings, shortType, withoutScripts } from './reading';
 
 /** What a step of Elsa becomes here. */
 export interface StepMapping {
@@ -25,6 +25,10 @@ export interface StepMapping {
 
 export const joinMode = (mode: 'WaitAny' | 'WaitAllActive'): JsonObject => ({
   mode: { typeName: null, expression: { type: 'Literal', value: mode } },
+});
+
+export const forkBranches = (ports: readonly string[]): JsonObject => ({
+  branches: { typeName: null, expression: { type: 'Object', value: JSON.stringify(ports) } },
 });
 
 const same = (port: string): string => port;

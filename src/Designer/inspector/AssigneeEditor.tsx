@@ -3,18 +3,19 @@ import type { Post, Unit } from '../api/designer';
 import { findUnits, postAssignees } from '../api/designer';
 import { whenPointerUp } from '../editor/whenPointerUp';
 import { Icon } from '../icons/Icon';
+import { placeOf } from '../model/defaults';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
-import { placeOf } from '../model/defaults';
 import { plural } from '../model/text';
 import { activityOf, matterOf } from '../model/workflow';
 import { administrator, describeAssignee } from '../words/describe';
-import { substitutionNote } from '../words/substitution';
 import { formatNumber, t } from '../words/locale';
+import { substitutionNote } from '../words/substitution';
 import { ConditionField } from './ConditionEditor';
-import { CheckField, SelectField } from './fields';
 import type { Edits } from './context';
 import { at, useInspector } from './context';
+import type { Control } from './fields';
+import { CheckField, SelectField } from './fields';
 import { ListEditor } from './ListEditor';
 import { PartField } from './PartField';
 import { PathField } from './pickers';
@@ -27,26 +28,31 @@ export function AssigneeEditor({ edits, name }: { readonly edits: Edits; readonl
   const [unit, setUnit] = useState<Unit>();
   const value = objectsOf(edits.value);
   return (
-    <>
-      <ListEditor
-        value={value}
-        change={(next, undoGroup) => edits.change(next, undoGroup)}
-        path={edits.path}
-        name={name}
-        startsOpen={value.length === 1 && ['who', 'to'].includes(edits.path)}
-        summary={(who) => describeAssignee(who, vocabulary)}
-        detail={(who) => (who['when'] === undefined ? '' : t('chỉ khi có điều kiện', 'conditional'))}
-        initial={() => ({ role: '', of: vocabulary.places[0]?.id ?? 'cell' })}
-        addLabel={t('Thêm chức danh', 'Add a post')}
-        empty={t(
-          'Chưa chọn ai. Thêm chức danh xử lý bước này.',
-          'No assignee yet. Add the post responsible for this step.',
-        )}
-        body={(item, who) => <AssigneeSettings edits={item} who={who} unit={unit} setUnit={setUnit} />}
-      />
-    </>
+    <ListEditor
+      value={value}
+      change={(next, undoGroup) => edits.change(next, undoGroup)}
+      path={edits.path}
+      name={name}
+      startsOpen={value.length === 1 && ['who', 'to'].includes(edits.path)}
+      summary={(who) => describeAssignee(who, vocabulary)}
+      detail={(who) => (who['when'] === undefined ? '' : t('chỉ khi có điều kiện', 'conditional'))}
+      initial={() => ({ role: '', of: vocabulary.places[0]?.id ?? 'cell' })}
+      addLabel={t('Thêm chức danh', 'Add a post')}
+      empty={t(
+        'Chưa chọn ai. Thêm chức danh xử lý bước này.',
+        'No assignee yet. Add the post responsible for this step.',
+      )}
+      body={(item, who) => <AssigneeSettings edits={item} who={who} unit={unit} setUnit={setUnit} />}
+    />
   );
 }
+
+export const AssigneesField = ({ label, edits }: Omit<Control, 'help'>) => (
+  <div className="f">
+    <span className="label">{label}</span>
+    <AssigneeEditor edits={edits} name={label} />
+  </div>
+);
 
 /** For a step that may run without an assignee. The user must tick that choice; an empty list does not mean it. */
 export function OptionalAssigneeEditor({

@@ -2,21 +2,13 @@ import { useState } from 'react';
 import { Icon } from '../icons/Icon';
 import { stringOf } from '../model/json';
 import { t } from '../words/locale';
-import type { Edits } from './context';
 import { useInspector } from './context';
+import type { Control } from './fields';
 import { TextField } from './fields';
 import { RuleField } from './pickers';
 
 /** Edits a legal basis, which is either a rule or a sentence. */
-export function BasisField({
-  edits,
-  label,
-  help,
-}: {
-  readonly edits: Edits;
-  readonly label: string;
-  readonly help?: string | undefined;
-}) {
+export function BasisField({ edits, label, help }: Control) {
   const { vocabulary } = useInspector();
   const value = stringOf(edits.value);
   const isRule = vocabulary.rules.some((rule) => rule.id === value);

@@ -6,19 +6,12 @@ import { activityOf } from '../model/workflow';
 import { t } from '../words/locale';
 import type { Edits } from './context';
 import { at, useInspector } from './context';
+import type { Control } from './fields';
 import { SelectField } from './fields';
 import { PathField } from './pickers';
 
 /** Who votes or meets: a body at a place, or the one that the competence table names. */
-export function BodyEditor({
-  edits,
-  label,
-  others,
-}: {
-  readonly edits: Edits;
-  readonly label: string;
-  readonly others: readonly Option[];
-}) {
+export function BodyEditor({ edits, label, others }: Control & { readonly others: readonly Option[] }) {
   const { vocabulary, workflow, step = '', changeStep } = useInspector();
   const change = (body: Json | undefined): void => {
     const isVote = activityOf(workflow, step)?.type === 'Procedures.Vote';

@@ -3,23 +3,13 @@ import { isObject, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { procedureOf } from '../model/workflow';
 import { t } from '../words/locale';
-import { SelectField } from './fields';
-import type { Edits } from './context';
 import { useInspector } from './context';
+import type { Control } from './fields';
+import { SelectField } from './fields';
 import { StepField } from './pickers';
 
 /** Edits the confidentiality of a step or a procedure: permanent, or until a step is done (`{is, until, then}`). */
-export function ClassField({
-  label,
-  help,
-  edits,
-  options,
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
-  readonly options: readonly Option[];
-}) {
+export function ClassField({ label, help, edits, options }: Control & { readonly options: readonly Option[] }) {
   const { workflow, step } = useInspector();
   const ofCase = step === undefined ? '' : stringOf(procedureOf(workflow)['class']);
   const changes = isObject(edits.value) ? edits.value : undefined;

@@ -1,21 +1,22 @@
 import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, listOf, deepEqual, stringOf } from '../model/json';
+import { deepEqual, isList, isObject, listOf, stringOf } from '../model/json';
+import { localise, t } from '../words/locale';
 import { isRows, rowFieldsOf } from '../words/paths';
-import { t, localise } from '../words/locale';
 import { describeCondition, operatorLabels } from '../words/sentences';
 import { optionsAt } from '../words/values';
 import { AddButton } from './buttons';
-import { Field } from './fields';
-import { DateOrder } from './DateOrder';
 import type { Edits, InspectorScope } from './context';
 import { useInspector } from './context';
+import { DateOrder } from './DateOrder';
+import type { Control } from './fields';
+import { Field } from './fields';
+import { addAbove } from './keyboard';
 import { Literal, Several } from './Literal';
 import { PathButton } from './pickers';
-import { addAbove } from './keyboard';
 import { Term } from './TermEditor';
-import { WithOptions, InRow } from './Within';
+import { InRow, WithOptions } from './Within';
 
 /** A condition is one row, rows joined by all or any, a negation, or a question about the rows of a list. */
 type Form = 'all' | 'any' | 'not' | 'each' | 'some' | 'row';
@@ -33,12 +34,7 @@ export function ConditionField({
   help,
   edits,
   rows,
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
-  readonly rows?: InspectorScope['fields'] | undefined;
-}) {
+}: Control & { readonly rows?: InspectorScope['fields'] | undefined }) {
   const { locked, paths, vocabulary } = useInspector();
   const { value } = edits;
   // a new branch has no row yet, and shows an empty one
@@ -295,6 +291,9 @@ function Row({
   const setField = (next: Json = '', undoGroup?: string) =>
     edits.change({ ...condition, field: next, op: isLength(next) && !isLength(field) ? 'more-than' : op }, undoGroup);
   const computed = isObject(value);
+  const switchLabel = computed
+    ? t('So với giá trị cố định', 'Compare with a fixed value')
+    : t('So với quy định hoặc trường khác', 'Compare with a rule or another field');
   return (
     <div className="condition-row">
       <Term label={t('Trường', 'Field')} edits={{ ...put('field'), change: setField }} rows={columns} />
@@ -351,16 +350,8 @@ function Row({
             <button
               type="button"
               className="quiet"
-              title={
-                computed
-                  ? t('So với giá trị cố định', 'Compare with a fixed value')
-                  : t('So với quy định hoặc trường khác', 'Compare with a rule or another field')
-              }
-              aria-label={
-                computed
-                  ? t('So với giá trị cố định', 'Compare with a fixed value')
-                  : t('So với quy định hoặc trường khác', 'Compare with a rule or another field')
-              }
+              title={switchLabel}
+              aria-label={switchLabel}
               onClick={() => edits.change({ ...condition, value: computed ? '' : { rule: '' } })}
             >
               <Icon name={computed ? 'minus' : 'scale'} size={16} />

@@ -3,13 +3,13 @@ import { inForce } from '../api/vocabulary';
 import { Icon } from '../icons/Icon';
 import { isLongText, isShortText } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, objectsOf } from '../model/json';
+import { isList, isObject } from '../model/json';
 import { ScheduleEditor } from '../reminders/ScheduleEditor';
 import { t } from '../words/locale';
 import { describeCondition } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
 import type { Edits } from './context';
-import { at, useInspector } from './context';
+import { asList, at, useInspector } from './context';
 import { ExampleDates } from './ExampleDates';
 import { CheckField, SelectField } from './fields';
 import { LengthField, OtherLengths, usualOf, withUsual } from './LengthEditor';
@@ -177,15 +177,12 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
 /** Edits the days from which the deadline is counted in special cases. */
 function OtherStarts({ own }: { readonly own: Edits<JsonObject> }) {
   const { paths, vocabulary } = useInspector();
-  const value = own.value ?? {};
   return (
     <div className="f">
       <span className="label">{t('Tính từ ngày khác trong trường hợp', 'Conditional start dates')}</span>
       <ListEditor
-        value={objectsOf(value['when'])}
-        path={`${own.path}.when`}
+        {...asList(at(own, 'when'))}
         name={t('Các trường hợp', 'Conditions')}
-        change={(next, undoGroup) => at(own, 'when').change(next.length === 0 ? undefined : next, undoGroup)}
         summary={(alternative) => describeCondition(alternative['when'], { paths, vocabulary })}
         initial={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
         addLabel={t('Thêm trường hợp', 'Add a condition')}

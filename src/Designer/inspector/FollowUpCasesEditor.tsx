@@ -1,12 +1,12 @@
-import { objectsOf, stringOf } from '../model/json';
-import { t, localise } from '../words/locale';
+import { stringOf } from '../model/json';
+import { localise, t } from '../words/locale';
 import { ConditionField } from './ConditionEditor';
-import { SelectField } from './fields';
 import type { Edits } from './context';
-import { at, useInspector } from './context';
-import { PrefillEditor } from './PrefillEditor';
+import { asList, at, useInspector } from './context';
+import { SelectField } from './fields';
 import { ListEditor } from './ListEditor';
 import { PathField } from './pickers';
+import { PrefillEditor } from './PrefillEditor';
 import { TermField } from './TermEditor';
 import { InRow } from './Within';
 
@@ -23,10 +23,8 @@ export function FollowUpCasesEditor({ edits }: { readonly edits: Edits }) {
     <div className="f" role="group" aria-label={name}>
       <span className="label">{name}</span>
       <ListEditor
-        value={objectsOf(edits.value)}
-        path={edits.path}
+        {...asList(edits)}
         name={name}
-        change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
         summary={(followUp) => procedureName(stringOf(followUp['procedure']))}
         initial={() => ({ procedure: '' })}
         addLabel={t('Thêm quy trình', 'Add a procedure')}
@@ -46,7 +44,7 @@ export function FollowUpCasesEditor({ edits }: { readonly edits: Edits }) {
               help={t('Để trống: như hồ sơ này.', 'Leave empty to use the subject of this case.')}
               edits={at(item, 'of')}
             />
-            <PrefillEditor label={t('Điền sẵn', 'Prefilled values')} help={undefined} edits={at(item, 'data')} />
+            <PrefillEditor label={t('Điền sẵn', 'Prefilled values')} edits={at(item, 'data')} />
           </InRow>
         )}
       />

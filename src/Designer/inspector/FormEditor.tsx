@@ -12,7 +12,7 @@ import { describePath, stepGroup } from '../words/paths';
 import { isFixedRows } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
 import type { Edits } from './context';
-import { at, useInspector, withProperty } from './context';
+import { asList, at, useInspector, withProperty } from './context';
 import { withDerivedId } from './derivedId';
 import { AreaField, CheckField, NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
 import { addAbove } from './keyboard';
@@ -89,9 +89,7 @@ export function FormEditor({
   const types = vocabulary.fieldTypes.filter((type) => !inside || type.id !== 'repeat');
   return (
     <ListEditor
-      value={value}
-      change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
-      path={edits.path}
+      {...asList(edits)}
       name={name}
       summary={(field) => localise(textOf(field)) || describePath(stringOf(field['id']), paths)}
       detail={(field) =>
@@ -361,9 +359,7 @@ function Options({ edits }: { readonly edits: Edits }) {
     <div className="f">
       <span className="label">{t('Các lựa chọn', 'Choices')}</span>
       <ListEditor
-        value={value}
-        change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
-        path={edits.path}
+        {...asList(edits)}
         name={t('Các lựa chọn', 'Choices')}
         summary={(option) => localise(textOf(option))}
         initial={() => ({ id: uniqueId('lua-chon', new Set(value.map((sibling) => stringOf(sibling['id'])))), vi: '' })}

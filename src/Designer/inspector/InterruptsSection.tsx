@@ -1,7 +1,7 @@
 import { stringOf } from '../model/json';
 import { textOf, uniqueId } from '../model/text';
 import { localise, t } from '../words/locale';
-import { AssigneeEditor } from './AssigneeEditor';
+import { AssigneesField } from './AssigneeEditor';
 import { ConditionField } from './ConditionEditor';
 import type { ListEdits } from './context';
 import { at, useInspector } from './context';
@@ -57,10 +57,7 @@ export function InterruptsSection({ interrupts }: { readonly interrupts: ListEdi
               edits={at(item, 'consequence')}
               control={AreaField}
             />
-            <div className="f">
-              <span className="label">{t('Ai được làm', 'Who can record it')}</span>
-              <AssigneeEditor edits={at(item, 'who')} name={t('Ai được làm', 'Who can record it')} />
-            </div>
+            <AssigneesField label={t('Ai được làm', 'Who can record it')} edits={at(item, 'who')} />
             <StepField label={t('Chỉ khi đang ở bước', 'Only at these steps')} edits={at(item, 'at')} many />
             <StepField label={t('Sau khi xong bước', 'After step')} edits={at(item, 'after')} />
             <StepField label={t('Trước khi xong bước', 'Before step')} edits={at(item, 'before')} />

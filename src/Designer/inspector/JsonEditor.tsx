@@ -1,20 +1,12 @@
 import { useState } from 'react';
 import type { Json } from '../model/json';
 import { t } from '../words/locale';
-import type { Edits } from './context';
 import { useInspector } from './context';
+import type { Control } from './fields';
 import { Field } from './fields';
 
 /** Edits raw JSON, for a property without an editor of its own. It applies the text only when that is valid. */
-export function JsonEditor({
-  edits,
-  label,
-  help,
-}: {
-  readonly edits: Edits;
-  readonly label: string;
-  readonly help?: string | undefined;
-}) {
+export function JsonEditor({ edits, label, help }: Control) {
   const { locked } = useInspector();
   const [typed, setTyped] = useState<string>();
   const shown = typed ?? (edits.value === undefined ? '' : JSON.stringify(edits.value, null, 2));

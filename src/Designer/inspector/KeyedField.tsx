@@ -8,16 +8,14 @@ import type { Option } from '../model/kinds';
 import { labelFor } from '../words/describe';
 import { t } from '../words/locale';
 import { AddButton } from './buttons';
-import { Field } from './fields';
 import type { Edits } from './context';
 import { asObject, at, useInspector } from './context';
-import { asTyped } from './pickers';
+import type { Control } from './fields';
+import { Field } from './fields';
 import { revealAndFocus } from './keyboard';
+import { asTyped } from './pickers';
 
-interface KeyedFieldProps {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
+interface KeyedFieldProps extends Control {
   /** The keys that are offered. The user may also type any other id. */
   readonly keys: readonly Option[];
   readonly addLabel?: string;

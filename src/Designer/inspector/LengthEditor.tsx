@@ -1,24 +1,17 @@
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, objectsOf, stringOf } from '../model/json';
 import { describeDuration, unitLabels } from '../words/describe';
+import { localise, t } from '../words/locale';
 import { describeCondition } from '../words/sentences';
-import { t, localise } from '../words/locale';
 import { ConditionField } from './ConditionEditor';
-import { Field } from './fields';
 import type { Edits } from './context';
 import { at, useInspector } from './context';
+import type { Control } from './fields';
+import { Field } from './fields';
 import { ListEditor } from './ListEditor';
 
 /** Edits a number and its unit, such as "15 ngày làm việc". If the number is deleted, the unit stays. */
-export function LengthField({
-  label,
-  help,
-  edits,
-}: {
-  readonly label: string;
-  readonly help?: string;
-  readonly edits: Edits;
-}) {
+export function LengthField({ label, help, edits }: Control) {
   const { locked } = useInspector();
   const value: JsonObject = isObject(edits.value) ? edits.value : {};
   const { amount, ...others } = value;

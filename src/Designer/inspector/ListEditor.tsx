@@ -5,12 +5,13 @@ import { useSession } from '../editor/context';
 import { Icon } from '../icons/Icon';
 import type { JsonObject } from '../model/json';
 import { moved } from '../model/json';
+import { localise, t } from '../words/locale';
 import { withFieldNames } from '../words/paths';
-import { t, localise } from '../words/locale';
 import { AddButton } from './buttons';
 import type { Edits } from './context';
 import { useInspector } from './context';
 import { addAbove } from './keyboard';
+import { problemsAt } from './Section';
 
 /**
  * Edits an ordered list. The user moves a row by its handle, its buttons or Alt+arrows.
@@ -141,12 +142,7 @@ export function ListEditor({
       <ol ref={list} aria-label={name}>
         {value.map((item, index) => {
           const rowPath = `${path}[${index}]`;
-          const rowProblems = problems.filter(
-            (problem) =>
-              problem.path === rowPath ||
-              problem.path?.startsWith(`${rowPath}.`) === true ||
-              problem.path?.startsWith(`${rowPath}[`) === true,
-          );
+          const rowProblems = problemsAt(problems, rowPath);
           const hasError = rowProblems.some((problem) => problem.severity === 'error');
           const shown = open.has(index);
           const label = labelOf(index);

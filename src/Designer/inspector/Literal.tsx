@@ -4,10 +4,11 @@ import type { Json } from '../model/json';
 import { isList, isObject, listOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { labelFor } from '../words/describe';
-import { t, localise } from '../words/locale';
+import { localise, t } from '../words/locale';
 import { withNamesFor } from '../words/values';
 import type { Edits } from './context';
 import { useInspector } from './context';
+import type { Control } from './fields';
 import { NamedInput } from './NamedField';
 
 function shapeOf(type: string | undefined, value: Json | undefined): 'boolean' | 'date' | 'number' | 'text' {
@@ -127,15 +128,7 @@ export function Literal({
 /** Converts typed text to a number if it is one. */
 const literalOf = (typed: string): Json => (/^-?\d+([.,]\d+)?$/.test(typed) ? Number(typed.replace(',', '.')) : typed);
 
-export function Several({
-  label,
-  edits,
-  options,
-}: {
-  readonly label: string;
-  readonly edits: Edits;
-  readonly options: readonly Option[];
-}) {
+export function Several({ label, edits, options }: Control & { readonly options: readonly Option[] }) {
   const inspector = useInspector();
   const { locked } = inspector;
   // a comma that was just typed stays, although nothing follows it yet

@@ -3,9 +3,9 @@ import { useId, useState } from 'react';
 import { stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { localise } from '../words/locale';
-import { Field } from './fields';
-import type { Edits } from './context';
 import { useInspector } from './context';
+import type { Control } from './fields';
+import { Field } from './fields';
 
 /** Two options of one name are numbered, so that a name stands for one id. */
 function namesOf(options: readonly Option[]): ReadonlyMap<string, string> {
@@ -65,17 +65,7 @@ export function NamedInput({
   );
 }
 
-export function NamedField({
-  label,
-  help,
-  edits,
-  options,
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
-  readonly options: readonly Option[];
-}) {
+export function NamedField({ label, help, edits, options }: Control & { readonly options: readonly Option[] }) {
   return (
     <Field label={label} help={help} path={edits.path}>
       {({ id, describedBy, invalid }) => (

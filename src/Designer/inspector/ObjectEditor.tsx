@@ -6,13 +6,19 @@ import { textOf, uniqueId } from '../model/text';
 import { helpOf, labelFor } from '../words/describe';
 import { localise, t } from '../words/locale';
 import type { Edits } from './context';
-import { asObject, at, useInspector } from './context';
+import { asList, asObject, at, useInspector } from './context';
 import { withDerivedId } from './derivedId';
 import { TextField, TextPair } from './fields';
 import { ListEditor } from './ListEditor';
 
 /** Renders the editor of one property. The properties of an object use the same editors as the inputs of a step. */
 type Draw = (input: Input, edits: Edits) => ReactNode;
+
+interface ObjectProps {
+  readonly edits: Edits;
+  readonly input: Input;
+  readonly draw: Draw;
+}
 
 /** These editors show no label, because their section shows it. */
 const unnamed: ReadonlySet<Input['editor']> = new Set([
@@ -43,15 +49,7 @@ function Part({ field, edits, draw }: { readonly field: Input; readonly edits: E
 }
 
 /** Edits an object whose properties the kind describes. An empty object is removed. */
-export function ObjectEditor({
-  edits,
-  input,
-  draw,
-}: {
-  readonly edits: Edits;
-  readonly input: Input;
-  readonly draw: Draw;
-}) {
+export function ObjectEditor({ edits, input, draw }: ObjectProps) {
   const own = asObject(edits);
   return (
     <>
@@ -63,17 +61,7 @@ export function ObjectEditor({
 }
 
 /** Edits a list of such objects. The id of a named item follows its name until something refers to it. */
-export function ObjectsEditor({
-  edits,
-  input,
-  name,
-  draw,
-}: {
-  readonly edits: Edits;
-  readonly input: Input;
-  readonly name: string;
-  readonly draw: Draw;
-}) {
+export function ObjectsEditor({ edits, input, name, draw }: ObjectProps & { readonly name: string }) {
   const { workflow, vocabulary } = useInspector();
   const value = objectsOf(edits.value);
   const taken = (item?: JsonObject): ReadonlySet<string> =>
@@ -82,9 +70,7 @@ export function ObjectsEditor({
     withDerivedId(item, { workflow, placeholder: 'muc', taken: taken(before) });
   return (
     <ListEditor
-      value={value}
-      change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
-      path={edits.path}
+      {...asList(edits)}
       name={name}
       summary={(item) =>
         input.isNamed || 'vi' in item

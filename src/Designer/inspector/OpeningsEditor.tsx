@@ -1,21 +1,21 @@
 import type { JsonObject } from '../model/json';
-import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
+import { isObject, objectOf, stringOf } from '../model/json';
 import { procedureOf } from '../model/workflow';
 import { labelFor } from '../words/describe';
-import { t, localise } from '../words/locale';
+import { localise, t } from '../words/locale';
 import { describeCondition } from '../words/sentences';
+import { AssigneesField } from './AssigneeEditor';
 import { ConditionField, emptyCondition } from './ConditionEditor';
-import { firstFormOf } from './publishedWorkflows';
-import { CheckField, SelectField, TextPair } from './fields';
 import type { Edits } from './context';
-import { asObject, at, InspectorContext, useInspector } from './context';
-import { PrefillEditor } from './PrefillEditor';
+import { asList, asObject, at, InspectorContext, useInspector } from './context';
+import { CheckField, SelectField, TextPair } from './fields';
 import { ListEditor } from './ListEditor';
 import { MergeText } from './MergeText';
 import { RuleField } from './pickers';
+import { PrefillEditor } from './PrefillEditor';
+import { firstFormOf } from './publishedWorkflows';
 import { TermField } from './TermEditor';
 import { TermsField } from './TermsField';
-import { AssigneeEditor } from './AssigneeEditor';
 
 const rounds = { id: 'rounds', label: { vi: 'Các ngày trong năm theo quy định', en: 'On dates set by a rule' } };
 export const periods = [
@@ -50,10 +50,8 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
   const filterOf = (scope: string): string => (scope === 'records' ? subjects : scope);
   return (
     <ListEditor
-      value={objectsOf(edits.value)}
-      path={edits.path}
+      {...asList(edits)}
       name={name}
-      change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
       summary={(opening) =>
         'records' in opening
           ? labelFor(vocabulary.records ?? [], stringOf(opening['records']))
@@ -75,6 +73,7 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
       empty={t('Không tự mở theo kỳ.', 'No recurring cases.')}
       body={(item, opening) => {
         const scope = scopeOf(opening);
+        const alert = { ...at(item, 'alert'), value: objectOf(opening['alert']) };
         return (
           <>
             <SelectField
@@ -137,21 +136,9 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
             <RuleField
               label={t('Báo khi liền nhiều kỳ chưa có thông tin', 'Notify after this many missed periods in a row')}
               kinds={['count']}
-              edits={at(
-                { value: objectOf(opening['alert']), path: `${item.path}.alert`, change: at(item, 'alert').change },
-                'after',
-              )}
+              edits={at(alert, 'after')}
             />
-            <div className="f">
-              <span className="label">{t('Báo cho', 'Notify')}</span>
-              <AssigneeEditor
-                name={t('Báo cho', 'Notify')}
-                edits={at(
-                  { value: objectOf(opening['alert']), path: `${item.path}.alert`, change: at(item, 'alert').change },
-                  'to',
-                )}
-              />
-            </div>
+            <AssigneesField label={t('Báo cho', 'Notify')} edits={at(alert, 'to')} />
           </>
         );
       }}
@@ -164,7 +151,6 @@ function Suggestion({ edits }: { readonly edits: Edits }) {
   const inspector = useInspector();
   const suggestion = asObject(edits);
   const isSuggested = isObject(edits.value);
-  const to = t('Gợi ý cho', 'Suggested to');
   return (
     <>
       <CheckField
@@ -178,12 +164,9 @@ function Suggestion({ edits }: { readonly edits: Edits }) {
       {isSuggested && (
         <>
           <TextPair label={t('Lời gợi ý', 'Suggestion text')} edits={suggestion} control={MergeText} />
-          <div className="f">
-            <span className="label">{to}</span>
-            <AssigneeEditor name={to} edits={at(suggestion, 'to')} />
-          </div>
+          <AssigneesField label={t('Gợi ý cho', 'Suggested to')} edits={at(suggestion, 'to')} />
           <InspectorContext value={{ ...inspector, fields: firstFormOf(inspector.workflow, inspector.kinds) }}>
-            <PrefillEditor label={t('Điền sẵn', 'Prefilled values')} help={undefined} edits={at(suggestion, 'data')} />
+            <PrefillEditor label={t('Điền sẵn', 'Prefilled values')} edits={at(suggestion, 'data')} />
           </InspectorContext>
         </>
       )}

@@ -1,25 +1,17 @@
 import { objectOf, pathOf, stringOf, valueAt } from '../model/json';
 import { activityOf, procedureOf } from '../model/workflow';
 import { isFixedRows } from '../words/sentences';
-import { firstFormOf, usePublishedWorkflows } from './publishedWorkflows';
-import type { Edits } from './context';
 import { useInspector } from './context';
+import type { Control } from './fields';
 import { KeyedField } from './KeyedField';
 import { Loading } from './Loading';
+import { firstFormOf, usePublishedWorkflows } from './publishedWorkflows';
 import { fieldOptions, optionOf } from './suggestions';
 import { TermField } from './TermEditor';
 import { InRow } from './Within';
 
 /** Fills fields with values of this case. They belong to the first form of the named procedure, or else to the step's own form. */
-export function PrefillEditor({
-  label,
-  help,
-  edits,
-}: {
-  readonly label: string;
-  readonly help: string | undefined;
-  readonly edits: Edits;
-}) {
+export function PrefillEditor({ label, help, edits }: Control) {
   const inspector = useInspector();
   const { workflow, step, kinds, fields: own } = inspector;
   const parent = valueAt(

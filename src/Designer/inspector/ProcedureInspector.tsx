@@ -8,7 +8,7 @@ import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Text } from '../model/text';
 import { textIn, withTextIn } from '../model/text';
 import { matterOf, procedureOf, withoutOverrides, withProcedure } from '../model/workflow';
-import { localise, t } from '../words/locale';
+import { t } from '../words/locale';
 import { AccessEditor } from './AccessEditor';
 import { ClassField } from './ClassField';
 import type { Edits } from './context';
@@ -22,7 +22,7 @@ import { PathField } from './pickers';
 import { Terms } from './procedureParts';
 import { RelatedEditor } from './RelatedEditor';
 import { RulesOnEditor } from './RulesOnEditor';
-import { countSummary, Section } from './Section';
+import { countSummary, GeneralProblems, Section } from './Section';
 import { SituationsEditor } from './SituationsEditor';
 import { SpansSection } from './SpansSection';
 import { StartSection } from './StartSection';
@@ -36,7 +36,7 @@ const subjects = [
 export function ProcedureInspector({ problemIndex }: { readonly problemIndex: ProblemIndex }) {
   const session = useSession();
   const inspector = useInspector();
-  const { workflow, vocabulary, problems } = inspector;
+  const { workflow, vocabulary } = inspector;
   const procedure = procedureOf(workflow);
   const edits: Edits<JsonObject> = {
     value: procedure,
@@ -63,7 +63,6 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
     path: property,
     change: (next: readonly JsonObject[], undoGroup?: string) => at(edits, property).change(next, undoGroup),
   });
-  const general = problems.filter((problem) => problem.path === null || problem.path === '');
   return (
     <div className="inspector-body">
       <p className="kind-line">
@@ -71,16 +70,7 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
         {t('Quy trình', 'Procedure')}
         <small>{t('Bấm vào một bước để xem thuộc tính của bước.', 'Click a step to see its properties.')}</small>
       </p>
-      {general.length > 0 && (
-        <ul className="general">
-          {general.map((problem, index) => (
-            <li key={index} className={problem.severity}>
-              <Icon name="triangleAlert" size={15} />
-              {localise(problem.text)}
-            </li>
-          ))}
-        </ul>
-      )}
+      <GeneralProblems />
       <SplitText label={t('Tên quy trình', 'Procedure name')} {...top('name')} />
       <SplitText label={t('Mô tả', 'Description')} control={AreaField} {...top('description')} />
       <TextField

@@ -1,16 +1,16 @@
 import type { JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
-import { uniqueId, text } from '../model/text';
-import { pathsFor } from '../words/workflowPaths';
+import { text, uniqueId } from '../model/text';
 import { t } from '../words/locale';
 import { relatedName } from '../words/unlistedPaths';
+import { pathsFor } from '../words/workflowPaths';
 import { ConditionField } from './ConditionEditor';
-import { usePublishedWorkflows } from './publishedWorkflows';
-import { SelectField, TextField } from './fields';
 import type { Edits } from './context';
-import { at, InspectorContext, useInspector } from './context';
+import { asList, at, InspectorContext, useInspector } from './context';
+import { SelectField, TextField } from './fields';
 import { ListEditor } from './ListEditor';
 import { Loading } from './Loading';
+import { usePublishedWorkflows } from './publishedWorkflows';
 import { Section } from './Section';
 
 const sameSubject = { id: 'subject', label: text('Cùng đối tượng', 'Same subject') };
@@ -24,10 +24,8 @@ export function RelatedEditor({ edits }: { readonly edits: Edits }) {
   return (
     <Section title={name} path={edits.path}>
       <ListEditor
-        value={all}
-        path={edits.path}
+        {...asList(edits)}
         name={name}
-        change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
         summary={(related) => relatedName(related, vocabulary)}
         initial={() => ({ id: uniqueId('ho-so', ids), procedure: '', of: sameSubject.id })}
         addLabel={t('Thêm quy trình', 'Add a procedure')}

@@ -1,9 +1,9 @@
-import { objectsOf, stringsOf } from '../model/json';
+import { stringsOf } from '../model/json';
 import { plural } from '../model/text';
 import { t } from '../words/locale';
 import { describeTerm } from '../words/sentences';
 import type { Edits } from './context';
-import { at, useInspector } from './context';
+import { asList, at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
 import { RulesField } from './pickers';
 import { Section } from './Section';
@@ -20,9 +20,7 @@ export function RulesOnEditor({ edits }: { readonly edits: Edits }) {
   return (
     <Section title={name} path={edits.path}>
       <ListEditor
-        value={objectsOf(edits.value)}
-        path={edits.path}
-        change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
+        {...asList(edits)}
         name={name}
         summary={(row) => describeTerm(row['on'], inspector)}
         initial={() => ({ rules: [], on: 'today' })}

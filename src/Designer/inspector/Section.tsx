@@ -8,7 +8,7 @@ import { formatCount, localise, t } from '../words/locale';
 import { InspectorContext, useInspector } from './context';
 
 /** The problems of a property and of its parts. */
-const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
+export const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
   problems.filter(
     (problem) =>
       problem.path === property ||
@@ -95,3 +95,19 @@ export function More({
 /** The summary of a section that holds a list: "3 papers", or nothing while it is empty. */
 export const countSummary = (list: Json | undefined, vi: string, singular: string, several?: string): string =>
   isList(list) && list.length > 0 ? formatCount(list.length, vi, singular, several) : '';
+
+/** The problems of a step or procedure that point to none of its properties. */
+export function GeneralProblems() {
+  const general = useInspector().problems.filter((problem) => problem.path === null || problem.path === '');
+  if (general.length === 0) return null;
+  return (
+    <ul className="general">
+      {general.map((problem, index) => (
+        <li key={index} className={problem.severity}>
+          <Icon name="triangleAlert" size={15} />
+          {localise(problem.text)}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -4,7 +4,7 @@ import { textOf, uniqueId } from '../model/text';
 import { ScheduleEditor } from '../reminders/ScheduleEditor';
 import { describeDeadline } from '../words/describe';
 import { localise, t } from '../words/locale';
-import { AssigneeEditor } from './AssigneeEditor';
+import { AssigneesField } from './AssigneeEditor';
 import type { Edits, ListEdits } from './context';
 import { at, useInspector } from './context';
 import { ExampleDates } from './ExampleDates';
@@ -67,10 +67,7 @@ export function SpansSection({ spans }: { readonly spans: ListEdits }) {
               outcomes
             />
             <StepField label={t('Không tính các bước', 'Excluded steps')} edits={at(item, 'without')} many />
-            <div className="f">
-              <span className="label">{t('Ai chịu trách nhiệm', 'Assignees')}</span>
-              <AssigneeEditor edits={at(item, 'who')} name={t('Ai chịu trách nhiệm', 'Assignees')} />
-            </div>
+            <AssigneesField label={t('Ai chịu trách nhiệm', 'Assignees')} edits={at(item, 'who')} />
             <CheckField
               label={t('Thời hạn pháp định', 'Statutory')}
               edits={{ ...at(item, 'statutory'), change: (value) => at(item, 'statutory').change(value === true) }}
@@ -85,10 +82,7 @@ export function SpansSection({ spans }: { readonly spans: ListEdits }) {
               edits={at(item, 'extension')}
               kinds={['extension']}
             />
-            <div className="f">
-              <span className="label">{t('Ai được gia hạn', 'Who can extend it')}</span>
-              <AssigneeEditor edits={at(item, 'extendedBy')} name={t('Ai được gia hạn', 'Who can extend it')} />
-            </div>
+            <AssigneesField label={t('Ai được gia hạn', 'Who can extend it')} edits={at(item, 'extendedBy')} />
             <NamedField
               label={t('Trường ghi lý do quá hạn', 'Field for the overdue reason')}
               edits={at(item, 'breachReason')}

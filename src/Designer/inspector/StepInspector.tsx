@@ -26,7 +26,7 @@ import { InputEditor, isBilingualText } from './InputEditor';
 import { JsonEditor } from './JsonEditor';
 import { Notes } from './Notes';
 import { OfficialPage, officialPage } from './OfficialPage';
-import { countSummary, Section } from './Section';
+import { countSummary, GeneralProblems, Section } from './Section';
 import { UnconnectedOutcomes } from './UnconnectedOutcomes';
 
 /** Compound properties have a section of their own; the simple ones share a section. */
@@ -73,10 +73,9 @@ export function StepInspector({
 }) {
   const session = useSession();
   const inspector = useInspector();
-  const { workflow, problems, locked } = inspector;
+  const { workflow, locked } = inspector;
   const { id } = activity;
 
-  const general = problems.filter((problem) => problem.path === null || problem.path === '');
   const edits = (path: Path): Edits => ({
     value: valueAt(activity, path),
     path: formatPath(path),
@@ -146,16 +145,7 @@ export function StepInspector({
         value={textIn(activity, 'displayText')}
         change={(name, undoGroup) => inspector.changeStep((step) => withBothIn(step, 'displayText', name), undoGroup)}
       />
-      {general.length > 0 && (
-        <ul className="general">
-          {general.map((problem, index) => (
-            <li key={index} className={problem.severity}>
-              <Icon name="triangleAlert" size={15} />
-              {localise(problem.text)}
-            </li>
-          ))}
-        </ul>
-      )}
+      <GeneralProblems />
 
       {kind?.isTerminal === true && <UnconnectedOutcomes id={id} />}
       {main.slice(0, beforePapers).map(sectionOf)}

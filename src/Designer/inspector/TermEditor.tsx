@@ -6,12 +6,13 @@ import { activitiesOf } from '../model/workflow';
 import { t } from '../words/locale';
 import { AddButton, ClearButton, RemoveButton } from './buttons';
 import { ConditionField } from './ConditionEditor';
-import { Field } from './fields';
 import type { Edits, InspectorScope } from './context';
 import { asObject, at, useInspector } from './context';
+import type { Control } from './fields';
+import { Field } from './fields';
+import { addAbove } from './keyboard';
 import { Literal } from './Literal';
 import { PathButton, RuleField } from './pickers';
-import { addAbove } from './keyboard';
 import { fieldsOfType } from './suggestions';
 import type { TermForm } from './termForms';
 import { formGroups, formOf, initialTerm, mayGiveDate, termForms } from './termForms';
@@ -27,10 +28,7 @@ export function TermField({
   allowEmpty = true,
   type,
   options = [],
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
+}: Control & {
   readonly rows?: InspectorScope['fields'] | undefined;
   readonly allowEmpty?: boolean;
   readonly options?: readonly Option[];
@@ -78,19 +76,15 @@ function firstLength({ workflow, step: edited }: InspectorScope): JsonObject {
 
 const lengthChoice = { id: 'daysBetween', label: t('Số ngày giữa hai ngày…', 'Days between two dates…') };
 
-export function Term({
-  id,
-  label,
-  edits,
-  rows,
-  type,
-}: {
+interface TermProps {
   readonly id?: string | undefined;
   readonly label: string;
   readonly edits: Edits;
   readonly rows?: InspectorScope['fields'] | undefined;
   readonly type?: string | undefined;
-}) {
+}
+
+export function Term({ id, label, edits, rows, type }: TermProps) {
   const inspector = useInspector();
   const { locked } = inspector;
   // a file may give a number or a yes without `value` around it
@@ -119,21 +113,7 @@ export function Term({
   );
 }
 
-function Body({
-  id,
-  label,
-  edits,
-  form,
-  rows,
-  type,
-}: {
-  readonly id: string | undefined;
-  readonly label: string;
-  readonly edits: Edits;
-  readonly form: TermForm;
-  readonly rows: InspectorScope['fields'] | undefined;
-  readonly type: string | undefined;
-}) {
+function Body({ id, label, edits, form, rows, type }: TermProps & { readonly form: TermForm }) {
   const inspector = useInspector();
   const term = edits.value;
   const own = asObject(edits);
@@ -201,17 +181,7 @@ function Body({
   }
 }
 
-function Parts({
-  label,
-  edits,
-  shape,
-  rows,
-}: {
-  readonly label: string;
-  readonly edits: Edits;
-  readonly shape: TermForm['shape'];
-  readonly rows: InspectorScope['fields'] | undefined;
-}) {
+function Parts({ label, edits, shape, rows }: TermProps & { readonly shape: TermForm['shape'] }) {
   const { locked } = useInspector();
   const fixed = shape !== 'many';
   const parts = listOf(edits.value);

@@ -1,16 +1,14 @@
 import { listOf, withValueAt } from '../model/json';
 import { t } from '../words/locale';
 import { AddButton } from './buttons';
-import { TermField } from './TermEditor';
 import type { Edits } from './context';
 import { useInspector } from './context';
-import { PathField } from './pickers';
+import type { Control } from './fields';
 import { addAbove } from './keyboard';
+import { PathField } from './pickers';
+import { TermField } from './TermEditor';
 
-interface TermsFieldProps {
-  readonly label: string;
-  readonly help?: string;
-  readonly edits: Edits;
+interface TermsFieldProps extends Control {
   /** Only paths are allowed, and no computations. */
   readonly pathsOnly?: boolean;
 }

@@ -2,7 +2,7 @@ import { createContext, useContext } from 'react';
 import type { Problem } from '../api/designer';
 import type { Vocabulary } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
-import { objectOf } from '../model/json';
+import { objectOf, objectsOf } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import type { Paths } from '../words/paths';
@@ -68,9 +68,16 @@ export const asObject = (edits: Edits): Edits<JsonObject> => ({
   change: (next, undoGroup) => edits.change(Object.keys(next ?? {}).length === 0 ? undefined : next, undoGroup),
 });
 
-/** The edits of a list that is always present, even when it is empty. */
+/** The edits of a list of objects, as `ListEditor` takes them. */
 export interface ListEdits {
   readonly value: readonly JsonObject[];
   readonly path: string;
   readonly change: (next: readonly JsonObject[], undoGroup?: string) => void;
 }
+
+/** Edits a value as a list of objects. Removing its last row removes the list. */
+export const asList = (edits: Edits): ListEdits => ({
+  value: objectsOf(edits.value),
+  path: edits.path,
+  change: (next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup),
+});

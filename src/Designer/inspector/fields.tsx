@@ -1,15 +1,15 @@
 import type { ComponentProps, ComponentType, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import type { Json, JsonObject } from '../model/json';
-import { stringOf } from '../model/json';
+import { listOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { isTranslated, retyped } from '../model/naming';
 import type { Text } from '../model/text';
 import { text, textOf } from '../model/text';
+import { language, localise, t } from '../words/locale';
 import type { Marks } from '../words/marks';
 import { marksFor, shownText, storedText } from '../words/marks';
 import { describePath } from '../words/paths';
-import { language, t, localise } from '../words/locale';
 import type { Edits } from './context';
 import { asObject, at, useInspector, withProperty } from './context';
 
@@ -32,9 +32,10 @@ export function Field({
   const { problems } = useInspector();
   const id = useId();
   const own = problems.filter((problem) => problem.path === path);
+  const invalid = own.some((problem) => problem.severity === 'error');
   const described = [help ? `${id}-help` : '', own.length > 0 ? `${id}-error` : ''].filter(Boolean).join(' ');
   return (
-    <div className={`f ${own.some((problem) => problem.severity === 'error') ? 'wrong' : ''}`} data-path={path}>
+    <div className={`f ${invalid ? 'wrong' : ''}`} data-path={path}>
       <label htmlFor={id}>{label}</label>
       {help && (
         <small className="help" id={`${id}-help`}>
@@ -42,15 +43,11 @@ export function Field({
         </small>
       )}
       {own.length > 0 && (
-        <span className={own.some((problem) => problem.severity === 'error') ? 'error' : 'caution'} id={`${id}-error`}>
+        <span className={invalid ? 'error' : 'caution'} id={`${id}-error`}>
           {own.map((problem) => localise(problem.text)).join(' ')}
         </span>
       )}
-      {children({
-        id,
-        describedBy: described || undefined,
-        invalid: own.some((problem) => problem.severity === 'error'),
-      })}
+      {children({ id, describedBy: described || undefined, invalid })}
     </div>
   );
 }
@@ -137,12 +134,7 @@ export function NumberField({ label, help, edits, min }: Control & { readonly mi
           aria-describedby={describedBy}
           aria-invalid={invalid || undefined}
           onChange={(event) =>
-            edits.change(
-              event.target.value === '' || Number.isNaN(event.target.valueAsNumber)
-                ? undefined
-                : event.target.valueAsNumber,
-              'number',
-            )
+            edits.change(Number.isNaN(event.target.valueAsNumber) ? undefined : event.target.valueAsNumber, 'number')
           }
         />
       )}
@@ -293,12 +285,8 @@ export function ManyField({
 }: Control & { readonly options: readonly { readonly id: string; readonly label: string }[] }) {
   const { locked, problems, paths } = useInspector();
   const id = useId();
-  const chosen = (
-    Array.isArray(edits.value) ? edits.value : typeof edits.value === 'string' ? [edits.value] : []
-  ) as readonly Json[];
-  const unknown = chosen.filter(
-    (value) => typeof value === 'string' && !options.some((option) => option.id === value),
-  ) as readonly string[];
+  const chosen = typeof edits.value === 'string' ? [edits.value] : listOf(edits.value);
+  const unknown = stringsOf(chosen).filter((value) => !options.some((option) => option.id === value));
   const own = problems.filter(
     (problem) => problem.path === edits.path || problem.path?.startsWith(`${edits.path}[`) === true,
   );

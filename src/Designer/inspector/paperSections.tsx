@@ -83,7 +83,7 @@ export function PapersSection({ papers, interrupts, problemIndex }: PapersSectio
     >
       <ListEditor
         {...papers}
-        change={(next, undoGroup) => papers.change(next, undoGroup)}
+
         name={t('Văn bản in ra', 'Printed papers')}
         summary={(paper) => `${stringOf(paper['code'])} – ${localise(textOf(paper))}`}
         initial={() => ({

@@ -11,14 +11,15 @@ import { outcomesOf } from '../model/kinds';
 import { textOf } from '../model/text';
 import { activitiesOf, activityOf, labelOf } from '../model/workflow';
 import { ruleOf } from '../words/describe';
+import { formatDate, localise, t } from '../words/locale';
 import { describePath, rowFieldsOf } from '../words/paths';
-import { formatDate, t, localise } from '../words/locale';
 import { AddButton, ClearButton, RemoveButton } from './buttons';
-import { FieldPicker } from './FieldPicker';
-import { Field } from './fields';
-import { fittingRules } from './fittingRules';
 import type { Edits, InspectorScope } from './context';
 import { useInspector } from './context';
+import { FieldPicker } from './FieldPicker';
+import type { Control } from './fields';
+import { Field } from './fields';
+import { fittingRules } from './fittingRules';
 
 /** Paths that fit, in the order: this step, other steps, the case. */
 export const pathChoices = (
@@ -107,17 +108,7 @@ export function PathButton({
   );
 }
 
-export function PathField({
-  label,
-  help,
-  edits,
-  wants,
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
-  readonly wants?: (type: string) => boolean;
-}) {
+export function PathField({ label, help, edits, wants }: Control & { readonly wants?: (type: string) => boolean }) {
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) => (
@@ -166,10 +157,7 @@ export function RuleField({
   edits,
   kinds,
   extra = [],
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
+}: Control & {
   readonly kinds?: readonly string[];
   readonly extra?: readonly { readonly id: string; readonly label: string }[];
 }) {
@@ -347,10 +335,7 @@ export function StepField({
   outcomes = false,
   typed = false,
   interrupts = [],
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
+}: Control & {
   readonly many?: boolean;
   /** Offers only the steps that a case can go back to: those that people handle, including this one. */ readonly back?: boolean;
   /** The step that is edited may be chosen too. */
@@ -361,12 +346,7 @@ export function StepField({
 }) {
   const inspector = useInspector();
   const [picking, setPicking] = useState(false);
-  const ids =
-    typeof edits.value === 'string'
-      ? [edits.value]
-      : Array.isArray(edits.value)
-        ? (edits.value as readonly unknown[]).filter((stepId) => typeof stepId === 'string')
-        : [];
+  const ids = typeof edits.value === 'string' ? [edits.value] : stringsOf(edits.value);
   const others = [
     ...interrupts.map((interrupt): Choice => ({
       id: stringOf(interrupt['id']),

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { openDraft } from '../api/definitions';
+import { firstStepOf } from '../model/follow';
 import type { JsonObject } from '../model/json';
 import { objectsOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
-import { activitiesOf, activityOf, connectionsOf } from '../model/workflow';
 
 const cache = new Map<string, Promise<Workflow | undefined>>();
 
@@ -48,17 +48,6 @@ export function usePublishedWorkflows(procedures: readonly string[]): {
 
 /** The form with which cases of a procedure begin. */
 export function firstFormOf(workflow: Workflow, kinds: Kinds): readonly JsonObject[] {
-  const onwards = (from: string): string | undefined =>
-    connectionsOf(workflow).find((line) => line.source.activity === from)?.target.activity;
-  const visited = new Set<string>();
-  for (
-    let id = activitiesOf(workflow).find((step) => step.type === 'Elsa.Start')?.id;
-    id !== undefined && !visited.has(id);
-    id = onwards(id)
-  ) {
-    visited.add(id);
-    const activity = activityOf(workflow, id);
-    if (activity !== undefined && kinds.get(activity.type)?.isHuman === true) return objectsOf(activity['fields']);
-  }
-  return [];
+  const first = firstStepOf(workflow, (step) => kinds.get(step.type)?.isHuman === true);
+  return objectsOf(first?.['fields']);
 }

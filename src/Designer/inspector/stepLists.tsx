@@ -9,10 +9,10 @@ import { localise, t } from '../words/locale';
 import { isRows, rowFieldsOf, withFieldNames, withRow } from '../words/paths';
 import { describeCondition } from '../words/sentences';
 import { gradesOf, valuesOf } from '../words/values';
-import { AssigneeEditor } from './AssigneeEditor';
+import { AssigneesField } from './AssigneeEditor';
 import { ConditionField } from './ConditionEditor';
 import type { Edits, InspectorScope } from './context';
-import { at, useInspector } from './context';
+import { asList, at, useInspector } from './context';
 import { CheckField, ManyField, SelectField, TextField, TextPair } from './fields';
 import { ListEditor } from './ListEditor';
 import { MailEditor, MergeText } from './MergeText';
@@ -32,8 +32,6 @@ function useOutcomes(): readonly { readonly id: string; readonly label: string }
     : outcomesOf(activity, kind).map((outcome) => ({ id: stringOf(outcome['id']), label: localise(textOf(outcome)) }));
 }
 
-const listChange = (edits: Edits) => (next: readonly JsonObject[], undoGroup?: string) =>
-  edits.change(next.length === 0 ? undefined : next, undoGroup);
 const dossierOf = ({ workflow }: InspectorScope) => objectsOf(procedureOf(workflow)['dossier']);
 
 /** Papers handled at this step. */
@@ -49,9 +47,7 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
   const next = lines.find((line) => !value.some((listed) => listed['code'] === line['code']));
   return (
     <ListEditor
-      value={value}
-      change={listChange(edits)}
-      path={edits.path}
+      {...asList(edits)}
       name={name}
       summary={(line) => nameOf(stringOf(line['code']))}
       detail={(line) => {
@@ -115,9 +111,7 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
     withFieldNames(localise(textOf(check)), withRow(paths, listOf(check)), vocabulary);
   return (
     <ListEditor
-      value={value}
-      change={listChange(edits)}
-      path={edits.path}
+      {...asList(edits)}
       name={name}
       summary={(check) => sentenceOf(check) || stringOf(check['id'])}
       detail={(check) => describeCondition(check['that'], { paths, vocabulary })}
@@ -166,12 +160,9 @@ export function EffectsEditor({
 }) {
   const { vocabulary, paths } = useInspector();
   const outcomes = useOutcomes();
-  const value = objectsOf(edits.value);
   return (
     <ListEditor
-      value={value}
-      change={listChange(edits)}
-      path={edits.path}
+      {...asList(edits)}
       name={name}
       summary={(effect) => describeEffect(effect, vocabulary)}
       detail={(effect) => outcomes.find((outcome) => outcome.id === effect['on'])?.label ?? ''}
@@ -278,9 +269,7 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
   const { paths } = useInspector();
   return (
     <ListEditor
-      value={value}
-      change={listChange(edits)}
-      path={edits.path}
+      {...asList(edits)}
       name={name}
       summary={(reminder) => localise(textOf(objectOf(reminder['mail'])['subject'])) || stringOf(reminder['id'])}
       initial={() => ({
@@ -327,10 +316,7 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
             edits={at(item, 'answered')}
             options={columnOptions(paths, stringOf(reminder['answers']))}
           />
-          <div className="f">
-            <span className="label">{t('Gửi cho', 'To')}</span>
-            <AssigneeEditor edits={at(item, 'to')} name={t('Gửi cho', 'To')} />
-          </div>
+          <AssigneesField label={t('Gửi cho', 'To')} edits={at(item, 'to')} />
           <InRow of={stringOf(reminder['rows'])}>
             <MailEditor edits={at(item, 'mail')} />
           </InRow>

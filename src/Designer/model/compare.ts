@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from './json';
-import { objectOf, deepEqual } from './json';
+import { deepEqual, objectOf } from './json';
 import type { Kinds } from './kinds';
 import { mainPortOf, phaseAt } from './phases';
 import type { Text } from './text';
@@ -38,57 +38,37 @@ export const procedurePartLabels: Readonly<Record<string, Text>> = {
 export function differences(before: Workflow, after: Workflow, kinds: Kinds): readonly Difference[] {
   const [old, now] = [byId(before), byId(after)];
   const found: Difference[] = [];
+  const report = (step: string | undefined, vi: string, en: string) => found.push({ step, text: { vi, en } });
   for (const [property, label] of header)
     if (!deepEqual(before[property], after[property]))
-      found.push({
-        step: undefined,
-        text: { vi: `Đổi ${label.vi} của quy trình`, en: `Changed the procedure's ${inLanguage(label, 'en')}` },
-      });
+      report(undefined, `Đổi ${label.vi} của quy trình`, `Changed the procedure's ${inLanguage(label, 'en')}`);
   const [procedure, next] = [procedureOf(before), procedureOf(after)];
   for (const property of new Set([...Object.keys(procedure), ...Object.keys(next)])) {
     if (deepEqual(procedure[property], next[property])) continue;
     const label = procedurePartLabels[property] ?? { vi: property };
-    found.push({ step: undefined, text: { vi: `Đổi ${label.vi}`, en: `Changed ${inLanguage(label, 'en')}` } });
+    report(undefined, `Đổi ${label.vi}`, `Changed ${inLanguage(label, 'en')}`);
   }
   for (const [id, step] of now)
-    if (!old.has(id))
-      found.push({
-        step: id,
-        text: { vi: `Thêm bước “${labelOf(step).vi}”`, en: `Added step “${inLanguage(labelOf(step), 'en')}”` },
-      });
+    if (!old.has(id)) report(id, `Thêm bước “${labelOf(step).vi}”`, `Added step “${inLanguage(labelOf(step), 'en')}”`);
   for (const [id, step] of old)
-    if (!now.has(id))
-      found.push({
-        step: id,
-        text: { vi: `Bỏ bước “${labelOf(step).vi}”`, en: `Removed step “${inLanguage(labelOf(step), 'en')}”` },
-      });
+    if (!now.has(id)) report(id, `Bỏ bước “${labelOf(step).vi}”`, `Removed step “${inLanguage(labelOf(step), 'en')}”`);
   for (const [id, step] of now) {
     const was = old.get(id);
     if (was === undefined) continue;
     const changed = changedIn(was, step, kinds);
     if (changed.length > 0)
-      found.push({
-        step: id,
-        text: {
-          vi: `Bước “${labelOf(step).vi}”: đổi ${changed.map((property) => property.vi).join(', ')}`,
-          en: `Step “${inLanguage(labelOf(step), 'en')}”: changed ${changed.map((property) => inLanguage(property, 'en')).join(', ')}`,
-        },
-      });
+      report(
+        id,
+        `Bước “${labelOf(step).vi}”: đổi ${changed.map((property) => property.vi).join(', ')}`,
+        `Step “${inLanguage(labelOf(step), 'en')}”: changed ${changed.map((property) => inLanguage(property, 'en')).join(', ')}`,
+      );
   }
   const lines = (workflow: Workflow) => new Set(connectionsOf(workflow).map(lineId));
   const [was, is] = [lines(before), lines(after)];
   const added = [...is].filter((line) => !was.has(line)).length;
   const removed = [...was].filter((line) => !is.has(line)).length;
-  if (added > 0)
-    found.push({
-      step: undefined,
-      text: { vi: `Thêm ${added} đường nối`, en: `Added ${plural(added, 'connection')}` },
-    });
-  if (removed > 0)
-    found.push({
-      step: undefined,
-      text: { vi: `Bỏ ${removed} đường nối`, en: `Removed ${plural(removed, 'connection')}` },
-    });
+  if (added > 0) report(undefined, `Thêm ${added} đường nối`, `Added ${plural(added, 'connection')}`);
+  if (removed > 0) report(undefined, `Bỏ ${removed} đường nối`, `Removed ${plural(removed, 'connection')}`);
   return found;
 }
 

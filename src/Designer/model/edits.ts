@@ -1,12 +1,12 @@
 import { renameStepInAccess } from './access';
 import type { Json, JsonObject, Path } from './json';
-import { isList, isObject, objectOf, objectsOf, deepEqual, stringOf, stringsOf, withValueAt } from './json';
+import { deepEqual, isList, isObject, objectOf, objectsOf, stringOf, stringsOf, withValueAt } from './json';
 import type { Kinds, StepKind } from './kinds';
 import { portsOf } from './kinds';
 import { mainPortOf, phaseAt, withPhase } from './phases';
 import { termsUsedBy, withMissingTerms } from './terms';
 import type { Text } from './text';
-import { uniqueId, kebab } from './text';
+import { kebab, pascal, uniqueId } from './text';
 import type { Activity, Connection, Point, Workflow } from './workflow';
 import {
   activitiesOf,
@@ -19,6 +19,7 @@ import {
   procedureOf,
   unwrapped,
   verticesOf,
+  withProcedure,
 } from './workflow';
 
 /** Every edit is `Workflow => Workflow`; the one given is never changed. */
@@ -66,12 +67,6 @@ export function stepOf(workflow: Workflow, kind: StepKind, at: Point, label: Tex
     metadata: { displayText: label.vi, designer: { position: at, size: { width: 0, height: 0 } } },
   };
 }
-
-const pascal = (id: string): string =>
-  id
-    .split('-')
-    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
-    .join('');
 
 export const add =
   (activity: Activity): Edit =>
@@ -204,13 +199,16 @@ const movedTo = (activity: Activity, { x, y }: Point): Activity => {
   return withValueAt(activity, ['metadata', 'designer', 'position'], { x: Math.round(x), y: Math.round(y) });
 };
 
+const movedSteps = (workflow: Workflow, places: ReadonlyMap<string, Point>): readonly Activity[] =>
+  activitiesOf(workflow).map((step) => {
+    const place = places.get(step.id);
+    return place === undefined ? step : movedTo(step, place);
+  });
+
 export const move =
   (places: ReadonlyMap<string, Point>): Edit =>
   (workflow) => {
-    const activities = activitiesOf(workflow).map((step) => {
-      const place = places.get(step.id);
-      return place === undefined ? step : movedTo(step, place);
-    });
+    const activities = movedSteps(workflow, places);
     if (activities.every((step, index) => step === activitiesOf(workflow)[index])) return workflow;
     return withConnections(
       withActivities(workflow, activities),
@@ -242,13 +240,7 @@ export const arrange =
   (places: ReadonlyMap<string, Point>, bends: ReadonlyMap<string, readonly Point[]>): Edit =>
   (workflow) =>
     withConnections(
-      withActivities(
-        workflow,
-        activitiesOf(workflow).map((step) => {
-          const place = places.get(step.id);
-          return place === undefined ? step : movedTo(step, place);
-        }),
-      ),
+      withActivities(workflow, movedSteps(workflow, places)),
       connectionsOf(workflow).map((line) => ({ ...line, vertices: bends.get(lineId(line)) ?? [] })),
     );
 
@@ -393,13 +385,7 @@ export const renameStep =
       target: line.target.activity === from ? { ...line.target, activity: to } : line.target,
     }));
     const whole = withConnections(withActivities(workflow, activities), connections);
-    return {
-      ...whole,
-      customProperties: {
-        ...objectOf(whole.customProperties),
-        procedure: replaceStepId(renameStepInAccess(procedureOf(whole), from, to), from, to),
-      },
-    };
+    return withProcedure(whole, objectOf(replaceStepId(renameStepInAccess(procedureOf(whole), from, to), from, to)));
   };
 
 /** When an outcome, case or branch gets a new id, its line and its label follow. When it is removed, its line is removed too. */

@@ -21,119 +21,8 @@ interface FieldType {
   readonly mayNameCase: boolean;
 }
 
-const fieldTypes: Readonly<Record<string, FieldType>> = {
-  text: {
-    value: 'shortText',
-    control: 'line',
-    options: 'none',
-    holdsMany: false,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: true,
-  },
-  longText: {
-    value: 'longText',
-    control: 'area',
-    options: 'none',
-    holdsMany: false,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: true,
-  },
-  number: {
-    value: 'number',
-    control: 'number',
-    options: 'none',
-    holdsMany: false,
-    hasRange: true,
-    fitsInSentence: true,
-    mayNameCase: false,
-  },
-  date: {
-    value: 'date',
-    control: 'date',
-    options: 'none',
-    holdsMany: false,
-    hasRange: true,
-    fitsInSentence: true,
-    mayNameCase: false,
-  },
-  choice: {
-    value: 'option',
-    control: 'radios',
-    options: 'drawn',
-    holdsMany: false,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: true,
-  },
-  multiChoice: {
-    value: 'option',
-    control: 'checkboxes',
-    options: 'drawn',
-    holdsMany: true,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: false,
-  },
-  yesNo: {
-    value: 'boolean',
-    control: 'yesOrNo',
-    options: 'none',
-    holdsMany: false,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: false,
-  },
-  member: {
-    value: 'registerId',
-    control: 'line',
-    options: 'register',
-    holdsMany: false,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: false,
-  },
-  organisation: {
-    value: 'registerId',
-    control: 'line',
-    options: 'register',
-    holdsMany: false,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: false,
-  },
-  file: {
-    value: 'file',
-    control: 'upload',
-    options: 'none',
-    holdsMany: true,
-    hasRange: false,
-    fitsInSentence: false,
-    mayNameCase: false,
-  },
-  repeat: {
-    value: 'row',
-    control: 'rows',
-    options: 'none',
-    holdsMany: true,
-    hasRange: false,
-    fitsInSentence: false,
-    mayNameCase: false,
-  },
-  scores: {
-    value: 'other',
-    control: 'points',
-    options: 'none',
-    holdsMany: false,
-    hasRange: false,
-    fitsInSentence: true,
-    mayNameCase: false,
-  },
-};
-
-/** For a type without a row, such as the `any` of a named value. */
-const fallbackType: FieldType = {
+/** These also describe a type that is not listed below, such as the `any` of a named value. */
+const defaults: FieldType = {
   value: 'other',
   control: 'line',
   options: 'none',
@@ -143,8 +32,23 @@ const fallbackType: FieldType = {
   mayNameCase: false,
 };
 
+const fieldTypes: Readonly<Record<string, FieldType>> = {
+  text: { ...defaults, value: 'shortText', control: 'line', mayNameCase: true },
+  longText: { ...defaults, value: 'longText', control: 'area', mayNameCase: true },
+  number: { ...defaults, value: 'number', control: 'number', hasRange: true },
+  date: { ...defaults, value: 'date', control: 'date', hasRange: true },
+  choice: { ...defaults, value: 'option', control: 'radios', options: 'drawn', mayNameCase: true },
+  multiChoice: { ...defaults, value: 'option', control: 'checkboxes', options: 'drawn', holdsMany: true },
+  yesNo: { ...defaults, value: 'boolean', control: 'yesOrNo' },
+  member: { ...defaults, value: 'registerId', control: 'line', options: 'register' },
+  organisation: { ...defaults, value: 'registerId', control: 'line', options: 'register' },
+  file: { ...defaults, value: 'file', control: 'upload', holdsMany: true, fitsInSentence: false },
+  repeat: { ...defaults, value: 'row', control: 'rows', holdsMany: true, fitsInSentence: false },
+  scores: { ...defaults, value: 'other', control: 'points' },
+};
+
 const byName = new Map(Object.entries(fieldTypes));
-export const fieldType = (name: Json | undefined): FieldType => byName.get(stringOf(name)) ?? fallbackType;
+export const fieldType = (name: Json | undefined): FieldType => byName.get(stringOf(name)) ?? defaults;
 
 export const fitsInSentence = (type: string): boolean => fieldType(type).fitsInSentence;
 export const isShortText = (type: string): boolean => fieldType(type).value === 'shortText';

@@ -1,15 +1,18 @@
 import type { Edit } from './edits';
 import { fieldType } from './fieldTypes';
 import type { JsonObject } from './json';
-import { objectOf, objectsOf, deepEqual, stringOf, withValueAt } from './json';
+import { deepEqual, objectOf, objectsOf, stringOf, withValueAt } from './json';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf, procedureOf, withProcedure } from './workflow';
 
 /** In a draft that was never published, some settings still follow the workflow automatically. */
 const isFirstDraft = (workflow: Workflow): boolean => workflow.version === 1 && workflow.isPublished !== true;
 
-/** The first step that somebody handles. */
-function firstStepOf(workflow: Workflow): Activity | undefined {
+/** The first step that somebody handles, found by following the first line out of each step. */
+export function firstStepOf(
+  workflow: Workflow,
+  isHandled = (step: Activity) => step['who'] !== undefined,
+): Activity | undefined {
   const visited = new Set<string>();
   for (
     let id = activitiesOf(workflow).find((step) => step.type === 'Elsa.Start')?.id;
@@ -18,7 +21,7 @@ function firstStepOf(workflow: Workflow): Activity | undefined {
   ) {
     visited.add(id);
     const step = activityOf(workflow, id);
-    if (step?.['who'] !== undefined) return step;
+    if (step !== undefined && isHandled(step)) return step;
   }
   return undefined;
 }

@@ -58,6 +58,13 @@ export const camel = (words: string): string =>
     ? words
     : kebab(words).replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
+/** Elsa's name for a step id: `tham-dinh` → `ThamDinh`. */
+export const pascal = (id: string): string =>
+  id
+    .split('-')
+    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
+    .join('');
+
 /** An id that is not taken: `tham-dinh`, `tham-dinh-2`. */
 export function uniqueId(wanted: string, taken: ReadonlySet<string>): string {
   const base = wanted || 'x';

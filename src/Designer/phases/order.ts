@@ -8,7 +8,7 @@ import type { StepRow } from '../outline/rows';
 import { rowsOf } from '../outline/rows';
 import { localise } from '../words/locale';
 
-export type NumberedStep = StepRow & { readonly activity: Activity };
+type NumberedStep = StepRow & { readonly activity: Activity };
 
 export interface Phase {
   /** The id of its first step. */

@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import type { Catalogue } from '../api/vocabulary';
 import type { Json } from '../model/json';
 import { deepEqual } from '../model/json';
-import type { Workflow } from '../model/workflow';
+import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, connectionsOf, labelOf } from '../model/workflow';
-import { t, localise } from '../words/locale';
+import { localise, t } from '../words/locale';
 import { DiagramView } from './DiagramView';
 import type { Mark } from './svg';
 
@@ -52,14 +52,7 @@ function marksOf(
     new Map(activitiesOf(after).map((step) => [step.id, step])),
   ];
   // nodeId is stamped when a workflow is saved and says nothing of its content
-  const content = ({
-    metadata: _,
-    nodeId: __,
-    ...others
-  }: {
-    readonly metadata?: unknown;
-    readonly nodeId?: unknown;
-  }) => others as Json;
+  const content = ({ metadata: _, nodeId: __, ...others }: Activity): Json => others;
   const changed = [...now.values()]
     .filter((step) => {
       const was = old.get(step.id);

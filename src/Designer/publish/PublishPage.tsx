@@ -6,10 +6,10 @@ import { ApiFailure } from '../api/http';
 import type { Preview, Published } from '../api/publishing';
 import { latestPublication, previewPublication, publish, undoPublication, updateScenarios } from '../api/publishing';
 import type { Catalogue } from '../api/vocabulary';
+import { Disclosure } from '../editor/Disclosure';
 import { ProcedureLayout } from '../editor/ProcedureLayout';
 import { errorMessageOf, LoadFailure, Loading } from '../editor/states';
 import { useLoaded } from '../editor/useLoaded';
-import { Icon } from '../icons/Icon';
 import { plural } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
@@ -216,17 +216,13 @@ function Publishing({
         <Scenarios report={preview.scenarios} update={update} />
       )}
       {before !== undefined && (
-        <details className="more" open>
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            {t('So hai bản vẽ', 'Compare diagrams')}
-          </summary>
+        <Disclosure summary={t('So hai bản vẽ', 'Compare diagrams')} open>
           <DiagramComparison
             before={{ title: t('Bản đang dùng', 'Current version'), workflow: before }}
             after={{ title: t('Bản nháp', 'Draft'), workflow: draft }}
             catalogue={catalogue}
           />
-        </details>
+        </Disclosure>
       )}
       <RunningCases
         preview={preview}

@@ -1,3 +1,4 @@
+import { Disclosure } from '../editor/Disclosure';
 import { ErrorLine } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import type { Kinds } from '../model/kinds';
@@ -6,8 +7,8 @@ import { plural } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, labelOf } from '../model/workflow';
 import { rememberScenario } from '../simulator/scenario';
-import { t, localise } from '../words/locale';
-import type { PartFinding, Part, Rehearsing } from './rehearsed';
+import { localise, t } from '../words/locale';
+import type { Part, PartFinding, Rehearsing } from './rehearsed';
 import { blocks, findingsOf, unreachedIn } from './rehearsed';
 
 /** More warnings than this are folded away. */
@@ -45,13 +46,9 @@ export function RehearsalReport({
       )}
       {lines.length > 0 && <ul className="plain-list">{lines.slice(0, deadEnds + MaxShown)}</ul>}
       {folded.length > 0 && (
-        <details className="more">
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            {t(`Lưu ý khác (${folded.length})`, `More warnings (${folded.length})`)}
-          </summary>
+        <Disclosure summary={t(`Lưu ý khác (${folded.length})`, `More warnings (${folded.length})`)}>
           <ul className="plain-list">{folded}</ul>
-        </details>
+        </Disclosure>
       )}
       {untried.length > 0 && (
         <p>
@@ -60,11 +57,9 @@ export function RehearsalReport({
         </p>
       )}
       {unreached.length > 0 && (
-        <details className="more">
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            {t(`Kết quả chưa thử được (${unreached.length})`, `Outcomes not reached (${unreached.length})`)}
-          </summary>
+        <Disclosure
+          summary={t(`Kết quả chưa thử được (${unreached.length})`, `Outcomes not reached (${unreached.length})`)}
+        >
           <p>
             {t(
               'Có thể cần số liệu, người hoặc đơn vị khác. Đề nghị tự thử ở trang Chạy thử.',
@@ -80,7 +75,7 @@ export function RehearsalReport({
               return names !== '' && <li key={step.id}>{`${localise(labelOf(step))} → ${names}`}</li>;
             })}
           </ul>
-        </details>
+        </Disclosure>
       )}
     </section>
   );

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
-import type { Simulation } from '../api/simulator';
+import type { ScenarioStep, Simulation } from '../api/simulator';
 import { Icon } from '../icons/Icon';
 import { formatDate, t } from '../words/locale';
 import type { SimulationRun } from './useSimulation';
@@ -18,6 +18,11 @@ export function ClockBar({ simulation, run, showEmails, children }: ClockBarProp
   const field = useId();
   const [until, setUntil] = useState('');
   const now = simulation.now.slice(0, 10);
+  const skipButton = (label: string, step: ScenarioStep) => (
+    <button type="button" className="button small" disabled={busy} onClick={() => act(step)}>
+      {label}
+    </button>
+  );
   return (
     <section className="clock-bar" aria-label={t('Đồng hồ', 'Clock')}>
       <p>
@@ -30,25 +35,9 @@ export function ClockBar({ simulation, run, showEmails, children }: ClockBarProp
         )}
       </p>
       <div className="acts">
-        <button
-          type="button"
-          className="button small"
-          disabled={busy}
-          onClick={() => act({ do: 'wait', until: 'task' })}
-        >
-          {t('Đến việc tiếp theo', 'Skip to next task')}
-        </button>
-        <button type="button" className="button small" disabled={busy} onClick={() => act({ do: 'wait' })}>
-          {t('+1 ngày làm việc', '+1 working day')}
-        </button>
-        <button
-          type="button"
-          className="button small"
-          disabled={busy}
-          onClick={() => act({ do: 'wait', until: 'deadline' })}
-        >
-          {t('Đến hạn', 'Skip to deadline')}
-        </button>
+        {skipButton(t('Đến việc tiếp theo', 'Skip to next task'), { do: 'wait', until: 'task' })}
+        {skipButton(t('+1 ngày làm việc', '+1 working day'), { do: 'wait' })}
+        {skipButton(t('Đến hạn', 'Skip to deadline'), { do: 'wait', until: 'deadline' })}
         <button
           type="button"
           className="button small"

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Coverage, Simulation } from '../api/simulator';
 import type { Catalogue } from '../api/vocabulary';
-import { Icon } from '../icons/Icon';
+import { Disclosure } from '../editor/Disclosure';
 import { portsOf } from '../model/kinds';
 import { plural } from '../model/text';
 import type { Workflow } from '../model/workflow';
@@ -71,21 +71,19 @@ export function CoverageDiagram({
         )}
       </p>
       {covered !== undefined && branches.missing.length > 0 && (
-        <details className="more">
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            {t(
-              `${branches.missing.length} nhánh chưa kịch bản nào đi`,
-              `${plural(branches.missing.length, 'branch', 'branches')} not covered by any scenario`,
-            )}
-          </summary>
+        <Disclosure
+          summary={t(
+            `${branches.missing.length} nhánh chưa kịch bản nào đi`,
+            `${plural(branches.missing.length, 'branch', 'branches')} not covered by any scenario`,
+          )}
+        >
           <ul>
             {branches.missing.map((port) => {
               const [step = '', outcome = ''] = port.split(':');
               return <li key={port}>{describeBranch(step, outcome)}</li>;
             })}
           </ul>
-        </details>
+        </Disclosure>
       )}
       <DiagramView
         workflow={workflow}

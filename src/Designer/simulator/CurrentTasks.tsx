@@ -1,5 +1,5 @@
 import type { Simulation } from '../api/simulator';
-import { Icon } from '../icons/Icon';
+import { Disclosure } from '../editor/Disclosure';
 import { t } from '../words/locale';
 import { TaskForm } from './TaskForm';
 import type { SimulationRun } from './useSimulation';
@@ -59,11 +59,7 @@ export function CurrentTasks({ simulation, run, setInterrupt }: CurrentTasksProp
           </p>
         )}
       {simulation.interrupts.length > 0 && (
-        <details className="more">
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            {t('Sự việc giữa chừng', 'Interrupts')}
-          </summary>
+        <Disclosure summary={t('Sự việc giữa chừng', 'Interrupts')}>
           <p className="acts">
             {simulation.interrupts.map((offered) => (
               <button
@@ -77,7 +73,7 @@ export function CurrentTasks({ simulation, run, setInterrupt }: CurrentTasksProp
               </button>
             ))}
           </p>
-        </details>
+        </Disclosure>
       )}
     </>
   );

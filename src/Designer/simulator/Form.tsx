@@ -1,17 +1,29 @@
 import { useId } from 'react';
 import type { FormField } from '../api/simulator';
+import { Disclosure } from '../editor/Disclosure';
 import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
-import { listOf, objectOf } from '../model/json';
+import { listOf, objectOf, objectsOf } from '../model/json';
 import { formatCount, t } from '../words/locale';
-import { rowsIn } from './scenario';
 
 /** A list with more rows, such as a roll, is folded. */
 const MaxOpenRows = 5;
 const MaxRadios = 5;
 
 type Values = Readonly<Record<string, Json | undefined>>;
+
+interface FieldProps {
+  readonly field: FormField;
+  readonly value: Json | undefined;
+  readonly change: (value: Json | undefined) => void;
+  readonly errors: Readonly<Record<string, readonly string[]>>;
+  readonly path: string;
+}
+
+interface InputProps extends Pick<FieldProps, 'value' | 'change'> {
+  readonly common: { readonly id: string; readonly readOnly: boolean };
+}
 
 /** Shows the form as an official will see it. Each error appears at its field. */
 export function Form({
@@ -52,19 +64,7 @@ function isGroup(field: FormField): boolean {
   return control === 'checkboxes' || control === 'yesOrNo' || control === 'rows';
 }
 
-function FieldControl({
-  field,
-  value,
-  change,
-  errors,
-  path,
-}: {
-  readonly field: FormField;
-  readonly value: Json | undefined;
-  readonly change: (value: Json | undefined) => void;
-  readonly errors: Readonly<Record<string, readonly string[]>>;
-  readonly path: string;
-}) {
+function FieldControl({ field, value, change, errors, path }: FieldProps) {
   const id = useId();
   const fieldErrors = errors[path] ?? [];
   const described =
@@ -118,17 +118,7 @@ function FieldControl({
 const plain = (value: Json | undefined): string =>
   typeof value === 'string' || typeof value === 'number' ? `${value}` : '';
 
-function Single({
-  field,
-  value,
-  change,
-  common,
-}: {
-  readonly field: FormField;
-  readonly value: Json | undefined;
-  readonly change: (value: Json | undefined) => void;
-  readonly common: { readonly id: string; readonly readOnly: boolean };
-}) {
+function Single({ field, value, change, common }: InputProps & { readonly field: FormField }) {
   const traits = fieldType(field.type);
   const numbered = traits.value === 'number' || traits.value === 'registerId';
   const take = (typed: string): void =>
@@ -172,15 +162,7 @@ function Single({
 }
 
 /** One number, or one for each line that the example has. */
-function Points({
-  value,
-  change,
-  common,
-}: {
-  readonly value: Json | undefined;
-  readonly change: (value: Json | undefined) => void;
-  readonly common: { readonly id: string; readonly readOnly: boolean };
-}) {
+function Points({ value, change, common }: InputProps) {
   const given = objectOf(objectOf(value)['given']);
   const lines = Object.keys(given).filter((line) => line !== 'total');
   if (lines.length === 0)
@@ -211,19 +193,7 @@ function Points({
   );
 }
 
-function Group({
-  field,
-  value,
-  change,
-  errors,
-  path,
-}: {
-  readonly field: FormField;
-  readonly value: Json | undefined;
-  readonly change: (value: Json | undefined) => void;
-  readonly errors: Readonly<Record<string, readonly string[]>>;
-  readonly path: string;
-}) {
+function Group({ field, value, change, errors, path }: FieldProps) {
   const name = useId();
   const radio = (id: string, label: string, picked: boolean, to: Json) => (
     <div className="choice" key={id}>
@@ -271,13 +241,9 @@ function Group({
       );
     }
     default: {
-      const rows = rowsIn(value);
+      const rows = objectsOf(value);
       const put = (index: number, row: JsonObject | undefined) =>
-        change(
-          row === undefined
-            ? rows.filter((_, position) => position !== index)
-            : rows.map((existing, at) => (at === index ? row : existing)),
-        );
+        change(row === undefined ? rows.toSpliced(index, 1) : rows.with(index, row));
       const all = rows.map((row, index) => (
         <div className="row" key={index}>
           <Form
@@ -296,13 +262,7 @@ function Group({
       return (
         <>
           {all.length > MaxOpenRows ? (
-            <details className="more">
-              <summary>
-                <Icon name="chevronRight" size={16} />
-                {formatCount(all.length, 'dòng', 'row')}
-              </summary>
-              {all}
-            </details>
+            <Disclosure summary={formatCount(all.length, 'dòng', 'row')}>{all}</Disclosure>
           ) : (
             all
           )}

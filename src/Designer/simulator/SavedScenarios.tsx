@@ -1,20 +1,21 @@
 import { useCallback, useEffect, useId, useState } from 'react';
 import type { Version } from '../api/designer';
 import type {
-  VersionComparison,
   Coverage,
-  ScenarioResults,
-  ScenarioFile,
   Scenario,
+  ScenarioFile,
+  ScenarioResults,
   Simulation,
+  VersionComparison,
 } from '../api/simulator';
 import { compareVersions, deleteScenario, runScenarios, saveScenario, scenarios } from '../api/simulator';
+import { Disclosure } from '../editor/Disclosure';
 import { errorMessageOf } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import { objectsOf, stringOf } from '../model/json';
 import { plural } from '../model/text';
 import { formatCount, formatDateTime, t } from '../words/locale';
-import { withExpectation, variantOf } from './scenario';
+import { variantOf, withExpectation } from './scenario';
 
 /** Opens saved scenarios, runs them all to show their coverage, and compares one scenario under two versions. */
 export function SavedScenarios({
@@ -154,11 +155,7 @@ export function SavedScenarios({
         </div>
       )}
       {saved !== undefined && (
-        <details className="more">
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            {t(`Các kịch bản đã có (${listed.length})`, `Saved scenarios (${listed.length})`)}
-          </summary>
+        <Disclosure summary={t(`Các kịch bản đã có (${listed.length})`, `Saved scenarios (${listed.length})`)}>
           <ul className="plain-list">
             {listed.map((entry) => (
               <li key={`${entry.name} ${entry.index}`}>
@@ -197,7 +194,7 @@ export function SavedScenarios({
               </li>
             ))}
           </ul>
-        </details>
+        </Disclosure>
       )}
       {versions.length > 1 && (
         <div className="inline">

@@ -53,7 +53,7 @@ export function Settings({ workflow, run, begin }: SettingsProps) {
         </p>
         <UnitFinder unit={unit} shown={unit?.name ?? ''} choose={chooseUnit} />
       </div>
-      {subjectKind === 'member' && <SubjectMember real={real} scenario={scenario} begin={begin} />}
+      {subjectKind === 'member' && <SubjectMember run={run} begin={begin} />}
       {subjectKind === 'applicant' && (
         <div className="field">
           <label htmlFor={`${field}-name`}>{t('Người được xét', 'Applicant')}</label>
@@ -74,15 +74,8 @@ export function Settings({ workflow, run, begin }: SettingsProps) {
 }
 
 /** Chooses the subject. In a real cell, it is a member of the register. In the sample, the user gives the day on which a probationary member joined. */
-function SubjectMember({
-  real,
-  scenario,
-  begin,
-}: {
-  readonly real: boolean;
-  readonly scenario: Scenario;
-  readonly begin: (given: Scenario['given']) => void;
-}) {
+function SubjectMember({ run: { scenario }, begin }: Omit<SettingsProps, 'workflow'>) {
+  const real = scenario.given.unit !== undefined;
   const field = useId();
   const person = scenario.given.subject?.['person'];
   const joined = stringOf(scenario.given.subject?.['joinDate']);

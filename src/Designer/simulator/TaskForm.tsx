@@ -1,9 +1,10 @@
 import { useId, useState } from 'react';
 import type { ScenarioStep, Simulation, WorkItem } from '../api/simulator';
+import { Disclosure } from '../editor/Disclosure';
 import { Icon } from '../icons/Icon';
 import type { Json } from '../model/json';
-import { substitutionNote } from '../words/substitution';
 import { formatDate, t } from '../words/locale';
+import { substitutionNote } from '../words/substitution';
 import { Form } from './Form';
 import { changedIn, filledIn } from './scenario';
 
@@ -147,11 +148,9 @@ export function TaskForm({
         change={(field, value) => setValues((before) => ({ ...before, [field]: value }))}
       />
       {item.dossier.length > 0 && (
-        <details className="more">
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            {t(`Giấy tờ của bước (${item.dossier.length})`, `Papers for this step (${item.dossier.length})`)}
-          </summary>
+        <Disclosure
+          summary={t(`Giấy tờ của bước (${item.dossier.length})`, `Papers for this step (${item.dossier.length})`)}
+        >
           <ul>
             {item.dossier.map((line) => (
               <li key={line.code}>
@@ -159,7 +158,7 @@ export function TaskForm({
               </li>
             ))}
           </ul>
-        </details>
+        </Disclosure>
       )}
       {item.findsOutcome === true && item.outcomes.length === 0 && (
         <p className="soft">

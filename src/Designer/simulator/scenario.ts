@@ -1,6 +1,6 @@
 import type { FormField, Scenario, ScenarioStep, Simulation } from '../api/simulator';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, objectOf, objectsOf, stringOf } from '../model/json';
+import { objectOf, objectsOf, stringOf } from '../model/json';
 import type { Text } from '../model/text';
 import { plural, text } from '../model/text';
 
@@ -148,6 +148,3 @@ export function branchCoverage(
   const missing = ports.filter((port) => covered[port] === undefined);
   return { all: ports.length, covered: ports.length - missing.length, missing };
 }
-
-/** The rows of a repeat. Any other value gives no rows. */
-export const rowsIn = (value: Json | undefined): readonly JsonObject[] => (isList(value) ? value.filter(isObject) : []);

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/react';
 import { vi } from 'vitest';
 import { CatalogueContext, SessionContext } from '../editor/context';
-import { noProblems } from '../editor/problems';
+import { indexProblems } from '../editor/problems';
 import type { Session } from '../editor/session';
 import { Inspector } from '../inspector/Inspector';
 import { catalogue } from './catalogue';
@@ -10,7 +10,7 @@ export function renderInspector(session: Session, kinds = catalogue.kinds, leave
   render(
     <CatalogueContext value={{ ...catalogue, kinds }}>
       <SessionContext value={session}>
-        <Inspector problemIndex={noProblems} close={vi.fn()} leave={leave} />
+        <Inspector problemIndex={indexProblems([])} close={vi.fn()} leave={leave} />
       </SessionContext>
     </CatalogueContext>,
   );
