@@ -61,7 +61,7 @@ internal static class Launch
     }
 
     /// <summary>Returns, in order, the due dates of the milestones that depend only on the launching case.</summary>
-    public static IEnumerable<(Milestone Milestone, DateOnly Due)> Days(
+    public static IEnumerable<(Milestone Milestone, DateOnly Due)> DueDates(
         Campaign campaign,
         Facts facts,
         IValues values

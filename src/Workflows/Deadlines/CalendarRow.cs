@@ -4,7 +4,7 @@ using Procedures.Rules;
 namespace Procedures.Deadlines;
 
 /// <summary>What a row says about its day: a weekday off, or a Saturday (or Sunday) that is worked to make up for one.</summary>
-[JsonConverter(typeof(NamesOnly<DayKind>))]
+[JsonConverter(typeof(EnumNameConverter<DayKind>))]
 public enum DayKind
 {
     [JsonStringEnumMemberName("off")]

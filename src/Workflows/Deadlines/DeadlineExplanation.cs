@@ -15,7 +15,7 @@ public sealed record DeadlineExplanation(
 {
     private const string ProvisionalNote = " (lịch tạm tính)";
 
-    internal static bool SaysProvisional(Text explanation) =>
+    internal static bool MentionsProvisional(Text explanation) =>
         explanation.Vi.Contains(ProvisionalNote, StringComparison.Ordinal);
 
     internal static DeadlineExplanation Of(DateOnly start, Duration duration, WorkingCalendar calendar)

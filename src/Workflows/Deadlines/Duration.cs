@@ -4,7 +4,7 @@ using Procedures.Rules;
 namespace Procedures.Deadlines;
 
 /// <summary>What a time limit is counted in. Months and years are calendar months and years.</summary>
-[JsonConverter(typeof(NamesOnly<DeadlineUnit>))]
+[JsonConverter(typeof(EnumNameConverter<DeadlineUnit>))]
 public enum DeadlineUnit
 {
     [JsonStringEnumMemberName("working-days")]

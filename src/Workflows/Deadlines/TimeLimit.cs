@@ -4,7 +4,7 @@ using Procedures.Rules;
 namespace Procedures.Deadlines;
 
 /// <summary>What sets a limit on a work item.</summary>
-[JsonConverter(typeof(NamesOnly<LimitKind>))]
+[JsonConverter(typeof(EnumNameConverter<LimitKind>))]
 public enum LimitKind
 {
     /// <summary>The step's own deadline.</summary>

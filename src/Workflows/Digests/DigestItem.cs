@@ -5,7 +5,7 @@ using Procedures.Rules;
 namespace Procedures.Digests;
 
 /// <summary>The consequence of leaving work undone. The most serious comes first, which is the order of a digest.</summary>
-[JsonConverter(typeof(NamesOnly<Consequence>))]
+[JsonConverter(typeof(EnumNameConverter<Consequence>))]
 public enum Consequence
 {
     [JsonStringEnumMemberName("statutory-late")]

@@ -145,7 +145,7 @@ internal static class StepFormat
     {
         var hidden = kind == ConsultationKind.Kind ? ConsultationKind.OfAnswer : [];
         return kind.IsHuman
-            ? StepKind.Human.Append(StepKind.DrawnOutcomes).Where(input => !hidden.Contains(input.Property))
+            ? StepKind.HumanInputs.Append(StepKind.OutcomesInput).Where(input => !hidden.Contains(input.Property))
             : [];
     }
 

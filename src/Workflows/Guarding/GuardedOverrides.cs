@@ -24,7 +24,7 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
             CompetenceOverride.Kind => drawings.Any(definition =>
                 definition.Matter == entry.Key && RoutesSecretsByCompetence(definition)
             ),
-            PostBook.Posts => !new GuardedPosts(before.Known.Roles, drawings).IsSameAs(
+            PostBook.PostKindId => !new GuardedPosts(before.Known.Roles, drawings).IsSameAs(
                 new(after.Known.Roles, drawings)
             ),
             TemplateKind.Kind => TemplatePrintsSecret(entry),

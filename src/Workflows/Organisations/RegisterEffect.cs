@@ -79,10 +79,10 @@ public abstract record MemberEffect : RegisterEffect
 
     private protected abstract MemberRecord Changed(MemberRecord record);
 
-    private protected static string? Unless(bool allowed, MemberRecord record, string what) =>
+    private protected static string? RefuseUnless(bool allowed, MemberRecord record, string what) =>
         allowed
             ? null
-            : $"{record.Name}: {what} không thực hiện được khi đang là “{MemberStates.OpenLabelOf(record.State).Vi}”.";
+            : $"{record.Name}: {what} không thực hiện được khi đang là “{MemberStates.UnrestrictedLabelOf(record.State).Vi}”.";
 }
 
 /// <summary>An admission was opened: the person is an applicant of the cell. Their details are copied from the first form.</summary>
@@ -96,7 +96,7 @@ public sealed record PersonBecameApplicant(
 ) : MemberEffect
 {
     public override string? MayApply(MemberRecord record) =>
-        Unless(!record.IsMember && record.State != MemberStates.Deceased, record, "lập hồ sơ xin vào Đảng");
+        RefuseUnless(!record.IsMember && record.State != MemberStates.Deceased, record, "lập hồ sơ xin vào Đảng");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         record with
@@ -121,7 +121,7 @@ public sealed record ReturnedToSympathiser([property: JsonRequired] DateOnly Fro
     public override string? MayApply(MemberRecord record) =>
         NextList is not (null or "keep" or "remove")
             ? $"“{NextList}” không phải là một cách trả lời; hãy chọn keep hoặc remove."
-            : Unless(
+            : RefuseUnless(
                 record.State is MemberStates.Applicant or MemberStates.Sympathiser,
                 record,
                 "đưa về danh sách cảm tình Đảng"
@@ -151,7 +151,7 @@ public sealed record AdmissionDecided(
     }
 
     public override string? MayApply(MemberRecord record) =>
-        Unless(record.State == MemberStates.Applicant, record, "ghi quyết định kết nạp");
+        RefuseUnless(record.State == MemberStates.Applicant, record, "ghi quyết định kết nạp");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         record with
@@ -165,7 +165,7 @@ public sealed record AdmissionDecided(
 public sealed record AdmissionDecisionLapsed([property: JsonRequired] DateOnly From) : MemberEffect
 {
     public override string? MayApply(MemberRecord record) =>
-        Unless(record.State == MemberStates.Applicant, record, "hủy hiệu lực quyết định kết nạp");
+        RefuseUnless(record.State == MemberStates.Applicant, record, "hủy hiệu lực quyết định kết nạp");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         record with
@@ -193,7 +193,7 @@ public sealed record BecameProbationary(
     public override int Headcount => 1;
 
     public override string? MayApply(MemberRecord record) =>
-        Unless(record.State == MemberStates.Applicant, record, "vào danh sách đảng viên dự bị");
+        RefuseUnless(record.State == MemberStates.Applicant, record, "vào danh sách đảng viên dự bị");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         record with
@@ -221,7 +221,8 @@ public sealed record MemberRecordMade(
         init => RecordDate = value;
     }
 
-    public override string? MayApply(MemberRecord record) => Unless(record.IsMember, record, "lập phiếu đảng viên");
+    public override string? MayApply(MemberRecord record) =>
+        RefuseUnless(record.IsMember, record, "lập phiếu đảng viên");
 
     private protected override MemberRecord Changed(MemberRecord record) => record with { MemberNumber = MemberNumber };
 }
@@ -241,7 +242,7 @@ public sealed record BecameOfficial(
     }
 
     public override string? MayApply(MemberRecord record) =>
-        Unless(record.State == MemberStates.Probationary, record, "công nhận đảng viên chính thức");
+        RefuseUnless(record.State == MemberStates.Probationary, record, "công nhận đảng viên chính thức");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         record with
@@ -263,7 +264,7 @@ public sealed record StruckOffProbationary(
     public override int Headcount => -1;
 
     public override string? MayApply(MemberRecord record) =>
-        Unless(record.State == MemberStates.Probationary, record, "xóa tên đảng viên dự bị");
+        RefuseUnless(record.State == MemberStates.Probationary, record, "xóa tên đảng viên dự bị");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         record with
@@ -280,7 +281,7 @@ public sealed record HelperAssigned([property: JsonRequired] PersonId Helper, [p
     public override string? MayApply(MemberRecord record) =>
         record.Id == Helper
             ? $"{record.Name} không thể tự giúp đỡ mình."
-            : Unless(
+            : RefuseUnless(
                 record.State is MemberStates.Sympathiser or MemberStates.Applicant or MemberStates.Probationary,
                 record,
                 "phân công người giúp đỡ"
@@ -294,7 +295,7 @@ public sealed record MovedToCell([property: JsonRequired] OrganisationId Cell, [
     : MemberEffect
 {
     public override string? MayApply(MemberRecord record) =>
-        Unless(!MemberStates.HasEnded(record.State), record, "chuyển sinh hoạt");
+        RefuseUnless(!MemberStates.HasEnded(record.State), record, "chuyển sinh hoạt");
 
     private protected override bool Reaches(MemberRecord later, MemberRecord before) => later.Cell == before.Cell;
 
@@ -318,7 +319,7 @@ public sealed record MembershipEnded(
 
     public override string? MayApply(MemberRecord record) =>
         MemberStates.HasEnded(State) && State != MemberStates.StruckOffProbationary
-            ? Unless(record.IsMember, record, "đưa ra khỏi danh sách đảng viên")
+            ? RefuseUnless(record.IsMember, record, "đưa ra khỏi danh sách đảng viên")
             : $"“{State}” không phải là một cách ra khỏi danh sách đảng viên.";
 
     private protected override MemberRecord Changed(MemberRecord record) =>

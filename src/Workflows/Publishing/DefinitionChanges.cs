@@ -252,7 +252,7 @@ public static class DefinitionChanges
                     && !AreEqual(old, current)
                 )
                 {
-                    if (input.Editor == InputEditor.Rule && !StepKind.Human.Contains(input))
+                    if (input.Editor == InputEditor.Rule && !StepKind.HumanInputs.Contains(input))
                         AddForNode(
                             node,
                             $"{input.Label.Vi.LowerFirst()}: {RuleWords(current?.ToString()).Vi} thay vì {RuleWords(old?.ToString()).Vi}",

@@ -38,7 +38,7 @@ public sealed record RecordFigure(string Vi, string En, RecordMeasure Measure)
 }
 
 /// <summary>What a figure counts.</summary>
-[JsonConverter(typeof(NamesOnly<RecordMeasure>))]
+[JsonConverter(typeof(EnumNameConverter<RecordMeasure>))]
 public enum RecordMeasure
 {
     /// <summary>Records that begin in the period.</summary>

@@ -69,7 +69,7 @@ public sealed record Criterion(
     public Text Name => new(Vi, En);
 }
 
-[JsonConverter(typeof(NamesOnly<CriterionKind>))]
+[JsonConverter(typeof(EnumNameConverter<CriterionKind>))]
 public enum CriterionKind
 {
     [JsonStringEnumMemberName("points")]

@@ -52,7 +52,7 @@ public sealed record Grade(
 }
 
 /// <summary>Whether votes that are added up may end at a grade.</summary>
-[JsonConverter(typeof(NamesOnly<Accumulates>))]
+[JsonConverter(typeof(EnumNameConverter<Accumulates>))]
 public enum Accumulates
 {
     [JsonStringEnumMemberName("always")]

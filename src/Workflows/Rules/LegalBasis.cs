@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Procedures.Rules;
 
 /// <summary>How certain a value is: confirmed from the text itself, reported by another source, or assumed until somebody settles it.</summary>
-[JsonConverter(typeof(NamesOnly<Confidence>))]
+[JsonConverter(typeof(EnumNameConverter<Confidence>))]
 public enum Confidence
 {
     [JsonStringEnumMemberName("confirmed")]

@@ -16,5 +16,5 @@ internal static class RuleJson
 }
 
 /// <summary>Enums are words on disk; a number is refused.</summary>
-internal sealed class NamesOnly<T>() : JsonStringEnumConverter<T>(namingPolicy: null, allowIntegerValues: false)
+internal sealed class EnumNameConverter<T>() : JsonStringEnumConverter<T>(namingPolicy: null, allowIntegerValues: false)
     where T : struct, Enum;

@@ -47,7 +47,7 @@ public static class Engine
         {
             OpenCase open => run.Opening.Open(open),
             _ when @case is null => throw new InvalidOperationException("This command requires an existing case."),
-            AskToKnow ask => run.Involvement.Ask(ask),
+            AskToKnow ask => run.Involvement.RequestAccess(ask),
             _ when !run.Involvement.Admits(command) => Decision.Refuse(Refusal.NoSuchCase),
             _ when Remarks.TooLongIn(command) is { } tooLong => Decision.Refuse(tooLong),
             // A timer may fire late, twice, or after the step was settled by hand. The state decides; nobody cancels timers.
@@ -107,7 +107,7 @@ public static class Engine
             Release release => run.Assignment.Release(release),
             Delegate lend => run.Assignment.DelegateTask(lend),
             CompleteWorkItem done => run.Completion.Complete(done),
-            AnswerFromSystem answer => run.Systems.TakeAnswer(answer),
+            AnswerFromSystem answer => run.Systems.ReceiveAnswer(answer),
             AnswerAlike alike => run.Joining.FollowAnswer(alike),
             VoidPart @void => run.Completion.VoidPart(@void),
             ChangeAgenda change => run.Agendas.ChangeAgenda(change),

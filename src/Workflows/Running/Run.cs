@@ -38,7 +38,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     internal void Emit(CaseEvent @event)
     {
         if (State is { Circle: not null })
-            @event = Circle.WithinCircle(@event);
+            @event = Circle.RestrictRecipients(@event);
         State = @event is CaseOpened opened ? opened.Open() : @event.ApplyTo(State);
         events.Add(@event);
     }
@@ -113,7 +113,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>
     internal string? NextNumber(string? step) =>
         step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Issues: { } paper } human
-            ? paper.NumberAfter(new StepContext(this, human), Today)
+            ? paper.NextNumber(new StepContext(this, human), Today)
             : null;
 
     /// <summary>The day the step happened on paper: its event date field, else today.</summary>

@@ -54,13 +54,10 @@ internal abstract class RunPart(Run run)
     protected void RequirePast(DateOnly on) =>
         RefuseUnless(
             on <= Today,
-            Refusal.At(
+            Refusal.Invalid(
                 "on",
-                "invalid",
-                new Text(
-                    $"Ngày {on.Print()} ở sau hôm nay ({Today.Print()}).",
-                    $"{on.Print()} is in the future (today is {Today.Print()})."
-                )
+                $"Ngày {on.Print()} ở sau hôm nay ({Today.Print()}).",
+                $"{on.Print()} is in the future (today is {Today.Print()})."
             )
         );
 

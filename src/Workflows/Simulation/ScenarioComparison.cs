@@ -4,7 +4,7 @@ namespace Procedures.Simulation;
 
 /// <summary>One thing that a scenario expects.</summary>
 /// <param name="Path">its location inside <c>expect</c></param>
-internal sealed record Topic(ImmutableArray<object> Path, string English, string Vietnamese)
+internal sealed record ExpectationLabel(ImmutableArray<object> Path, string English, string Vietnamese)
 {
     /// <summary>The file has another notation, so the value that was found cannot be written there.</summary>
     public bool IsConverted { get; init; }
@@ -26,13 +26,13 @@ internal sealed record Topic(ImmutableArray<object> Path, string English, string
 /// <param name="fail">takes the English and the Vietnamese sentence of a difference</param>
 internal sealed class ScenarioComparison(SimulatedProvince province, Action<string, string, ExpectationChange?> fail)
 {
-    public void Same<T>(Topic topic, T expected, T found)
+    public void Same<T>(ExpectationLabel topic, T expected, T found)
     {
         if (!EqualityComparer<T>.Default.Equals(expected, found))
             Differs(topic, expected, found);
     }
 
-    public void SameSet(Topic topic, IEnumerable<string> expected, IEnumerable<string> found)
+    public void SameSet(ExpectationLabel topic, IEnumerable<string> expected, IEnumerable<string> found)
     {
         string[] expectedIds = [.. expected.Order(StringComparer.Ordinal)];
         string[] foundIds = [.. found.Order(StringComparer.Ordinal)];
@@ -40,7 +40,7 @@ internal sealed class ScenarioComparison(SimulatedProvince province, Action<stri
             Differs(topic, expectedIds, foundIds);
     }
 
-    public void Differs(Topic topic, object? expected, object? found)
+    public void Differs(ExpectationLabel topic, object? expected, object? found)
     {
         var organisations = province.Organisations;
         JsonElement? written = found is null || topic.IsConverted ? null : JsonSerializer.SerializeToElement(found);

@@ -1,5 +1,4 @@
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Records;
 using Procedures.Running;
 using Procedures.Steps;
@@ -30,14 +29,16 @@ public sealed partial class ScenarioRun
         CheckMemberCounts(expected);
         CheckCompetence(expected);
         CheckSent(expected);
-        if (expected.History is { } history)
-            foreach (var (index, text) in ReadList<string>(history).Index())
-                if (!History().Any(sentence => sentence.Contains(text, StringComparison.OrdinalIgnoreCase)))
-                    Fail(
-                        $"the history does not contain “{text}”: {string.Join(" | ", History())}",
-                        $"Lịch sử hồ sơ không có câu “{text}”.",
-                        new(["history", index])
-                    );
+        if (expected.History is not { } history)
+            return;
+        var sentences = ActualValues.History(Current, Province.Organisations);
+        foreach (var (index, text) in ReadList<string>(history).Index())
+            if (!sentences.Any(sentence => sentence.Contains(text, StringComparison.OrdinalIgnoreCase)))
+                Fail(
+                    $"the history does not contain “{text}”: {string.Join(" | ", sentences)}",
+                    $"Lịch sử hồ sơ không có câu “{text}”.",
+                    new(["history", index])
+                );
     }
 
     private static ImmutableArray<T> ReadList<T>(JsonElement element) =>
@@ -102,7 +103,7 @@ public sealed partial class ScenarioRun
             compare.Same(
                 new(["lateEntry"], "on-time status of the backdated entry", "Nhập sau mà không bị tính trễ"),
                 late,
-                IsLateEntry()
+                ActualValues.IsLateEntry(Current)
             );
         if (expected.Moves is { } moves)
             compare.SameSet(
@@ -116,14 +117,6 @@ public sealed partial class ScenarioRun
                     .Where(move => moves.Any(expectedMove => expectedMove.Of == move.Of))
                     .Select(move => $"{move.Of} {move.From:yyyy-MM-dd} {move.To:yyyy-MM-dd}")
             );
-    }
-
-    private bool IsLateEntry()
-    {
-        var entry = Current.Entries.LastOrDefault(candidate => candidate.Events.OfType<WorkItemCompleted>().Any());
-        return entry is not null
-            && entry.On < entry.At.Day
-            && entry.Events.OfType<DeadlineEnded>().All(ended => ended.LateDays == 0);
     }
 
     private void CheckWork(ScenarioExpectation expected)
@@ -216,7 +209,7 @@ public sealed partial class ScenarioRun
         var field = Current.Definition.Step(step).EventDate;
         JsonElement? typed =
             on is { } day && field is not null
-                ? JsonSerializer.SerializeToElement(new JsonObject { [field] = Day(day) })
+                ? JsonSerializer.SerializeToElement(new JsonObject { [field] = ActualValues.IsoDate(day) })
                 : null;
         return Province.Look(Current, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
     }
@@ -432,12 +425,12 @@ public sealed partial class ScenarioRun
                     )
                     {
                         IsConverted = property.Name == "cell",
-                        NameOf = value => RegisteredName(property.Name, value),
+                        NameOf = value => ActualValues.RegisteredName(property.Name, value, Province.Organisations),
                     },
                     property.Value.ValueKind == JsonValueKind.Null ? null
                         : property.Name == "cell" ? Place(property.Value.GetString()!)?.ToString()
                         : property.Value.ToString(),
-                    row is null ? null : RegisterValue(row, property.Name)
+                    row is null ? null : ActualValues.RegisterValue(row, property.Name)
                 );
         }
     }
@@ -577,50 +570,4 @@ public sealed partial class ScenarioRun
             .SelectMany(rule => rule.Grades);
         return grades.FirstOrDefault(grade => grade.Id == value)?.Vi ?? ScenarioNames.Value(value);
     }
-
-    private string RegisteredName(string property, string value) =>
-        property switch
-        {
-            "state" => MemberStates.NameOf(value),
-            "cell" when Value.Of(value).Whole is { } cell => Province.Organisations.NameOf(new OrganisationId(cell)),
-            _ => ScenarioNames.Value(value),
-        };
-
-    private static string? RegisterValue(MemberRecord row, string property) =>
-        property switch
-        {
-            "state" => row.State,
-            "joinDate" => Day(row.JoinDate),
-            "probationEnd" => Day(row.ProbationEnd),
-            "officialDate" => Day(row.OfficialDate),
-            "votingFrom" => Day(row.VotingFrom),
-            "decisionDate" => Day(row.DecisionDate),
-            "decisionNo" => row.RecognitionDecisionNo ?? row.AdmissionDecisionNo,
-            "memberNumber" => row.MemberNumber,
-            "cell" => row.Cell.ToString(),
-            "helper" => row.Helper?.ToString(),
-            _ => throw new InvalidOperationException($"The register has no {property}."),
-        };
-
-    private static string? Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-
-    /// <summary>The Vietnamese sentences that a scenario's "history" is matched against.</summary>
-    private IEnumerable<string> History() =>
-        Current
-            .Events.Select(@event =>
-                @event switch
-                {
-                    DeadlineChanged changed =>
-                        $"Thời hạn {changed.Deadline.Of}: {changed.Deadline.Due.Print()} ({changed.Deadline.Explanation.Vi}). {changed.Reason}",
-                    CaseMoved moved =>
-                        $"Chuyển từ {Province.Organisations.NameOf(moved.From)} đến {Province.Organisations.NameOf(moved.To)}: {moved.Reason}",
-                    Rerouted rerouted => rerouted.Reason.Vi,
-                    InterruptRaised raised => $"{raised.Name.Vi}: {raised.Reason}",
-                    WorkItemCompleted completed =>
-                        $"{Current.Definition[completed.Step].Label.Vi}: {completed.Outcome}. {completed.Comment}",
-                    CommentAdded comment => comment.Text,
-                    _ => "",
-                }
-            )
-            .Where(sentence => sentence.Length > 0);
 }

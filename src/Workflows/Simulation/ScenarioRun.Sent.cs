@@ -21,7 +21,11 @@ public sealed partial class ScenarioRun
             foreach (var (id, value) in values)
             {
                 var name = sent.Fields.FirstOrDefault(field => field.Id == id)?.Label.Vi ?? id;
-                var topic = new Topic(["sent", step, id], $"the sent {step}.{id}", $"Thông tin gửi đi “{name}”")
+                var topic = new ExpectationLabel(
+                    ["sent", step, id],
+                    $"the sent {step}.{id}",
+                    $"Thông tin gửi đi “{name}”"
+                )
                 {
                     IsConverted = true,
                 };

@@ -52,6 +52,6 @@ internal static class ApprovalKind
             new("refuse", new("Không đồng ý", "Reject")) { CommentRequired = true },
         ],
         Ports = StepKind.Overdue,
-        Inputs = [.. StepKind.Human, StepKind.DrawnOutcomes, Quota.Input],
+        Inputs = [.. StepKind.HumanInputs, StepKind.OutcomesInput, Quota.Input],
     };
 }

@@ -104,8 +104,8 @@ internal static class DocumentKind
                 "Bước tiếp theo khi ngày ký thuộc thẩm quyền tập thể khác",
                 "The step to go to when another body is competent on the date of the paper"
             ),
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
         ],
     };
 

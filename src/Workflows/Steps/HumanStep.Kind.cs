@@ -240,7 +240,7 @@ public abstract partial record HumanStep
     }
 
     /// <summary>Prefills the form with the details of the same meeting from another case.</summary>
-    internal virtual void TakeOver(JsonObject start, JsonElement meeting)
+    internal virtual void PrefillFromMeeting(JsonObject start, JsonElement meeting)
     {
         foreach (var field in meeting.EnumerateObject().Where(field => field.Name != MeetingFields.Roll))
             start[field.Name] = JsonNode.Parse(field.Value.GetRawText());

@@ -35,6 +35,6 @@ internal static class IntakeKind
             new("refuse", new("Từ chối", "Reject")) { CommentRequired = true },
         ],
         Ports = StepKind.Overdue,
-        Inputs = [.. StepKind.Human, StepKind.DrawnOutcomes],
+        Inputs = [.. StepKind.HumanInputs, StepKind.OutcomesInput],
     };
 }

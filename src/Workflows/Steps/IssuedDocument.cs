@@ -104,7 +104,7 @@ public sealed record IssuedDocument(
     }
 
     /// <summary>The next number of the paper's book as it is written: 05-QĐ/ĐU.</summary>
-    internal string NumberAfter(StepContext context, DateOnly on)
+    internal string NextNumber(StepContext context, DateOnly on)
     {
         var book = BookOf(context, on);
         return PaperNumbers.Written(NextIn(context, book, on), book.Series);
@@ -122,7 +122,7 @@ public sealed record IssuedDocument(
         if (context.Given is { } fromOutside)
             return With(data, field, JsonValue.Create(fromOutside.In(BookOf(context, context.On))));
         if (Rows is not { } rows)
-            return HasNumber(data) ? data : With(data, field, JsonValue.Create(NumberAfter(context, context.On)));
+            return HasNumber(data) ? data : With(data, field, JsonValue.Create(NextNumber(context, context.On)));
         if (
             !data.TryGetProperty(rows, out var list)
             || list.ValueKind != JsonValueKind.Array
@@ -209,7 +209,7 @@ public sealed record IssuedDocument(
                 && !IsOwnNumber(context, book, number)
             )
             {
-                var next = NumberAfter(context, date ?? context.On);
+                var next = NextNumber(context, date ?? context.On);
                 errors.Add(
                     path,
                     new(
@@ -223,7 +223,7 @@ public sealed record IssuedDocument(
 
     internal ImmutableArray<CaseEvent> Issue(StepContext context, JsonElement data) =>
         NumberField is null && context.Given is null
-            ? [Issue(context, NumberAfter(context, context.On), context.On)]
+            ? [Issue(context, NextNumber(context, context.On), context.On)]
             : [.. PapersIn(context, data).Select(paper => Issue(context, paper.Number, paper.Date ?? context.On))];
 
     private PaperIssued Issue(StepContext context, string number, DateOnly on)

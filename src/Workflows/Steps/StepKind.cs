@@ -74,7 +74,7 @@ public sealed record StepKind
     public string ShortName => TypeName[(TypeName.LastIndexOf('.') + 1)..];
 
     /// <summary>The inputs of every step that somebody handles, in the order of the form.</summary>
-    internal static readonly ImmutableArray<StepInput> Human =
+    internal static readonly ImmutableArray<StepInput> HumanInputs =
     [
         StepInput.Json(
             "Who",
@@ -287,7 +287,7 @@ public sealed record StepKind
         ),
     ];
 
-    internal static readonly StepInput DrawnOutcomes = StepInput.Json(
+    internal static readonly StepInput OutcomesInput = StepInput.Json(
         "Outcomes",
         InputEditor.Outcomes,
         "Kết quả",

@@ -24,6 +24,6 @@ internal static class TaskKind
         DrawsOutcomes = true,
         Outcomes = [new("done", new("Xong", "Done"))],
         Ports = StepKind.Overdue,
-        Inputs = [.. StepKind.Human, StepKind.DrawnOutcomes],
+        Inputs = [.. StepKind.HumanInputs, StepKind.OutcomesInput],
     };
 }

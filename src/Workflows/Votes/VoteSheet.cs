@@ -4,7 +4,7 @@ using Procedures.Rules;
 namespace Procedures.Votes;
 
 /// <summary>How votes are given; the meeting chooses. Written opinions: committees only (assumed).</summary>
-[JsonConverter(typeof(NamesOnly<VoteForm>))]
+[JsonConverter(typeof(EnumNameConverter<VoteForm>))]
 public enum VoteForm
 {
     [JsonStringEnumMemberName("secret-ballot")]
@@ -45,7 +45,7 @@ public sealed record VoteProblem(string Path, string Vi, string En)
 }
 
 /// <summary>The verdict of a vote.</summary>
-[JsonConverter(typeof(NamesOnly<VoteVerdict>))]
+[JsonConverter(typeof(EnumNameConverter<VoteVerdict>))]
 public enum VoteVerdict
 {
     [JsonStringEnumMemberName("reached")]

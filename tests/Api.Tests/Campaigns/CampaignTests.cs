@@ -160,7 +160,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         string TextIn(Language language)
         {
             var words = host.Get<ReferenceDataCache>().Current.Words(MailKinds.CampaignWeek, today, language);
-            return CampaignContent.Of(queued, "An", words, host.Get<MailAddresses>(), language).ToPlainText();
+            return CampaignContent.Of(queued, "An", words, host.Get<MailLinks>(), language).ToPlainText();
         }
     }
 
@@ -729,20 +729,20 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var launcher = host.Get<CampaignLauncher>();
         var commands = host.Get<CampaignCommands>();
         launcher.BatchSize = 5;
-        watch.Arm(2, () => commands.StopAsync(campaign.Province, campaign.Id, null, stop: true));
+        watch.Arm(2, () => commands.SetStoppedAsync(campaign.Province, campaign.Id, null, stop: true));
         (await launcher.RunAsync()).ShouldBe(5);
         (await launcher.RunAsync()).ShouldBe(0);
         var board = await campaign.BoardAsync();
         (board.State, board.Opened, board.ToOpen).ShouldBe(("stopped", 5, ACampaign.Cells - ACampaign.TooSmallCells));
         (
-            await commands.StopAsync(
+            await commands.SetStoppedAsync(
                 campaign.As(Roles.CellSecretary, DemoProvince.MainCell),
                 campaign.Id,
                 null,
                 stop: false
             )
         ).ShouldBe(Refusal.NotAllowed);
-        await commands.StopAsync(campaign.Province, campaign.Id, null, stop: false);
+        await commands.SetStoppedAsync(campaign.Province, campaign.Id, null, stop: false);
         (await launcher.RunAsync()).ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells - 5);
         (await campaign.BoardAsync()).State.ShouldBe("running");
     }
@@ -754,14 +754,21 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var campaign = await ACampaign.LaunchedAsync(host);
         var commands = host.Get<CampaignCommands>();
         var launcher = host.Get<CampaignLauncher>();
-        (await commands.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " "))
+        (await commands.MoveMilestoneAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " "))
             .ShouldNotBeNull()
             .Errors.Keys.ShouldBe(["reason"]);
-        (await commands.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 1, 20), "Thử"))
+        (await commands.MoveMilestoneAsync(campaign.Province, campaign.Id, null, "held", new(2026, 1, 20), "Thử"))
             .ShouldNotBeNull()
             .Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
         (
-            await commands.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), "Mưa lũ kéo dài.")
+            await commands.MoveMilestoneAsync(
+                campaign.Province,
+                campaign.Id,
+                null,
+                "held",
+                new(2026, 7, 15),
+                "Mưa lũ kéo dài."
+            )
         ).ShouldBeNull();
         await launcher.RunAsync();
 

@@ -142,7 +142,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     {
         var services = host.Factory.Services;
         var typed = new HashSet<string> { DemoEvents.FollowUpMessage, DemoEvents.FollowUpAnswer, DemoTargets.Source };
-        foreach (var known in await services.GetRequiredService<OpenCaseStore>().EveryAsync(default))
+        foreach (var known in await services.GetRequiredService<OpenCaseStore>().AllIncludingClosedAsync(default))
         {
             var found = await services.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, known.Id);
             foreach (var done in found!.Entries.SelectMany(entry => entry.Events).OfType<WorkItemCompleted>())

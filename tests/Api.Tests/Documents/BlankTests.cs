@@ -75,7 +75,7 @@ public sealed class BlankTests
         var reworded = Print(Template, ("meeting-minutes.end", "Giao Bình họp tại kho."));
 
         reworded.Blanks.ShouldBeEmpty();
-        reworded.Stretches[1].Passage!.Omitted.ShouldBe(["An"]);
+        reworded.Segments[1].Passage!.Omitted.ShouldBe(["An"]);
     }
 
     private static FilledPaper Print(string template, params (string Id, string Words)[] written)

@@ -90,7 +90,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
         var cases = host.Get<OpenCaseStore>();
         for (var day = host.Get<CaseClock>().Today.AddDays(21); day <= end; day = day.AddDays(21))
         {
-            var running = (await cases.EveryAsync(default))
+            var running = (await cases.AllIncludingClosedAsync(default))
                 .Where(known => known.RunningVersion is not null)
                 .Select(known => known.Id);
             foreach (var @case in (await cases.StatesAsync(running, default)).Values.OrderBy(@case => @case.Number))

@@ -157,7 +157,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
 
         await page.OpenAsync(page.Values("a[href$='only=returned']", "href")[0]);
 
-        var reasons = DemoAdmission.All.Select(admission => $"Trả lại: {admission.Turn?.Reason}");
+        var reasons = DemoAdmission.All.Select(admission => $"Trả lại: {admission.Detour?.Reason}");
         reasons.ShouldContain(page.Texts(".rows .urged")[0]);
     }
 

@@ -29,7 +29,7 @@ public sealed class RestrictedLateWorkTests
         refusal.ShouldBe(Refusal.AlreadyDone, "outsiders are answered as if there were no such work");
         foreach (var reader in new[] { leader, TimersHost.Secretary })
         {
-            var list = await host.Get<LateQueries>()
+            var list = await host.Get<OverdueQueries>()
                 .ListAsync(host.ViewerOf(reader), new(DemoProvince.MainCell), null, Language.Vietnamese);
             var row = list.Items.ShouldHaveSingleItem();
             row.Number.ShouldBe(ordinary.Number);

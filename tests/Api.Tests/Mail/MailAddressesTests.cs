@@ -12,7 +12,7 @@ public sealed class MailAddressesTests
     public void Links_use_the_real_address_once_the_host_is_listening()
     {
         string? listening = null;
-        var addresses = new MailAddresses(Settings(), () => listening);
+        var addresses = new MailLinks(Settings(), () => listening);
         addresses.OfWork.ShouldBe("http://localhost:5080/work");
         listening = "http://0.0.0.0:5801";
         addresses.OfWork.ShouldBe("http://localhost:5801/work");
@@ -24,12 +24,12 @@ public sealed class MailAddressesTests
         var settings = Settings();
         settings["urls"] = "http://*:5420;http://*:5421";
 
-        new MailAddresses(settings, () => null).OfWork.ShouldBe("http://localhost:5420/work");
+        new MailLinks(settings, () => null).OfWork.ShouldBe("http://localhost:5420/work");
     }
 
     [Fact]
     public void The_public_address_comes_first() =>
-        new MailAddresses(Settings("https://quytrinh.tinhuy.example/"), () => "http://localhost:5801").OfWork.ShouldBe(
+        new MailLinks(Settings("https://quytrinh.tinhuy.example/"), () => "http://localhost:5801").OfWork.ShouldBe(
             "https://quytrinh.tinhuy.example/work"
         );
 }

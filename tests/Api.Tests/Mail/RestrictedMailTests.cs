@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Mail;
 public sealed class RestrictedMailTests
 {
     private static readonly CaseId Case = new(Guid.Parse("0193f0c1-2f3a-7c44-9d11-aa55aa55aa55"));
-    private static readonly MailAddresses Addresses = new(
+    private static readonly MailLinks Addresses = new(
         new ConfigurationBuilder()
             .AddInMemoryCollection([new("Public:Url", "https://quytrinh.tinhuy.example")])
             .Build(),

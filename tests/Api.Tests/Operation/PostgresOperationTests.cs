@@ -79,7 +79,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
 
         var migration = SqlMigrations.Postgres.ApplyAsync(migrating);
         var analysis = store.UpdateStatisticsAsync(default);
-        var sealing = new AnchorStore(store).TakeAsync(Instant.StartOf(new DateOnly(2100, 1, 1)));
+        var sealing = new AnchorStore(store).SealAsync(Instant.StartOf(new DateOnly(2100, 1, 1)));
         var verification = InProcess.RunAsync("verify", "--postgres", database + ShortTimeout);
         const string waitingLonger = """
             select count(*) from pg_stat_activity

@@ -34,8 +34,8 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
         var commune = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var province = TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
         var (officer, unrelatedOfficer) = managedAbove ? (province, commune) : (commune, province);
-        Starters
-            .PlacesOf(
+        StartPermissions
+            .OrganisationsFor(
                 host.Get<DefinitionStore>().Latest("leader-rating")!,
                 host.Get<ViewContexts>().Context(As(officer), Language.Vietnamese)
             )
@@ -112,8 +112,8 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
                 host.Get<ReferenceDataCache>().Current.Directory,
                 host.Clock.Today
             );
-            Starters
-                .PlacesOf(
+            StartPermissions
+                .OrganisationsFor(
                     host.Get<DefinitionStore>().Latest(procedure)!,
                     host.Get<ViewContexts>().Context(head, Language.Vietnamese)
                 )

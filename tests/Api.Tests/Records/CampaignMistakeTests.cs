@@ -58,7 +58,7 @@ public sealed class CampaignMistakeTests(CampaignMistakeTests.Host host) : IClas
 
     private async Task SettledAsync()
     {
-        await host.Get<Rerouting>().FollowAsync();
+        await host.Get<Rerouting>().ReroutePendingAsync();
         await host.DoAsync(Administrator, "/api/simulation/clock", new { advance = "PT1M" });
     }
 

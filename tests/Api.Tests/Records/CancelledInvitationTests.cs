@@ -41,11 +41,11 @@ public sealed class CancelledInvitationTests(CancelledInvitationTests.Host host)
                 paperDate = "2026-01-23",
             }
         );
-        await host.Get<Rerouting>().FollowAsync();
+        await host.Get<Rerouting>().ReroutePendingAsync();
         (await CancelledForAsync(meeting)).ShouldBe([leaver]);
 
         await host.DoAsync(Province, "/api/organisations/12/end", new { lastDay = "2026-01-22", into = 13 });
-        await host.Get<Rerouting>().FollowAsync();
+        await host.Get<Rerouting>().ReroutePendingAsync();
         (await CancelledForAsync(meeting)).ShouldBe(invited, ignoreOrder: true);
     }
 

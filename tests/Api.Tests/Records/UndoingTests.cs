@@ -317,7 +317,7 @@ public abstract class UndoingTests(AHost host)
         PostsOf(person).Where(post => post.To is null).Select(post => post.Organisation.Value);
 
     /// <summary>A request waits only some seconds for the cases to follow.</summary>
-    private Task<int> RerouteAsync() => host.Get<Rerouting>().FollowAsync();
+    private Task<int> RerouteAsync() => host.Get<Rerouting>().ReroutePendingAsync();
 
     private async Task<int[]> CountedIn2025Async(int cell) =>
         [

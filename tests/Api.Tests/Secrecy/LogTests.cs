@@ -38,8 +38,8 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
         await (await AccessAttempts.OfAsync(Host)).ResetPassword().ApprovedAsync(Host);
         // The host's own first anchor comes before this one, and what its jobs write at 08:00 comes after it.
         var dawn = Instant.StartOf(new DateOnly(2026, 1, 5)) + TimeSpan.FromHours(5);
-        await Get<AnchorStore>().TakeAsync(Instant.StartOf(dawn.Day));
-        (await Get<AnchorStore>().TakeAsync(dawn)).ShouldNotBeNull();
+        await Get<AnchorStore>().SealAsync(Instant.StartOf(dawn.Day));
+        (await Get<AnchorStore>().SealAsync(dawn)).ShouldNotBeNull();
         (await FaultsAsync()).ShouldBeEmpty();
 
         foreach (

@@ -120,13 +120,13 @@ public abstract class LivedInTests(AHost host)
         {
             var @case = await GetAsync("quantri", $"/api/cases/{cases[admission.Applicant].Text("id")}");
             @case.Items("faults").ShouldBeEmpty(admission.Applicant);
-            if (admission.Waits is null)
+            if (admission.WaitingStep is null)
                 @case.Text("state").ShouldBe("finished", admission.Applicant);
             else
                 @case
                     .Items("openWorkItems")
                     .Select(item => item.GetProperty("step").Text("id"))
-                    .ShouldContain(admission.Waits, admission.Applicant);
+                    .ShouldContain(admission.WaitingStep, admission.Applicant);
         }
         cases.Values.Count(row => row.GetProperty("procedure").Text("id") == "recognition").ShouldBeGreaterThan(4);
         using var report = new StringWriter();
@@ -265,7 +265,7 @@ public abstract class LivedInTests(AHost host)
 
     /// <summary>Restricted cases too, which the administrator's list leaves out.</summary>
     private protected async Task<int> CasesAsync() =>
-        (await host.Factory.Services.GetRequiredService<OpenCaseStore>().EveryAsync(default)).Count;
+        (await host.Factory.Services.GetRequiredService<OpenCaseStore>().AllIncludingClosedAsync(default)).Count;
 
     /// <summary>All pages of the list of cases.</summary>
     private async Task<List<JsonElement>> CasesAsync(string filter)

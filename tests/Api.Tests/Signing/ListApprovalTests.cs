@@ -32,7 +32,7 @@ public sealed class ListApprovalTests
         await host.Get<IDatabase>().WriteAsync([SigningStore.Switching(commune, on: true)]);
         (await IssueOnSheetAsync()).ShouldBe(["paper-not-approved", "paper-not-approved"]);
 
-        var list = (await host.Get<WaitingDocuments>().HeldByAsync(clerk)).Single(document =>
+        var list = (await host.Get<WaitingDocuments>().AssignedToAsync(clerk)).Single(document =>
             document.Sheet is not null
         );
         (await host.Get<SubmitCommands>().SubmitAsync(clerk, [list.Keys[0].ToString()])).ShouldBeNull();
@@ -90,7 +90,7 @@ public sealed class ListApprovalTests
 
         async Task<NationalPaperView> HandOutAsync()
         {
-            var held = await host.Get<WaitingDocuments>().HeldByAsync(clerk);
+            var held = await host.Get<WaitingDocuments>().AssignedToAsync(clerk);
             var item = held.Single(document => document.Sheet is not null).Keys[0].ToString();
             (await host.Get<NationalDrafts>().HandOutAsync(clerk, item)).ShouldBeNull();
             return (await host.Get<NationalQueries>().ReadAsync(clerk, item, Language.Vietnamese))!;
@@ -99,7 +99,7 @@ public sealed class ListApprovalTests
         async Task<Refusal?> UploadSignedAsync(NationalPaperView draft, string number)
         {
             using var file = new MemoryStream(new PdfUpdate(PdfUpdate.PdfOf(draft.Html!)).Sign(Cms.By(certificate)));
-            return await returns.TakeBackAsync(clerk, draft.Id, new(number, host.Clock.Today), file);
+            return await returns.ReceiveSignedAsync(clerk, draft.Id, new(number, host.Clock.Today), file);
         }
 
         async Task<IEnumerable<string?>> NumbersAsync()

@@ -598,11 +598,11 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var anchors = store.Get<AnchorStore>();
         var @case = await store.AcceptedAsync();
         var until = Instant.StartOf(DemoProvince.Start.AddDays(1));
-        var taken = await Task.WhenAll(anchors.TakeAsync(until), anchors.TakeAsync(until), anchors.TakeAsync(until));
+        var taken = await Task.WhenAll(anchors.SealAsync(until), anchors.SealAsync(until), anchors.SealAsync(until));
         var first = taken.Single(anchor => anchor is not null)!;
         first.Entries.ShouldBe(await store.CountAsync("select count(*) from case_events"));
         first.Cases.ShouldBe(await store.CountAsync("select count(*) from cases"));
-        var next = (await anchors.TakeAsync(until + TimeSpan.FromDays(1)))!;
+        var next = (await anchors.SealAsync(until + TimeSpan.FromDays(1)))!;
         next.Entries.ShouldBe(0);
         next.Hash.ShouldNotBe(first.Hash);
         (await anchors.ListAsync(null, 1)).Items.ShouldBe([next], AnchorsAlike);

@@ -159,7 +159,7 @@ internal sealed class Office : IAsyncDisposable
     public async Task PassAsync(TimeSpan span)
     {
         time.Advance(span);
-        await Get<Rerouting>().FollowAsync();
+        await Get<Rerouting>().ReroutePendingAsync();
         await Get<Recounts>().RunAsync();
         await Get<CampaignLauncher>().RunAsync();
         await Get<FrozenPapers>().FreezeWaitingAsync();

@@ -80,7 +80,7 @@ internal static class Filler
             null,
             before!,
             SubjectKeys.Of(open.Subject, host.Get<SettingStore>().SubjectKey),
-            another: false
+            isNamesake: false
         );
         calls.AddRange(
             last.Calls.Select(call =>

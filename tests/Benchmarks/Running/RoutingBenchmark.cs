@@ -35,7 +35,7 @@ internal static class RoutingBenchmark
                     new(RoutingChangeKind.Place, host.ReferenceData.Directory.Root, [], new Text("Thay đổi toàn tỉnh."))
                 ),
             ]);
-        await MeasureAsync("the province's place: every open case is looked at", () => rerouting.FollowAsync());
+        await MeasureAsync("the province's place: every open case is looked at", () => rerouting.ReroutePendingAsync());
 
         var tomorrow = host.Clock.Today.AddDays(1);
         await host.Get<IStore>()

@@ -52,7 +52,7 @@ internal sealed class PostgresBaseline(Database database, Trace trace) : Contend
             read = Batch(
                 ("begin", []),
                 (
-                    $"select {StoredCases.Of("cases")}, version, head, (select version from register_version where id = 1) from cases where id = $1",
+                    $"select {StoredCases.StateSql("cases")}, version, head, (select version from register_version where id = 1) from cases where id = $1",
                     [Column.Case]
                 )
             );

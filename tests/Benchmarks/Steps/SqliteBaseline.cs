@@ -32,7 +32,7 @@ internal sealed class SqliteBaseline : Contender
             .ExecuteNonQuery();
         begin = Command("begin immediate");
         commit = Command("commit");
-        read = Command($"select {StoredCases.Of("cases")}, version, head from cases where id = $1", 1);
+        read = Command($"select {StoredCases.StateSql("cases")}, version, head from cases where id = $1", 1);
         readVersion = Command("select version from register_version where id = 1");
         readSubject = Command(
             "select case_id from open_subjects where procedure = 'benchmark-approval' and subject_key = $1",

@@ -82,7 +82,7 @@ public sealed partial class GuideJourney(Browser browser)
         await VisitAsync(page, "/administration/begin");
         await VisitAsync(page, "/administration/users", "administrator-users", to: "main table tbody tr >> nth=4");
         await page.GotoAsync("/designer");
-        var running = DemoAdmission.All.Count(admission => admission.Waits is not null);
+        var running = DemoAdmission.All.Count(admission => admission.WaitingStep is not null);
         await Assertions
             .Expect(
                 page.GetByRole(AriaRole.Row)

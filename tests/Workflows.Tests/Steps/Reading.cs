@@ -109,7 +109,7 @@ internal static class ReadingKind
             new(Reading.TooFew, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true },
         ],
         Ports = StepKind.Overdue,
-        Inputs = [.. StepKind.Human, StepKind.DrawnOutcomes],
+        Inputs = [.. StepKind.HumanInputs, StepKind.OutcomesInput],
     };
 
     /// <summary>The definition with a reading in the place of a drawn step.</summary>

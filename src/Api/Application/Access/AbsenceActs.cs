@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -19,25 +18,25 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
         if (!IsValidDate(To))
             return InvalidDate("to");
         if (To < From)
-            return Invalid(
+            return Refusal.Invalid(
                 "to",
                 "Ngày cuối không được ở trước ngày đầu.",
                 "The end date cannot be before the start date."
             );
         if (To < context.Today)
-            return Invalid(
+            return Refusal.Invalid(
                 "to",
                 "Lần vắng mặt này đã qua, không cần ghi.",
                 "This absence is in the past, so you do not need to record it."
             );
         if (To > From.AddYears(MaxYears))
-            return Invalid(
+            return Refusal.Invalid(
                 "to",
                 $"Mỗi lần vắng mặt nhiều nhất {MaxYears} năm.",
                 $"An absence cannot be longer than {MaxYears} years."
             );
         if (context.Directory.AbsencesOf(Person).FirstOrDefault(Overlaps) is { } other)
-            return Invalid(
+            return Refusal.Invalid(
                 "from",
                 $"Trùng với lần vắng mặt từ {other.From.Print()} đến {other.To.Print()}.",
                 $"These dates overlap with the absence from {other.From.Print()} to {other.To.Print()}."
@@ -46,13 +45,13 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
         if (Substitute is { } substitute)
         {
             if (substitute == Person)
-                return Invalid(
+                return Refusal.Invalid(
                     "substitute",
                     "Người làm thay phải là người khác.",
                     "The substitute must be somebody else."
                 );
             if (await context.Changes.AccountAsync(substitute) is not { Enabled: true } account)
-                return Invalid(
+                return Refusal.Invalid(
                     "substitute",
                     "Người này chưa có tài khoản đang mở. Đề nghị chọn người khác.",
                     "This person has no active account. Choose someone else."
@@ -103,7 +102,7 @@ public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : U
             return new(InvalidDate("to"));
         if (To > absence.To)
             return new(
-                Invalid(
+                Refusal.Invalid(
                     "to",
                     $"Lần vắng mặt này đến {absence.To.Print()}; muốn dài hơn, đề nghị ghi thêm một lần.",
                     $"This absence ends on {absence.To.Print()}. To extend it, add another absence."

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Access;
 /// <summary>Sends the emails that do not wait in the outbox: the test email, and codes, which must not be stored.</summary>
 public sealed class AccessMails(
     IMailTransport transport,
-    MailAddresses addresses,
+    MailLinks addresses,
     IOptions<SmtpOptions> smtp,
     TimeProvider time,
     IServiceProvider services,

@@ -1,14 +1,13 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
 /// <param name="UserName">null: use the suggested name</param>
 public sealed record CreateAccount(PersonId Person, string? UserName = null) : UserAct(Person)
 {
-    internal static readonly Refusal BadUserName = Invalid(
+    internal static readonly Refusal BadUserName = Refusal.Invalid(
         "userName",
         "Tên đăng nhập gồm 3 đến 50 chữ cái không dấu, số, dấu chấm, gạch nối hoặc gạch dưới; bắt đầu bằng chữ cái.",
         "A username must start with a letter and have 3 to 50 characters: unaccented letters, digits, dots, "
@@ -16,7 +15,7 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
     );
 
     internal static Refusal UserNameTaken(string userName) =>
-        Invalid(
+        Refusal.Invalid(
             "userName",
             $"Tên đăng nhập {userName} đã có người dùng. Đề nghị chọn tên khác.",
             $"The username {userName} is already taken. Choose another."
@@ -83,7 +82,7 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
             $"{context.Name}'s account has been disabled."
         );
         context.Entry = new(Reason: Reason.Trim());
-        return context.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
+        return context.SaveAccount(account with { Enabled = false, Stamp = Credentials.NewStamp() });
     }
 }
 
@@ -108,7 +107,7 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
             $"{context.Name}'s account has been re-enabled."
         );
         context.Entry = new(Reason: Reason.Trim());
-        return new(context.Put(account with { Enabled = true }));
+        return new(context.SaveAccount(account with { Enabled = true }));
     }
 }
 
@@ -132,27 +131,27 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
         if (context.Account is not { } account)
             return NoAccount;
         if (Sub is null && Issuer is null)
-            return context.Put(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
+            return context.SaveAccount(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
         if (!Uri.TryCreate(Issuer, UriKind.Absolute, out var issuer) || issuer.Scheme is not ("https" or "http"))
-            return Invalid(
+            return Refusal.Invalid(
                 "issuer",
                 "Đề nghị nhập địa chỉ của hệ thống đăng nhập, ví dụ https://dangnhap.example.",
                 "Enter the identity provider's address, such as https://sign-in.example."
             );
         if (string.IsNullOrWhiteSpace(Sub) || Sub.Length > 255)
-            return Invalid(
+            return Refusal.Invalid(
                 "sub",
                 "Đề nghị nhập mã định danh (sub) của người dùng ở hệ thống đăng nhập.",
                 "Enter the user's ID at the identity provider (sub)."
             );
         if (await context.Changes.AccountAsync(Issuer, Sub) is { } other && other.UserName != account.UserName)
-            return Invalid(
+            return Refusal.Invalid(
                 "sub",
                 $"Mã này đã gắn với tài khoản {other.UserName}.",
                 $"This ID is already linked to the account {other.UserName}."
             );
         if (IsOwn && account.Sub is not null && (account.Issuer, account.Sub) != (Issuer, Sub))
-            return Invalid(
+            return Refusal.Invalid(
                 "userName",
                 "Tài khoản này đã gắn với một tài khoản cơ quan khác. Đề nghị báo người quản trị.",
                 "This account is linked to a different office account. Contact your administrator."
@@ -167,7 +166,9 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
         if (IsOwn && account is { Sub: null, Unconfirmed: { } locked })
             linked = linked with { Unconfirmed = locked with { HasNewLink = true } };
         // The user has proved their identity with the one-time password, so it is used up.
-        return context.Put(IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked);
+        return context.SaveAccount(
+            IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked
+        );
     }
 }
 
@@ -189,12 +190,12 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
         if (context.Account is not { PasswordHash: not null } account)
             return new(NoAccount);
         if (!PasswordHashes.Matches(account, Old))
-            return new(Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
+            return new(Refusal.Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
         if (Credentials.Normalized(New) == Credentials.Normalized(Old))
             return new(
-                Invalid(
+                Refusal.Invalid(
                     "new",
                     "Mật khẩu mới phải khác mật khẩu hiện tại.",
                     "The new password must be different from the current one."
@@ -210,5 +211,9 @@ public sealed record SignOutEverywhere(PersonId Person) : UserAct(Person)
     public override bool IsOwn => true;
 
     internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
-        new(context.Account is { } account ? context.Put(account with { Stamp = Credentials.NewStamp() }) : NoAccount);
+        new(
+            context.Account is { } account
+                ? context.SaveAccount(account with { Stamp = Credentials.NewStamp() })
+                : NoAccount
+        );
 }

@@ -8,7 +8,6 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Users;
-using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
@@ -78,15 +77,15 @@ public sealed class AccountHandOuts(
         if (!by.Administrator)
             return Refusal.NotAllowed;
         if (!AvailableMethods.Contains(method))
-            return UserAct.Invalid(
+            return Refusal.Invalid(
                 "way",
                 "Đề nghị chọn cách giao tài khoản.",
                 "Choose how to deliver the sign-in details."
             );
         if (rows.Count == 0)
-            return UserAct.Invalid("rows", "Đề nghị chọn ít nhất một người.", "Choose at least one person.");
+            return Refusal.Invalid("rows", "Đề nghị chọn ít nhất một người.", "Choose at least one person.");
         if (rows.Count > MaxRows)
-            return UserAct.Invalid(
+            return Refusal.Invalid(
                 "rows",
                 $"Mỗi lần nhiều nhất {Numbers.Of(MaxRows).Vi} người.",
                 $"You can select up to {Numbers.Of(MaxRows).En} people at a time."

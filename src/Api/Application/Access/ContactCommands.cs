@@ -16,7 +16,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
 {
     private const int MaxRows = 20_000;
 
-    private static readonly Refusal WrongRows = UserAct.Invalid(
+    private static readonly Refusal WrongRows = Refusal.Invalid(
         "rows",
         $"Mỗi người một dòng, nhiều nhất {MaxRows} dòng.",
         $"Send one row per person, up to {Plural.Of(MaxRows, "row")}."

@@ -82,7 +82,7 @@ public sealed class DemoChoices(
             )
             .ToArray();
         var people = (await accounts.DemoAsync()).ToDictionary(account => account.UserName, account => account.Person);
-        var workloads = await inbox.LoadsWithQueueAsync(
+        var workloads = await inbox.WorkloadsWithQueueAsync(
             candidates.Select(account => people[account.UserName]),
             clock.Today
         );

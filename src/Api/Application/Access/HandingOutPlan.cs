@@ -122,7 +122,7 @@ internal sealed class HandingOutPlan(
     private Refusal? FaultOf(PostHolder row)
     {
         if (row.From > today)
-            return UserAct.Invalid(
+            return Refusal.Invalid(
                 "from",
                 "Đề nghị ghi hôm nay hoặc một ngày đã qua.",
                 "Enter today's date or an earlier one."

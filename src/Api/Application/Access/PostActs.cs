@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -44,13 +43,13 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
         if (post.To is { } lastDate && lastDate < context.Today)
             return new("already-ended", "Chức danh này đã kết thúc.", "This post has already ended.");
         if (!IsValidDate(To))
-            return Invalid(
+            return Refusal.Invalid(
                 "to",
                 "Đề nghị nhập ngày cuối cùng giữ chức danh, ví dụ 05/02/2026.",
                 "Enter the end date, such as 05/02/2026."
             );
         if (To < post.From.AddDays(-1))
-            return Invalid(
+            return Refusal.Invalid(
                 "to",
                 $"Chức danh bắt đầu từ {post.From.Print()}; ngày cuối không ở trước đó.",
                 $"The post starts on {post.From.Print()} and cannot end before then."

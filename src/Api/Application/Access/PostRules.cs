@@ -1,6 +1,5 @@
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -17,20 +16,20 @@ internal static class PostRules
     )
     {
         if (!directory.Roles.IsKnown(post.Role) || directory.Roles.IsCasePerson(post.Role))
-            return UserAct.Invalid("role", "Đề nghị chọn chức danh.", "Choose the post.");
+            return Refusal.Invalid("role", "Đề nghị chọn chức danh.", "Choose the post.");
         if (directory.Find(post.Organisation) is not { } organisation)
-            return UserAct.Invalid("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
+            return Refusal.Invalid("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         if (from == default)
             return UserAct.InvalidDate("from");
         if (!organisation.Exists(from))
-            return UserAct.Invalid(
+            return Refusal.Invalid(
                 "from",
                 $"{organisation.Name} không hoạt động vào ngày này.",
                 $"{organisation.NameEn} is not active on that date."
             );
         var type = directory.TypeAt(post.Organisation, from);
         if (!directory.Roles.At(type).Contains(post.Role))
-            return UserAct.Invalid(
+            return Refusal.Invalid(
                 "role",
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
                 $"The post of {directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} does not exist in "
@@ -47,7 +46,7 @@ internal static class PostRules
             .Any(held =>
                 held.Role == post.Role && held.Organisation == post.Organisation && (held.To is null || held.To >= from)
             )
-            ? UserAct.Invalid("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} already holds this post.")
+            ? Refusal.Invalid("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} already holds this post.")
             : null;
     }
 }

@@ -2,7 +2,6 @@ using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
-using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -15,7 +14,9 @@ public sealed record SetRecoveryAddress(PersonId Person, string? Address) : User
     public override bool IsOwn => true;
 
     internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
-        new(context.Account is { } account ? context.Put(account with { RecoveryAddress = Address }) : NoAccount);
+        new(
+            context.Account is { } account ? context.SaveAccount(account with { RecoveryAddress = Address }) : NoAccount
+        );
 }
 
 /// <summary>Replaces a forgotten password. The caller has checked the code.</summary>
@@ -43,7 +44,7 @@ public sealed record RecoverPassword(PersonId Person, string Stamp, string New) 
 /// <param name="Code">the owner has read it from their own screen</param>
 internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Person)
 {
-    public static readonly Refusal WrongCode = Invalid(
+    public static readonly Refusal WrongCode = Refusal.Invalid(
         "code",
         "Tên đăng nhập và mã này không khớp với tài khoản nào đang chờ xác nhận. Đề nghị hỏi lại chủ tài khoản.",
         "No account awaiting confirmation matches this username and code. Check them with the account owner."
@@ -73,6 +74,8 @@ internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Pe
         var isServer = context.By.Person is null;
         if (!isServer && !confirmers.Any(post => post.Person == context.By.Person))
             return NotAConfirmer;
-        return context.By.IsUnconfirmed ? Refusals.Unconfirmed : context.Put(account with { Unconfirmed = null });
+        return context.By.IsUnconfirmed
+            ? Refusals.Unconfirmed
+            : context.SaveAccount(account with { Unconfirmed = null });
     }
 }

@@ -12,7 +12,7 @@ public sealed class SentForms(SentFormStore store, TextDigests digests)
 
     /// <param name="content">all that makes two submissions identical</param>
     /// <param name="page">differs with each rendering of the form</param>
-    public FormSubmission SendingOf(IEnumerable<string> content, string page, Instant openedAt) =>
+    public FormSubmission SubmissionOf(IEnumerable<string> content, string page, Instant openedAt) =>
         new(Convert.FromHexString(digests.Of(content)), digests.Of(page), openedAt);
 
     /// <summary>

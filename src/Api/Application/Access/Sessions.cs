@@ -52,7 +52,7 @@ public sealed class Sessions(
     }
 
     /// <summary>Keeps one session valid after its account got a new security stamp. Its expiry does not change.</summary>
-    public Task KeepAsync(Session session, Account account) => store.RestampAsync(session.Id, account.Stamp);
+    public Task RestampAsync(Session session, Account account) => store.RestampAsync(session.Id, account.Stamp);
 
     /// <returns>false when the account has no such session</returns>
     public Task<bool> EndAsync(string userName, string id) => store.DropAsync(userName, id);

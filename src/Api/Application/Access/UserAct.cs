@@ -45,10 +45,8 @@ public abstract record UserAct(PersonId Person)
     /// <summary>Returns why the act is not allowed. If it is allowed, adds the changes to the context and returns null.</summary>
     internal abstract ValueTask<Refusal?> DecideAsync(UserActContext context);
 
-    internal static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
-
     internal static Refusal InvalidDate(string path) =>
-        Invalid(path, "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
+        Refusal.Invalid(path, "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
 
     /// <summary>The API accepts the same years as the forms. A missing date is not valid.</summary>
     private protected static bool IsValidDate(DateOnly date) => TypedDay.Read(date.Print()) is not null;

@@ -58,7 +58,7 @@ internal sealed class UserActContext(
     public void RequestRerouting(string vi, string en) => changes.Reroute([person], new(vi, en));
 
     /// <returns>always null (no refusal)</returns>
-    public Refusal? Put(Account updated)
+    public Refusal? SaveAccount(Account updated)
     {
         Account = updated;
         changes.Put(updated);
@@ -69,7 +69,7 @@ internal sealed class UserActContext(
     public Refusal? PutChosenPassword(Account stored)
     {
         var cleaned = stored.WithoutDoubtfulLink();
-        return Put(
+        return SaveAccount(
             cleaned with
             {
                 PasswordHash = hash,
@@ -90,7 +90,7 @@ internal sealed class UserActContext(
             );
             changes.Log(SignInAudit.FactorRemoved, new(person, name, stored.UserName));
         }
-        return Put(guard.WithOneTimePassword(stored, hash, oneTimeEnd));
+        return SaveAccount(guard.WithOneTimePassword(stored, hash, oneTimeEnd));
     }
 
     /// <summary>Whether there is another administrator from that day on, whose post has no end date and who can sign in.</summary>

@@ -44,7 +44,7 @@ public sealed class CampaignCommands(
     /// an email.
     /// </summary>
     /// <returns>the refusal; null on success</returns>
-    public async Task<Refusal?> MoveAsync(
+    public async Task<Refusal?> MoveMilestoneAsync(
         Viewer viewer,
         CaseId id,
         string? step,
@@ -59,7 +59,7 @@ public sealed class CampaignCommands(
         if (!visible.IsManager)
             return Refusal.NotAllowed;
         if (to is not { } day)
-            return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new date."));
+            return Refusal.Invalid("to", "Đề nghị nhập ngày mới.", "Enter the new date.");
         var post = viewer.Posts.FirstOrDefault();
         var actor = new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, viewer.Administrator);
         var result = await runner.RunAsync(
@@ -72,7 +72,7 @@ public sealed class CampaignCommands(
 
     /// <summary>Stops or resumes the opening of cases. Only the campaign's manager may do this.</summary>
     /// <returns>the refusal; null on success, also if nothing had to change</returns>
-    public async Task<Refusal?> StopAsync(
+    public async Task<Refusal?> SetStoppedAsync(
         Viewer viewer,
         CaseId id,
         string? step,

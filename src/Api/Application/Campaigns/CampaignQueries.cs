@@ -509,7 +509,7 @@ public sealed class CampaignQueries(
             .OrderByDescending(unit => unit.Tally.Late)
             .ThenBy(unit => unit.Unit, TreePosition.OrderIn(context.Organisations, context.Today))
             .ToArray();
-        if (Cursor.ReadPlace(cursor) is var (late, place) && TreePosition.Read(place) is { } last)
+        if (Cursor.ReadNumberAndText(cursor) is var (late, place) && TreePosition.Read(place) is { } last)
             ordered =
             [
                 .. ordered.Where(unit =>
@@ -553,7 +553,7 @@ public sealed class CampaignQueries(
         Dictionary<OrganisationId, Tally> WithQuotas(Dictionary<OrganisationId, Tally> tallies)
         {
             foreach (var tally in tallies.Values)
-                tally.Allow(visible.Definition, rule =>
+                tally.CalculateAllowed(visible.Definition, rule =>
                     context.Rules.At(rule, stored.Launch.Period?.End ?? context.Today)
                 );
             return tallies;

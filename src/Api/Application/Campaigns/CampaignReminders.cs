@@ -5,7 +5,6 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Campaigns;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Rules;

@@ -26,7 +26,7 @@ public sealed class ScopeProposals(
             return null;
         var today = clock.Today;
         var rows = new List<Dictionary<string, object>>();
-        foreach (var gone in await subCases.GoneAsync(campaign, today, cancel))
+        foreach (var gone in await subCases.DissolvedOrEndedAsync(campaign, today, cancel))
         {
             var ground = gone.HasSuccessor ? "merged" : "dissolved";
             rows.Add(

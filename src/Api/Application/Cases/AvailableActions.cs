@@ -25,7 +25,7 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
         var needsPermissionCheck =
             (offered.Suspend || offered.Resume)
             && !context.Viewer.Administrator
-            && !CaseActsViews.HasWork(found.State, context);
+            && !CaseActionViews.HasWork(found.State, context);
         var mayManageCase = !needsPermissionCheck || await HasPermissionAsync(probe, found);
 
         var interrupts = new List<InterruptView>();

@@ -55,10 +55,10 @@ public sealed class CaseCommands(
             return CommandResult.Refused(Refusals.Unconfirmed);
         if (request.Organisation is not { } organisation)
             return CommandResult.Refused(
-                Refusal.At(
+                Refusal.Invalid(
                     "organisation",
-                    "invalid",
-                    new("Đề nghị chọn chi bộ mở hồ sơ.", "Choose the cell that is opening the case.")
+                    "Đề nghị chọn chi bộ mở hồ sơ.",
+                    "Choose the cell that is opening the case."
                 )
             );
         var context = views.Context(viewer, Language.Vietnamese);
@@ -172,7 +172,9 @@ public sealed class CaseCommands(
             found.State,
             command(Actors.At(viewer, found.State.Organisation, context))
         );
-        return offered.Interrupt is { } interrupt ? CaseActsViews.Interrupt(interrupt, offered.Options, context) : null;
+        return offered.Interrupt is { } interrupt
+            ? CaseActionViews.Interrupt(interrupt, offered.Options, context)
+            : null;
     }
 
     private async Task<(FoundCase? Found, Actor? By, Refusal? Refusal)> AuthoriseAsync(
@@ -190,8 +192,8 @@ public sealed class CaseCommands(
         // permission is checked only for a running case; in other states the engine says why it refuses the action
         if (
             found.State.Status == CaseStatus.Running
-            && !may(CaseActsViews.Of(found.State, definition, context))
-            && !CaseActsViews.MayManage(found.State, definition, context)
+            && !may(CaseActionViews.Of(found.State, definition, context))
+            && !CaseActionViews.MayManage(found.State, definition, context)
         )
             return (null, null, Refusal.NotAllowed);
         return (found, Actors.At(viewer, found.State.Organisation, context), null);

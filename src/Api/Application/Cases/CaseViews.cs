@@ -5,7 +5,6 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -64,7 +63,7 @@ internal static class CaseViews
             HasSentData = found.Messages().Any(),
             WaitingCorrections = correctionRights.Waiting.Count(),
             HasCircle = @case.Circle is not null && found.Definitions.Only is null,
-            May = CaseActsViews.Of(@case, definition, context) with
+            May = CaseActionViews.Of(@case, definition, context) with
             {
                 Discard = undoRights.MayDiscard,
                 UndoClosing = undoRights.MayUndoClosing ? undoRights.Closing : null,

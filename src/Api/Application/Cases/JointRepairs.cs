@@ -32,7 +32,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
     );
 
     /// <summary>Whether a viewer with access to the case may propose a repair.</summary>
-    internal static bool MayAsk(CaseState @case, Viewer viewer) =>
+    internal static bool MayPropose(CaseState @case, Viewer viewer) =>
         @case.Class.IsNeedToKnow() && @case.Subject.Person != viewer.Person && viewer.HoldsAny(Heads);
 
     /// <summary>Lists the faults for an administrator. Everybody else gets an empty list.</summary>
@@ -53,7 +53,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { State: var state })
             return Refusal.NoSuchCase;
-        if (!MayAsk(state, viewer))
+        if (!MayPropose(state, viewer))
             return Refusal.NotAllowed;
         if (state.Tokens.GetValueOrDefault(token)?.Fault is null)
             return Refusal.AlreadyDone;

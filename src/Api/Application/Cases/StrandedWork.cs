@@ -11,7 +11,7 @@ public sealed class StrandedWork(StrandedWorkStore store, ViewContexts views)
 {
     public const int Most = 200;
 
-    public async Task<IReadOnlyList<StrandedHolderView>> HoldersAsync(Viewer viewer, Language language)
+    public async Task<IReadOnlyList<StrandedHolderView>> AssigneesAsync(Viewer viewer, Language language)
     {
         if (!viewer.Administrator)
             return [];

@@ -15,10 +15,10 @@ public sealed class ClosingCommands(
     ViewContexts views
 )
 {
-    private static readonly Refusal NoneChosen = Refusal.At(
+    private static readonly Refusal NoneChosen = Refusal.Invalid(
         "cases",
-        "invalid",
-        new("Đề nghị chọn ít nhất một hồ sơ.", "Choose at least one case.")
+        "Đề nghị chọn ít nhất một hồ sơ.",
+        "Choose at least one case."
     );
 
     private static readonly Refusal TooMany = Refusal.At(

@@ -21,13 +21,10 @@ public sealed class ClosingQueries(
 {
     private const int LatestShown = 20;
 
-    private static readonly Refusal InvalidIdleDays = Refusal.At(
+    private static readonly Refusal InvalidIdleDays = Refusal.Invalid(
         "idleDays",
-        "invalid",
-        new(
-            $"Số ngày phải từ 0 đến {ClosingFilter.MostIdleDays}.",
-            $"The number of days must be between 0 and {Numbers.Of(ClosingFilter.MostIdleDays).En}."
-        )
+        $"Số ngày phải từ 0 đến {ClosingFilter.MostIdleDays}.",
+        $"The number of days must be between 0 and {Numbers.Of(ClosingFilter.MostIdleDays).En}."
     );
 
     private static readonly Refusal StillInUse = Refusal.At(

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Auditing;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Users;
 using Procedures.Running;
@@ -43,7 +42,7 @@ public static class ClosingWords
         };
 
     /// <summary>Describes the filter for inactive cases.</summary>
-    public static Text Idle(int days) =>
+    public static Text StaleFilterLabel(int days) =>
         days == 0
             ? new("Mọi hồ sơ đang mở", "All open cases")
             : new($"Không ai xử lý từ {days} ngày trở lên", $"Inactive for {Plural.Of(days, "day")} or more");

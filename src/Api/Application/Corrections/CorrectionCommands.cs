@@ -93,8 +93,8 @@ public sealed class CorrectionCommands(
     /// <summary>
     /// Returns the requested change, even if it would change a decision and so needs the step to be redone.
     /// </summary>
-    internal Task<StepCorrected> WantedAsync(Viewer viewer, FoundCase found, StepCorrection correction) =>
-        WantedAsync(found, CommandOf(viewer, found, correction));
+    internal Task<StepCorrected> RequestedChangeAsync(Viewer viewer, FoundCase found, StepCorrection correction) =>
+        RequestedChangeAsync(found, CommandOf(viewer, found, correction));
 
     public async Task<RunResult> AnswerAsync(
         Viewer viewer,
@@ -212,7 +212,7 @@ public sealed class CorrectionCommands(
         {
             var refusal = await runner.RefusalOfReopeningAsync(found.State, after, found.Definition);
             return refusal is null
-                ? (new(await WantedAsync(found, correct), [], []) { Reopens = true }, null)
+                ? (new(await RequestedChangeAsync(found, correct), [], []) { Reopens = true }, null)
                 : (null, refusal);
         }
 
@@ -225,7 +225,7 @@ public sealed class CorrectionCommands(
     }
 
     /// <summary>A command without new values gives a correction that changes nothing.</summary>
-    private async Task<StepCorrected> WantedAsync(FoundCase found, CorrectStep correct)
+    private async Task<StepCorrected> RequestedChangeAsync(FoundCase found, CorrectStep correct)
     {
         var decision = await dryRuns.TryAsync(found.State, correct with { Reopens = false, IsPreview = true });
         if (decision is Accepted accepted)

@@ -49,6 +49,6 @@ public sealed class FixCommands(
 
     private async Task<JsonElement?> FormOfAsync(StepCorrection correction, FoundCase found, Viewer viewer) =>
         correction.Data.ValueKind == JsonValueKind.Object
-            ? (await corrections.WantedAsync(viewer, found, correction)).Data
+            ? (await corrections.RequestedChangeAsync(viewer, found, correction)).Data
             : null;
 }

@@ -235,7 +235,7 @@ public sealed class FixPlanner(
     {
         if (!HasValues(correction) || !found.State.Visits.ContainsKey(correction.Step))
             return [];
-        var wanted = await corrections.WantedAsync(context.Viewer, found, correction);
+        var wanted = await corrections.RequestedChangeAsync(context.Viewer, found, correction);
         return await queries.ChangesAsync(wanted, found, context, withPrivate);
     }
 }

@@ -56,7 +56,7 @@ public sealed class DemoDoors(
         return doors;
     }
 
-    public async Task<DemoLogin?> SeatAsync(DemoDoor door, Language language)
+    public async Task<DemoLogin?> LoginAsync(DemoDoor door, Language language)
     {
         if (showcases.FirstOrDefault(showcase => showcase.Door == door) is { } match)
             return (await ViewAsync(match, language)).Seat;

@@ -21,7 +21,7 @@ public sealed record DraftReminder(string Of, int Row, IReadOnlyDictionary<strin
 /// <summary>Previews a reminder of a draft by letting a simulated case wait for it. Nothing is written.</summary>
 public sealed class DraftReminders(
     Simulations simulations,
-    MailAddresses addresses,
+    MailLinks addresses,
     CaseClock clock,
     IServiceScopeFactory scopes,
     ILoggerFactory loggers,

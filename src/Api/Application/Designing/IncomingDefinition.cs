@@ -400,7 +400,7 @@ public static class NodeIds
 /// </summary>
 public static class Placeholders
 {
-    public static void ReplaceUnknownSteps(JsonObject root)
+    public static void ReplaceUnsupportedSteps(JsonObject root)
     {
         if (root["activities"] is not JsonArray activities)
             return;

@@ -23,7 +23,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
                 definition.Id,
                 definition.Version,
                 context.Say(definition.Name),
-                Starters.PlacesOf(definition, context).Any(),
+                StartPermissions.OrganisationsFor(definition, context).Any(),
                 definition.SubjectKind
             )),
         ];
@@ -38,7 +38,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         if (definitions.Latest(id) is not { } definition)
             return null;
         var context = views.Context(viewer, language);
-        var places = Starters.PlacesOf(definition, context).ToList();
+        var places = StartPermissions.OrganisationsFor(definition, context).ToList();
         var place = places.FirstOrDefault(candidate => candidate.Value == organisation, places.FirstOrDefault());
         var fields =
             places.Count > 0

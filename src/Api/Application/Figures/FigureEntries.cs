@@ -28,7 +28,7 @@ public sealed class FigureEntries(
         new($"Ghi số liệu của {row.OtherName}: {row.Detail}.", $"Entered a figure for {row.OtherName}: {row.Detail}.")
     );
 
-    public const int LongestSource = 300;
+    public const int MaxSourceLength = 300;
     private const long MaxNumber = 1_000_000_000;
 
     private static readonly Refusal Locked = new(
@@ -119,13 +119,10 @@ public sealed class FigureEntries(
     private static Refusal? Validate(FigureEntry entry)
     {
         if (entry.Number is < 0 or > MaxNumber)
-            return Refusal.At(
+            return Refusal.Invalid(
                 "number",
-                "invalid",
-                new(
-                    $"Đề nghị nhập một số từ 0 đến {Numbers.Of(MaxNumber).Vi}, ví dụ 1.800.",
-                    $"Enter a number between 0 and {Numbers.Of(MaxNumber).En}, such as 1800."
-                )
+                $"Đề nghị nhập một số từ 0 đến {Numbers.Of(MaxNumber).Vi}, ví dụ 1.800.",
+                $"Enter a number between 0 and {Numbers.Of(MaxNumber).En}, such as 1800."
             );
         if (entry is { Number: not null, Source.Length: 0 })
             return Refusal.At(
@@ -133,11 +130,11 @@ public sealed class FigureEntries(
                 "required",
                 new("Đề nghị ghi số này lấy từ đâu.", "Enter the source of this number.")
             );
-        if (entry.Source.Length > LongestSource)
+        if (entry.Source.Length > MaxSourceLength)
             return Refusal.At(
                 "source",
                 "too-long",
-                new($"Đề nghị ghi tối đa {LongestSource} ký tự.", $"Use {LongestSource} characters or fewer.")
+                new($"Đề nghị ghi tối đa {MaxSourceLength} ký tự.", $"Use {MaxSourceLength} characters or fewer.")
             );
         return null;
     }

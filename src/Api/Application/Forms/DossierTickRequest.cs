@@ -20,11 +20,11 @@ public sealed record DossierTickRequest(
 
     public Refusal? Validate() =>
         !SettableStates.Contains(State)
-            ? Refusal.At(
+            ? Refusal.Invalid(
                 "state",
-                "invalid",
-                new("Trạng thái giấy tờ là none, have hoặc checked.", "The status must be “none”, “have” or “checked”.")
+                "Trạng thái giấy tờ là none, have hoặc checked.",
+                "The status must be “none”, “have” or “checked”."
             )
-        : KeptAt?.Length > 500 ? Refusal.At("keptAt", "invalid", new("Nơi lưu quá dài.", "The location is too long."))
+        : KeptAt?.Length > 500 ? Refusal.Invalid("keptAt", "Nơi lưu quá dài.", "The location is too long.")
         : null;
 }

@@ -1,8 +1,4 @@
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Cases.Content;
-using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Definitions;
 using Procedures.Guarding;
 using Procedures.Running;

@@ -1,9 +1,7 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Leading;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Figures;
 
 namespace Procedures.Api.Application.Home;
 
@@ -26,7 +24,7 @@ internal static class HomeFigures
         return new("work", context.Number(work.Total), words, detail, "/work");
     }
 
-    public static HomeFigure? Late(LateGroup[] groups, OrganisationId unit, ViewContext context)
+    public static HomeFigure? Late(OverdueGroup[] groups, OrganisationId unit, ViewContext context)
     {
         if (groups is not [var largest, ..])
             return null;
@@ -39,7 +37,7 @@ internal static class HomeFigures
             context.Number(all),
             words,
             groups is [{ Filter.Itself: true }] ? null : detail,
-            new LateFilter(unit).Address
+            new OverdueFilter(unit).Address
         );
     }
 

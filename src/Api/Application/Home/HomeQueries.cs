@@ -47,7 +47,7 @@ public sealed class HomeQueries(
     InboxQueries inbox,
     UnitQueries units,
     SituationQueries situations,
-    LateQueries lateWork,
+    OverdueQueries lateWork,
     FigureQueries figures,
     ViewContexts views
 )
@@ -113,7 +113,7 @@ public sealed class HomeQueries(
         };
     }
 
-    private static LateUnitView LineOf(LateGroup group, ViewContext context)
+    private static LateUnitView LineOf(OverdueGroup group, ViewContext context)
     {
         var assignee = group.MainAssignee is { } main
             ? $"{main.Assignee.Name}, {context.RoleInSentence(main.Assignee.Role)} ({main.Items.Count}/{group.Items.Count})"

@@ -366,7 +366,7 @@ public sealed class ImportCommands(
             }
         if (calls.Count > 0)
             await database.WriteAsync(calls);
-        await imports.CountAsync(import.Number);
+        await imports.UpdateCountsAsync(import.Number);
     }
 }
 

@@ -27,7 +27,7 @@ public sealed class IssueQueries(
     /// <param name="only">ids of cases, in the order wanted; if empty, all papers that the viewer holds</param>
     public async Task<WaitingPapersView> WaitingAsync(Viewer viewer, IReadOnlyList<Guid> only, Language language)
     {
-        var held = await waiting.HeldByAsync(viewer);
+        var held = await waiting.AssignedToAsync(viewer);
         var wanted = only.Count == 0 ? held : [.. only.SelectMany(OfCase).Distinct()];
         var lines = new List<WaitingPaperView>();
         foreach (var document in wanted.Take(PickedItems.Most))

@@ -15,7 +15,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 
     private readonly Overview overview = situation.Top;
     private readonly ViewContext context = situation.Top.Context;
-    private readonly LateGroup[] lateUnits = situation.Top.Late.ByHoldingUnit(new(situation.Top.Unit));
+    private readonly OverdueGroup[] lateUnits = situation.Top.Late.ByResponsibleUnit(new(situation.Top.Unit));
     private readonly RunningCampaignView[] campaigns = situation.Top.Campaigns(situation.Campaigns);
 
     /// <summary>What next week's brief compares with.</summary>
@@ -67,7 +67,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
                     )
                     : null,
             News = news,
-            Urged = situation.UrgingTally,
+            Urged = situation.FollowUpTally,
         };
     }
 
@@ -105,7 +105,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         return units.Take(1).Concat(delayed).Concat(units.Skip(1));
     }
 
-    private BriefLine LineOf(LateGroup group)
+    private BriefLine LineOf(OverdueGroup group)
     {
         var count = Numbers.Of(group.Items.Count).Vi;
         var state = context.Say(
@@ -115,7 +115,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         var followUp = group.Filter.Unit == overview.Unit ? null : situation.FollowUps.NoteOn(group.Filter.Unit);
         return new(
             group.PlaceName(context),
-            SituationWords.Joined(LateWords.CauseOf(group, overview.Late, context), followUp),
+            SituationWords.Joined(OverdueWords.CauseOf(group, overview.Late, context), followUp),
             state,
             group.Filter.HeldAbove ? OpenLabel : context.Say("Đôn đốc", "Follow up"),
             group.Filter.Address,

@@ -30,7 +30,7 @@ public sealed class Briefs(
         if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
             return null;
         var situation = await situations.CachedAsync(unit, context);
-        var ownTasks = await mornings.OwnAsync(viewer.Person);
+        var ownTasks = await mornings.TasksOfAsync(viewer.Person);
         var brief = await WriteAsync(await WriterAsync(situation), viewer.Person, ownTasks, language);
         return new(brief, situation.View(viewer.Person));
     }
@@ -46,7 +46,7 @@ public sealed class Briefs(
             return writers;
         foreach (var situation in await situations.ReadAsync(committees, late))
             writers[situation.Top.Unit] = await WriterAsync(situation);
-        await weeks.KeepAsync(writers.Select(writer => (writer.Key, writer.Value.Snapshot())));
+        await weeks.SaveAsync(writers.Select(writer => (writer.Key, writer.Value.Snapshot())));
         return writers;
     }
 

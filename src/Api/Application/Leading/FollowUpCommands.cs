@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Leading;
 /// <param name="People">whom the leader saw in the preview and ticked</param>
 /// <param name="Asks">the reply that is required: nothing, reason or new-day</param>
 public sealed record FollowUpRequest(
-    LateFilter Filter,
+    OverdueFilter Filter,
     IReadOnlyCollection<PersonId> People,
     string? Asks,
     string? Message
@@ -26,7 +26,7 @@ public sealed record FollowUpRequest(
 /// command is one transaction, which adds a comment to the cases of those tasks.
 /// </summary>
 public sealed class FollowUpCommands(
-    LateQueries late,
+    OverdueQueries late,
     OverdueTaskStore lateItems,
     FollowUpStore followUps,
     CaseRunner runner,
@@ -171,12 +171,8 @@ public sealed class FollowUpCommands(
 
     private static Refusal? ValidateMessage(string? asks, string? message)
     {
-        if (!FollowUpWords.AllAsks.Contains(asks))
-            return Refusal.At(
-                "asks",
-                "invalid",
-                new("Đề nghị chọn có cần trả lời không.", "Choose whether you need a reply.")
-            );
+        if (!FollowUpWords.ReplyKinds.Contains(asks))
+            return Refusal.Invalid("asks", "Đề nghị chọn có cần trả lời không.", "Choose whether you need a reply.");
         if (string.IsNullOrWhiteSpace(message))
             return Refusal.At("message", "required", new("Đề nghị viết lời đôn đốc.", "Enter a message."));
         return TooLong(message, "message");
@@ -185,11 +181,7 @@ public sealed class FollowUpCommands(
     private static Refusal? Validate(Urging answered, DateOnly today)
     {
         if (answered.PromisedDay < today || answered is { Asks: FollowUpReplyKinds.NewDay, PromisedDay: null })
-            return Refusal.At(
-                "day",
-                "invalid",
-                new("Đề nghị hẹn một ngày từ hôm nay trở đi.", "Choose today or a later date.")
-            );
+            return Refusal.Invalid("day", "Đề nghị hẹn một ngày từ hôm nay trở đi.", "Choose today or a later date.");
         if (!answered.IsAnswered || answered is { Asks: FollowUpReplyKinds.Reason, Answer: null })
             return Refusal.At("answer", "required", new("Đề nghị ghi lý do chậm.", "Enter the reason for the delay."));
         return TooLong(answered.Answer, "answer");

@@ -16,7 +16,7 @@ public sealed record UrgingPreview(IReadOnlyList<UrgingReceiver> Receivers, bool
 public sealed record OwnUrging(Urging Urging, IReadOnlyList<LateRowView> Items, bool OthersHoldSome);
 
 public sealed class FollowUpQueries(
-    LateQueries late,
+    OverdueQueries late,
     OverdueTaskStore lateItems,
     FollowUpStore followUps,
     ReferenceDataCache referenceData,
@@ -24,9 +24,9 @@ public sealed class FollowUpQueries(
 )
 {
     /// <summary>The most cases in one transaction, because other writers wait for it.</summary>
-    public const int MostItems = 200;
+    public const int MaxTasks = 200;
 
-    public async Task<UrgingPreview> PreviewAsync(Viewer viewer, LateFilter filter, Language language)
+    public async Task<UrgingPreview> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
         var work = await late.CachedAsync(filter.Unit);
@@ -36,19 +36,19 @@ public sealed class FollowUpQueries(
         AssigneeTasks[] fitting = [.. TakeWithinLimit(waiting)];
         AssigneeTasks[] shown = [.. fitting, .. TakeWithinLimit(all.Except(waiting))];
 
-        var assignees = await late.HoldersAsync(shown, filter, work, context);
+        var assignees = await late.AssigneesAsync(shown, filter, work, context);
         var receivers = assignees.Zip(shown, (assignee, assigned) =>
             new UrgingReceiver(
                 assignee,
-                [.. assigned.Items.Select(item => LateQueries.Row(item, work, context))],
+                [.. assigned.Items.Select(item => OverdueQueries.Row(item, work, context))],
                 assigned.IsHead
             )
         );
-        return new([.. receivers], IsCut: waiting.Sum(assigned => assigned.Items.Count) > MostItems);
+        return new([.. receivers], IsCut: waiting.Sum(assigned => assigned.Items.Count) > MaxTasks);
     }
 
     /// <summary>The latest first. Work that was followed up twice is listed under the later follow-up.</summary>
-    public async Task<IReadOnlyList<OwnUrging>> OwnAsync(Viewer viewer, Language language)
+    public async Task<IReadOnlyList<OwnUrging>> ReceivedAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         var own = new List<OwnUrging>();
@@ -71,13 +71,15 @@ public sealed class FollowUpQueries(
             var work = new OverdueTasks(items, referenceData.Current, context.Today);
             var othersHoldSome = items.Any(item => item.Assignees.Any(assignee => context.MayActOn(item, assignee)));
             if (items.Length > 0)
-                own.Add(new(followUp, [.. items.Select(item => LateQueries.Row(item, work, context))], othersHoldSome));
+                own.Add(
+                    new(followUp, [.. items.Select(item => OverdueQueries.Row(item, work, context))], othersHoldSome)
+                );
         }
         return own;
     }
 
     /// <summary>Returns the possible recipients. Leaves out anyone who has left the post, even if they still have its tasks.</summary>
-    internal static AssigneeTasks[] Candidates(OverdueTasks work, LateFilter filter, ViewContext context)
+    internal static AssigneeTasks[] Candidates(OverdueTasks work, OverdueFilter filter, ViewContext context)
     {
         var assignees = AssigneeTasks
             .Of(context.Actionable(work.List(filter), filter))
@@ -95,15 +97,15 @@ public sealed class FollowUpQueries(
     /// </summary>
     internal static IEnumerable<AssigneeTasks> TakeWithinLimit(IEnumerable<AssigneeTasks> assignees)
     {
-        var room = MostItems;
+        var room = MaxTasks;
         foreach (var assigned in assignees)
         {
-            room -= Math.Min(assigned.Items.Count, MostItems);
+            room -= Math.Min(assigned.Items.Count, MaxTasks);
             if (room < 0)
                 yield break;
             yield return assigned with
             {
-                Items = [.. assigned.Items.Take(MostItems)],
+                Items = [.. assigned.Items.Take(MaxTasks)],
             };
         }
     }

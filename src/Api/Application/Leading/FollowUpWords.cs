@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Leading;
 /// <summary>The texts of a follow-up: in lists, in the history of its cases, and in its email.</summary>
 public static class FollowUpWords
 {
-    public static readonly IReadOnlyList<string> AllAsks =
+    public static readonly IReadOnlyList<string> ReplyKinds =
     [
         FollowUpReplyKinds.Nothing,
         FollowUpReplyKinds.Reason,
@@ -27,7 +27,7 @@ public static class FollowUpWords
         "Please look into this and let me know the cause and how you plan to address it."
     );
 
-    public static Text Asks(string asks) =>
+    public static Text ReplyKindLabel(string asks) =>
         asks switch
         {
             FollowUpReplyKinds.Reason => new("Cần báo lý do chậm", "Reason for delay required"),
@@ -66,7 +66,7 @@ public static class FollowUpWords
     }
 
     internal static string Remark(IEnumerable<string> names, string asks, string message) =>
-        $"Đôn đốc {string.Join(", ", names)}: {message} ({Asks(asks).Vi})";
+        $"Đôn đốc {string.Join(", ", names)}: {message} ({ReplyKindLabel(asks).Vi})";
 
     internal static string Answer(Urging followUp, Language language)
     {
@@ -78,7 +78,7 @@ public static class FollowUpWords
         return string.Join(' ', parts.OfType<string>());
     }
 
-    internal static MailContent Mail(FollowUpMail mail, string name, MailAddresses addresses, Language language)
+    internal static MailContent Mail(FollowUpMail mail, string name, MailLinks addresses, Language language)
     {
         var followUp = mail.Urging;
         var lead = language.Say(
@@ -95,7 +95,7 @@ public static class FollowUpWords
             Subject = lead,
             Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
             Lead = $"{lead}.",
-            Paragraphs = [followUp.Message, $"{Asks(followUp.Asks).In(language)}."],
+            Paragraphs = [followUp.Message, $"{ReplyKindLabel(followUp.Asks).In(language)}."],
             Button = new(button, addresses.Of("/urgings")),
             Footer = language.Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",

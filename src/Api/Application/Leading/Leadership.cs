@@ -48,7 +48,7 @@ internal static class Leadership
     public static IEnumerable<OverdueItem> Actionable(
         this ViewContext context,
         IEnumerable<OverdueItem> items,
-        LateFilter filter
+        OverdueFilter filter
     ) =>
         from item in items
         let assignees = item.Assignees.RemoveAll(assignee =>

@@ -27,7 +27,7 @@ internal sealed record AssigneeTasks(OverdueAssignee Assignee, IReadOnlyList<Ove
 
 /// <summary>The overdue tasks of one unit, as a line of a summary.</summary>
 /// <param name="Days">working days that the oldest is late</param>
-internal sealed record LateGroup(LateFilter Filter, IReadOnlyList<OverdueItem> Items, int Days)
+internal sealed record OverdueGroup(OverdueFilter Filter, IReadOnlyList<OverdueItem> Items, int Days)
 {
     public AssigneeTasks? MainAssignee => AssigneeTasks.Of(Items).FirstOrDefault();
 
@@ -40,20 +40,21 @@ internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData
 {
     private readonly ILookup<string, OverdueItem> byPath = UnitPaths.RollUp(items, item => item.UnitPath);
 
-    public int Count(LateFilter filter) => Within(filter.Unit).Count(filter.Matches);
+    public int Count(OverdueFilter filter) => Within(filter.Unit).Count(filter.Matches);
 
     /// <summary>Returns the overdue tasks that a unit is responsible for, without those waiting at a higher level.</summary>
-    public LateGroup? HeldIn(OrganisationId unit)
+    public OverdueGroup? WaitingIn(OrganisationId unit)
     {
-        var filter = new LateFilter(unit) { WhereHeld = true };
+        var filter = new OverdueFilter(unit) { WhereHeld = true };
         return Within(unit).Where(filter.Matches).ToArray() is [_, ..] assigned ? GroupOf(filter, assigned) : null;
     }
 
     /// <summary>The oldest first.</summary>
-    public OverdueItem[] List(LateFilter filter) => [.. Within(filter.Unit).Where(filter.Matches).OrderBy(SortKeyOf)];
+    public OverdueItem[] List(OverdueFilter filter) =>
+        [.. Within(filter.Unit).Where(filter.Matches).OrderBy(SortKeyOf)];
 
     /// <summary>A group for each unit directly below, and one for the unit's own cases. The largest comes first.</summary>
-    public LateGroup[] Below(OrganisationId unit)
+    public OverdueGroup[] Below(OrganisationId unit)
     {
         var top = referenceData.Directory.PathAt(unit, today);
         return LargestFirst(
@@ -64,16 +65,16 @@ internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData
     }
 
     /// <summary>Groups by where the work waits: in a unit directly below, in the unit itself, or above it.</summary>
-    public LateGroup[] ByHoldingUnit(LateFilter filter)
+    public OverdueGroup[] ByResponsibleUnit(OverdueFilter filter)
     {
         var top = referenceData.Directory.PathAt(filter.Unit, today);
         return LargestFirst(
             Within(filter.Unit).Where(filter.Matches).GroupBy(PartOf).Select(part => GroupOf(part.Key, [.. part]))
         );
 
-        LateFilter PartOf(OverdueItem item)
+        OverdueFilter PartOf(OverdueItem item)
         {
-            var path = LateFilter.HeldAt(item);
+            var path = OverdueFilter.HeldAt(item);
             if (path.Length < top.Length)
                 return filter with { HeldAbove = true };
             var unit = UnitPaths.Last(UnitPaths.StepBelow(top, path));
@@ -81,10 +82,10 @@ internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData
         }
     }
 
-    public LateGroup[] BySteps(LateGroup group) =>
+    public OverdueGroup[] BySteps(OverdueGroup group) =>
         LargestFirst(
             group
-                .Items.GroupBy(LateFilter.StepOf)
+                .Items.GroupBy(OverdueFilter.StepOf)
                 .Select(step => GroupOf(group.Filter with { Step = step.Key }, [.. step]))
         );
 
@@ -106,10 +107,10 @@ internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData
     public static (int Day, string Number, int Deadline) SortKeyOf(OverdueItem item) =>
         (item.Due.DayNumber, item.Case.Number, item.Deadline);
 
-    private LateGroup GroupOf(LateFilter filter, OverdueItem[] tasks) =>
+    private OverdueGroup GroupOf(OverdueFilter filter, OverdueItem[] tasks) =>
         new(filter, tasks, DaysLate(tasks.MinBy(item => item.Due)!));
 
-    private static LateGroup[] LargestFirst(IEnumerable<LateGroup> groups) =>
+    private static OverdueGroup[] LargestFirst(IEnumerable<OverdueGroup> groups) =>
         [.. groups.OrderByDescending(group => (group.Items.Count, group.Days))];
 
     private IEnumerable<OverdueItem> Within(OrganisationId unit) => byPath[referenceData.Directory.PathAt(unit, today)];

@@ -31,7 +31,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
             UnitFigure.Late,
             new("Việc quá hạn", "Overdue tasks"),
             new(Late.Count(new(Unit))),
-            new LateFilter(Unit).Address
+            new OverdueFilter(Unit).Address
         )
         {
             Note = Late.Count(new(Unit) { HeldAbove = true }) is > 0 and var above
@@ -44,7 +44,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     {
         get
         {
-            var held = new LateFilter(Unit) { WhereHeld = true };
+            var held = new OverdueFilter(Unit) { WhereHeld = true };
             return LateFigure with { Number = new(Late.Count(held)), Address = held.Address, Note = null };
         }
     }
@@ -108,7 +108,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     public CountLink? Bottleneck()
     {
         if (
-            Late.List(new(Unit)).GroupBy(LateFilter.StepOf).MaxBy(step => step.Count()) is not { } worstStep
+            Late.List(new(Unit)).GroupBy(OverdueFilter.StepOf).MaxBy(step => step.Count()) is not { } worstStep
             || worstStep.Count() < 2
         )
             return null;
@@ -116,7 +116,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         return Link(
             worstStep.Count(),
             new($"việc quá hạn dồn ở “{name.Vi}”", $"tasks overdue at “{name.En}”"),
-            new LateFilter(Unit) { Step = worstStep.Key }.Address
+            new OverdueFilter(Unit) { Step = worstStep.Key }.Address
         );
     }
 
@@ -165,7 +165,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
 
     private RunningCampaignView CampaignOf(CampaignListView campaign)
     {
-        var lateWork = new LateFilter(Unit) { Case = new CaseId(Guid.Parse(campaign.Id)) };
+        var lateWork = new OverdueFilter(Unit) { Case = new CaseId(Guid.Parse(campaign.Id)) };
         var lateItems = Late.Count(lateWork);
         var delays = new List<CountLink>();
         if (campaign.Late > 0)

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Leading;
 public sealed class UnitQueries(
     UnitMetricsReader metricsReader,
     DutyStatusReader duties,
-    LateQueries late,
+    OverdueQueries late,
     CampaignQueries campaigns,
     ProvinceSums sums,
     ViewContexts views
@@ -148,7 +148,7 @@ public sealed class UnitQueries(
 
     internal async Task<OverviewView> ViewAsync(Overview overview, IEnumerable<CampaignListView> running)
     {
-        var filter = new LateFilter(overview.Unit);
+        var filter = new OverdueFilter(overview.Unit);
         var assignees = AssigneeTasks.Of(overview.Late.List(filter)).Take(MostLines);
         return new()
         {
@@ -159,7 +159,7 @@ public sealed class UnitQueries(
             MoreAttention = Math.Max(0, overview.NeedingAttention().Length - MostLines),
             UnitsBelow = overview.Below.Count(),
             Late = overview.View(overview.LateFigure),
-            Holders = await late.HoldersAsync([.. assignees], filter, overview.Late, overview.Context),
+            Holders = await late.AssigneesAsync([.. assignees], filter, overview.Late, overview.Context),
         };
     }
 

@@ -19,7 +19,7 @@ internal sealed record MailContext(
     PersonId Person,
     string Name,
     DateOnly AsOf,
-    MailAddresses Addresses,
+    MailLinks Addresses,
     Language Language
 )
 {

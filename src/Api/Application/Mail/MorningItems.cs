@@ -12,7 +12,7 @@ internal sealed record MorningItems(
     DateOnly Day,
     IReadOnlyDictionary<CaseId, CaseSummary> Cases,
     ReferenceData ReferenceData,
-    MailAddresses Addresses,
+    MailLinks Addresses,
     Language Language
 )
 {

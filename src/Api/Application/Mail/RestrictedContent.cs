@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Mail;
 /// </summary>
 internal static class RestrictedContent
 {
-    public static MailContent Of(RestrictedMail mail, MailAddresses addresses, Language language)
+    public static MailContent Of(RestrictedMail mail, MailLinks addresses, Language language)
     {
         var ofTasks = Of(mail.Count, mail.Day, null, addresses, language);
         if (mail.Notices == 0)
@@ -31,7 +31,7 @@ internal static class RestrictedContent
     public static MailContent Of(MailContext context, DateOnly? due) =>
         Of(1, context.AsOf, due, context.Addresses, context.Language);
 
-    private static MailContent Of(int count, DateOnly day, DateOnly? due, MailAddresses addresses, Language language)
+    private static MailContent Of(int count, DateOnly day, DateOnly? due, MailLinks addresses, Language language)
     {
         var headline = language.Say(
             $"Đồng chí có {count} việc cần xử lý",

@@ -18,7 +18,7 @@ public sealed class CalendarFeeds(
     CalendarFeedStore store,
     MorningStore work,
     DigestStore cases,
-    MailAddresses addresses,
+    MailLinks addresses,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -46,7 +46,7 @@ public sealed class CalendarFeeds(
 
     private async Task<IEnumerable<CalendarMeeting>> DeadlinesAsync(PersonId person)
     {
-        var tasks = (await work.OwnAsync(person)).FindAll(task => task is { Restricted: false, Due: not null });
+        var tasks = (await work.TasksOfAsync(person)).FindAll(task => task is { Restricted: false, Due: not null });
         var summaries = await cases.SummariesAsync(tasks.Select(task => task.Case));
         // A deadline moves only by an entry of its case, so the latest entry numbers and dates the deadline.
         var latest = await store.LatestEntriesAsync(summaries.Keys);

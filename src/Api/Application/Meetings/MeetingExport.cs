@@ -12,7 +12,7 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
     /// <summary>
     /// The filter value for cells that held all their meetings. Any other value is a period, and selects the cells that met in it.
     /// </summary>
-    public const string Kept = "kept";
+    public const string NoneMissed = "kept";
 
     public string Id => "meetings";
     public Text RowNoun { get; } = new("chi bộ", "cells");
@@ -59,7 +59,7 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
         {
             Title = new($"Sinh hoạt chi bộ năm {view.Year}", $"Cell meetings in {view.Year}"),
             Filters =
-                show == Kept ? [new("chi bộ duy trì nền nếp", "cells that meet regularly")]
+                show == NoneMissed ? [new("chi bộ duy trì nền nếp", "cells that meet regularly")]
                 : view.Periods.FirstOrDefault(figure => figure.Period == show) is { } period
                     ? [new($"đã họp {period.Name}", $"met in {period.Name}")]
                 : [],
@@ -68,7 +68,7 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
 
     public static IEnumerable<CellMeetingsView> FilterCells(MeetingFiguresView view, string? show) =>
         view.Cells.Where(cell =>
-            show == Kept
+            show == NoneMissed
                 ? cell.Keeps
                 : view.Periods.All(period => period.Period != show)
                     || cell.Results.GetValueOrDefault(show!) == PeriodMeeting.Held

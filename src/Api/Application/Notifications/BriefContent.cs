@@ -8,12 +8,7 @@ namespace Procedures.Api.Application.Notifications;
 internal static class BriefContent
 {
     /// <param name="others">the notices of the same morning</param>
-    public static MailContent Of(
-        Brief brief,
-        IEnumerable<MailSection> others,
-        MailAddresses addresses,
-        Language language
-    )
+    public static MailContent Of(Brief brief, IEnumerable<MailSection> others, MailLinks addresses, Language language)
     {
         var topNews = brief.News.Take(SituationView.MostNews).Select(NewsItem);
         MailSection[] sections =

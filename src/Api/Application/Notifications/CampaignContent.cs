@@ -1,8 +1,6 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 using Procedures.Campaigns;
-using Procedures.Definitions;
 using Procedures.Mails;
 
 namespace Procedures.Api.Application.Notifications;
@@ -14,7 +12,7 @@ internal static class CampaignContent
         CampaignMail mail,
         string name,
         MailWords words,
-        MailAddresses addresses,
+        MailLinks addresses,
         Language language
     )
     {
@@ -46,7 +44,7 @@ internal static class CampaignContent
         CampaignWeekMail mail,
         string name,
         MailWords words,
-        MailAddresses addresses,
+        MailLinks addresses,
         Language language
     )
     {

@@ -16,7 +16,7 @@ internal static class DigestContent
         string name,
         IReadOnlyDictionary<CaseId, CaseSummary> cases,
         ReferenceData referenceData,
-        MailAddresses addresses,
+        MailLinks addresses,
         Language language
     )
     {
@@ -46,7 +46,7 @@ internal static class DigestContent
         };
     }
 
-    private static MailItem Item(DigestMailLine line, CaseSummary @case, DigestWords words, MailAddresses addresses) =>
+    private static MailItem Item(DigestMailLine line, CaseSummary @case, DigestWords words, MailLinks addresses) =>
         new(
             words.Lead(line),
             words.Text(line, @case),

@@ -56,10 +56,10 @@ public sealed class MailChoices(
     public async Task<Refusal?> SetAsync(Viewer viewer, string? rhythm, string? typedPhone)
     {
         if (rhythm is null || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
-            return Refusal.At(
+            return Refusal.Invalid(
                 "rhythm",
-                "invalid",
-                new("Đề nghị chọn một cách nhận thư.", "Choose how you want to receive emails.")
+                "Đề nghị chọn một cách nhận thư.",
+                "Choose how you want to receive emails."
             );
         var phone = PhoneNumbers.Read(typedPhone ?? "");
         if (phone is null && !string.IsNullOrWhiteSpace(typedPhone))

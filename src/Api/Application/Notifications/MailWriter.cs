@@ -14,7 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Notifications;
 
 /// <summary>Writes the email of an outbox row from the entry that caused it and the current state of the case.</summary>
-public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache referenceData, AccountStore accounts)
+public sealed class MailWriter(MailLinks addresses, ReferenceDataCache referenceData, AccountStore accounts)
 {
     /// <summary>Returns the cases that are named by emails about several cases.</summary>
     public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) =>
@@ -158,7 +158,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
     )
     {
         var items = new MorningItems(mail.Day, summaries, referenceData.Current, addresses, language);
-        var content = new MorningContent(mail, items, [.. mail.Units.Select(new LateUnitItems(items).Of)]);
+        var content = new MorningContent(mail, items, [.. mail.Units.Select(new OverdueUnitItems(items).Of)]);
         if (mail.Brief is null)
             return content.Build();
         var brief = BriefContent.Of(mail.Brief, content.Sections(), addresses, language);

@@ -18,7 +18,7 @@ public sealed class MorningMails(
     MorningStore store,
     MorningWriter writer,
     MailChoiceStore choices,
-    LateQueries late,
+    OverdueQueries late,
     Briefs briefs,
     ReferenceDataCache referenceData,
     ScheduleStore schedules

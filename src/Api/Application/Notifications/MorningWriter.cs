@@ -31,7 +31,7 @@ public sealed class MorningWriter(
     /// <returns>whether an email was written</returns>
     internal async Task<bool> WriteAsync(MorningRecipient reader, MorningRound round, CancellationToken cancel)
     {
-        var ownTasks = await store.OwnAsync(reader.Person, cancel);
+        var ownTasks = await store.TasksOfAsync(reader.Person, cancel);
         var changes = ReplaceUnsent(reader);
         reader = reader with { News = SelectSendable(reader, ownTasks, round.Now, changes) };
         var key = MorningMails.KeyOf(reader.Person, reader.Today) + round.KeySuffix;
@@ -177,10 +177,10 @@ public sealed class MorningWriter(
 
         var leads = reader.Leader.Leads;
         var highest = leads.Where(unit => !tree.AncestorsAt(unit, reader.Today).Any(leads.Contains));
-        LateGroup[] late =
+        OverdueGroup[] late =
             plan.Units.IsEmpty || round.Late is null
                 ? []
-                : [.. highest.SelectMany(unit => round.Late.ByHoldingUnit(new(unit)))];
+                : [.. highest.SelectMany(unit => round.Late.ByResponsibleUnit(new(unit)))];
         if (plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length == 0)
             return null;
         return new(
@@ -197,7 +197,7 @@ public sealed class MorningWriter(
         };
     }
 
-    private static MorningUnit UnitOf(LateGroup group)
+    private static MorningUnit UnitOf(OverdueGroup group)
     {
         var mainAssignee = group.MainAssignee;
         return new(group.Filter.Unit, group.Items.Count, group.Days, mainAssignee is null ? [] : [mainAssignee.Person])

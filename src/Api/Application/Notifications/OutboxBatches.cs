@@ -10,7 +10,7 @@ public sealed class OutboxBatches(
     Outbox outbox,
     OutboxMessages messages,
     ReferenceDataCache referenceData,
-    MailAddresses addresses,
+    MailLinks addresses,
     CaseClock clock,
     TimeProvider time
 )

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Mail;

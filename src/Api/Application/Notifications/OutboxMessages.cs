@@ -14,7 +14,7 @@ public sealed class OutboxMessages(
     DigestStore digests,
     MorningStore mornings,
     MailWriter writer,
-    MailAddresses addresses,
+    MailLinks addresses,
     IOptions<SmtpOptions> options,
     IServiceProvider services,
     ILoggerFactory loggers

@@ -46,7 +46,7 @@ public sealed class SuggestionFinder(
             var isSame =
                 lastRuns.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
             if (isSame)
-                await suggestions.KeepAsync(definition.Id, before.Day, now.Day, cancel);
+                await suggestions.RenewAsync(definition.Id, before.Day, now.Day, cancel);
             var count =
                 isSame ? before.Count
                 : periods is "" ? 0

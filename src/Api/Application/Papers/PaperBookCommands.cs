@@ -82,29 +82,23 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                 foreach (var (series, used) in last.OrderBy(pair => pair.Key, StringComparer.Ordinal))
                 {
                     if (!validSeries.Contains(series))
-                        return Refusal.At(
+                        return Refusal.Invalid(
                             series,
-                            "invalid",
-                            new(
-                                $"{organisation.Name} không có sổ {series}.",
-                                $"{organisation.NameEn} has no book {series}."
-                            )
+                            $"{organisation.Name} không có sổ {series}.",
+                            $"{organisation.NameEn} has no book {series}."
                         );
                     if (used is < 0 or > MaxSerial)
-                        return Refusal.At(
+                        return Refusal.Invalid(
                             series,
-                            "invalid",
-                            new(
-                                "Đề nghị nhập số, ví dụ 27. Chưa dùng số nào thì nhập 0.",
-                                "Enter a number, such as 27, or 0 if none has been used."
-                            )
+                            "Đề nghị nhập số, ví dụ 27. Chưa dùng số nào thì nhập 0.",
+                            "Enter a number, such as 27, or 0 if none has been used."
                         );
                     var (book, before) = await CurrentBookAsync(session, organisation, series);
                     if (used < before)
-                        return Refusal.At(
+                        return Refusal.Invalid(
                             series,
-                            "invalid",
-                            new($"Sổ này đã đến số {before}.", $"This book has already reached number {before}.")
+                            $"Sổ này đã đến số {before}.",
+                            $"This book has already reached number {before}."
                         );
                     calls.Add(PaperBookStore.Setting(book, used));
                 }

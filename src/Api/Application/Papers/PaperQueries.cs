@@ -121,7 +121,7 @@ public sealed class PaperQueries(
         {
             MayCorrect = found.State.Papers.Any(issued => wanted.Is(issued) && rights.MayCorrect(issued)),
             Scans = ScannedPapers.In(found.Entries).On(new(wanted.Definition.Code, wanted.Id)),
-            MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
+            MayScan = CaseActionViews.Of(found.State, definition, context).Scan,
         };
     }
 

@@ -65,7 +65,7 @@ public sealed class WaitingDocuments(
     );
 
     /// <summary>Oldest first.</summary>
-    public async Task<List<WaitingDocument>> HeldByAsync(Viewer viewer)
+    public async Task<List<WaitingDocument>> AssignedToAsync(Viewer viewer)
     {
         var assigned = (await inbox.MineAndQueueAsync(viewer.ForReads())).Items;
         return
@@ -89,7 +89,7 @@ public sealed class WaitingDocuments(
     {
         if (items.Count is 0 or > PickedItems.Most)
             return ([], PickedItems.TooMany);
-        var assigned = await HeldByAsync(viewer);
+        var assigned = await AssignedToAsync(viewer);
         var picked = new List<WaitingDocument>();
         foreach (var item in items)
         {

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Printing;
 
 /// <summary>An edition, ready to print with.</summary>
 /// <param name="Data">the reference data with the edition's rule values and competence table</param>
-internal sealed record OpenEdition(PaperEdition Edition, TemplateCatalogue Press, ReferenceData Data);
+internal sealed record OpenEdition(PaperEdition Edition, TemplateCatalogue Catalogue, ReferenceData Data);
 
 /// <summary>
 /// Gives each paper the templates and rule values of the release that created it. The office's overrides still apply.
@@ -29,7 +29,7 @@ public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue cat
         if (edition.Name == store.Current.Name)
             return new(edition, catalogue, data);
         var loaded = await LoadAsync(edition);
-        return new(edition, loaded.Press, loaded.In(data));
+        return new(edition, loaded.Catalogue, loaded.In(data));
     }
 
     internal async Task<MergeFieldRevision> RevisionOfAsync(int number) =>
@@ -45,7 +45,7 @@ public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue cat
     {
         private readonly ConditionalWeakTable<ReferenceData, ReferenceData> dataCache = [];
 
-        public TemplateCatalogue Press { get; } = new(files);
+        public TemplateCatalogue Catalogue { get; } = new(files);
 
         public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Of(files);
 

@@ -33,7 +33,7 @@ public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Groun
 
     /// <summary>The text, split at its free passages. Empty for a paper that is read from the store.</summary>
     [JsonIgnore]
-    public ImmutableArray<PaperSegment> Stretches { get; init; } = [];
+    public ImmutableArray<PaperSegment> Segments { get; init; } = [];
 
     /// <summary>Empty for a paper that is read from the store.</summary>
     [JsonIgnore]
@@ -88,10 +88,10 @@ public sealed class PaperPrinter(
         // a correction cites minutes by the number in their head, which no register holds
         if (
             paper.Correction is { Original: { Number: null } minutes } correction
-            && prepared.Writer.Revision > MergeFieldRevision.First
+            && prepared.Builder.Revision > MergeFieldRevision.First
         )
         {
-            var number = (await PrepareAsync(minutes, found, reader, stored: null)).Writer.Number;
+            var number = (await PrepareAsync(minutes, found, reader, stored: null)).Builder.Number;
             paper = paper with { Correction = correction with { Original = minutes with { Number = number } } };
         }
         var (builder, mergeFields, templates, context, edition, typedTexts) = prepared;
@@ -116,7 +116,7 @@ public sealed class PaperPrinter(
             Signature = builder.Signature,
             Head = builder.Head,
             Edition = edition,
-            Stretches = filled.Stretches,
+            Segments = filled.Segments,
             Blanks = filled.Blanks,
         };
     }
@@ -141,7 +141,7 @@ public sealed class PaperPrinter(
 
     /// <summary>Returns the merge fields that a template of today may use.</summary>
     public async Task<Dictionary<string, object?>> MergeFieldsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
-        (await PrepareAsync(paper, found, reader, stored: null, isTrial: true)).Words;
+        (await PrepareAsync(paper, found, reader, stored: null, isTrial: true)).MergeFields;
 
     /// <summary>Prints a paper that is not issued yet. Its number and date stay blank.</summary>
     /// <param name="rows">the cases that it will list</param>
@@ -153,7 +153,7 @@ public sealed class PaperPrinter(
     )
     {
         var draft = await PrepareAsync(paper, found, reader, stored: null, draftRows: rows);
-        var printed = draft.Templates.PrintMarked(paper.Definition.Template, NumberAndDate.LeaveOut(draft.Words));
+        var printed = draft.Templates.PrintMarked(paper.Definition.Template, NumberAndDate.LeaveOut(draft.MergeFields));
         return new FilledPaper(printed, paper, draft.OwnWords).Html;
     }
 
@@ -168,10 +168,10 @@ public sealed class PaperPrinter(
         ).Length;
     }
 
-    /// <param name="Words">the merge fields</param>
+    /// <param name="MergeFields">the merge fields</param>
     private sealed record PrintInputs(
-        MergeFieldBuilder Writer,
-        Dictionary<string, object?> Words,
+        MergeFieldBuilder Builder,
+        Dictionary<string, object?> MergeFields,
         TemplateSet Templates,
         ViewContext Context,
         int Edition,

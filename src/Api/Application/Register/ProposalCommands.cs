@@ -66,7 +66,7 @@ public sealed class ProposalCommands(
         viewer.May(PostRight.KeepMembers)
         || viewer.May(PostRight.KeepRegister)
         || viewer.Administrator
-            ? [.. ViewsOf(await proposals.OpenAsync(), viewer, language).Where(proposal => proposal.Mine)]
+            ? [.. ViewsOf(await proposals.UnansweredAsync(), viewer, language).Where(proposal => proposal.Mine)]
             : [];
 
     /// <summary>Returns the proposals about one person that the viewer has to answer or has made.</summary>

@@ -76,7 +76,7 @@ public sealed class Rerouting(
                 await schedules.AddAsync(Schedule, next, cancel);
             }
         }
-        return await FollowAsync(cancel);
+        return await ReroutePendingAsync(cancel);
     }
 
     /// <summary>Starts re-routing after a change and waits a few seconds for it. The rest continues in the background.</summary>
@@ -86,7 +86,7 @@ public sealed class Rerouting(
         {
             try
             {
-                await FollowAsync();
+                await ReroutePendingAsync();
             }
 #pragma warning disable CA1031 // the change itself is written, and what is left is taken up again within seconds
             catch (Exception exception)
@@ -100,7 +100,7 @@ public sealed class Rerouting(
 
     /// <summary>Re-routes open tasks for every recorded change.</summary>
     /// <returns>how many cases got an entry</returns>
-    public async Task<int> FollowAsync(CancellationToken cancel = default)
+    public async Task<int> ReroutePendingAsync(CancellationToken cancel = default)
     {
         await oneAtATime.WaitAsync(cancel);
         try

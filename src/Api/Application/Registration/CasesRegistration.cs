@@ -33,7 +33,7 @@ internal static class CasesRegistration
             .AddSingleton<FixCommands>()
             .AddSingleton<QuestionQueries>()
             .AddSingleton<QuestionCommands>()
-            .AddSingleton<CircleQueries>()
+            .AddSingleton<CaseAccessQueries>()
             .AddSingleton<JointRepairs>()
             .AddSingleton<StrandedWork>()
             .AddSingleton<AnchorQueries>()

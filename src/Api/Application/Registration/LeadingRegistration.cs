@@ -9,11 +9,11 @@ internal static class LeadingRegistration
     /// <summary>Registers overdue tasks, follow-ups, the pages of units and the weekly brief. Needs the cases and the campaigns.</summary>
     public static IServiceCollection AddLeading(this IServiceCollection services) =>
         services
-            .AddSingleton<LateQueries>()
-            .AddSingleton<LateGroups>()
+            .AddSingleton<OverdueQueries>()
+            .AddSingleton<OverdueGroups>()
             .AddSingleton<FollowUpQueries>()
             .AddSingleton<FollowUpCommands>()
-            .AddSingleton<LateHandOver>()
+            .AddSingleton<OverdueReassignment>()
             .AddSingleton<UnitMetricsReader>()
             .AddSingleton<UnitQueries>()
             .AddSingleton<DutyStatusReader>()

@@ -19,7 +19,7 @@ public static class MailRegistration
                 ? new SmtpTransport(smtp, provider.GetService<TimeProvider>() ?? TimeProvider.System)
                 : new NoMailServer()
         );
-        services.AddSingleton(provider => new MailAddresses(configuration, () =>
+        services.AddSingleton(provider => new MailLinks(configuration, () =>
             provider.GetService<IListeningAddress>()?.First
         ));
         services.AddSingleton<MailWriter>();

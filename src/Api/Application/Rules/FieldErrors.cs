@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;

@@ -59,13 +59,10 @@ public sealed class OverrideCommands(
         "Nội dung này đang có hiệu lực vào ngày đó rồi.",
         "This content already applies on that date."
     );
-    private static readonly Refusal NoFirstDate = Refusal.At(
+    private static readonly Refusal NoFirstDate = Refusal.Invalid(
         "from",
-        "invalid",
-        new(
-            "Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.",
-            "Enter the date it takes effect, such as 01/09/2026."
-        )
+        "Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.",
+        "Enter the date it takes effect, such as 01/09/2026."
     );
 
     private static readonly Refusal DuplicateName = Refusal.Invalid(

@@ -32,18 +32,15 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
 {
     public const int LongestArticle = 100;
 
-    private static readonly Refusal NoneChosen = Refusal.At(
+    private static readonly Refusal NoneChosen = Refusal.Invalid(
         "values",
-        "invalid",
-        new("Đề nghị chọn ít nhất một giá trị.", "Choose at least one value.")
+        "Đề nghị chọn ít nhất một giá trị.",
+        "Choose at least one value."
     );
-    private static readonly Refusal ArticleTooLong = Refusal.At(
+    private static readonly Refusal ArticleTooLong = Refusal.Invalid(
         "values",
-        "invalid",
-        new(
-            $"Điều, khoản ghi tối đa {LongestArticle} ký tự.",
-            $"The article reference cannot be longer than {LongestArticle} characters."
-        )
+        $"Điều, khoản ghi tối đa {LongestArticle} ký tự.",
+        $"The article reference cannot be longer than {LongestArticle} characters."
     );
 
     /// <param name="Held">the item's content today</param>

@@ -38,7 +38,9 @@ internal static class ProcedureHits
     private static SearchHit HitOf(Definition procedure, Situation? situation, Reading reading, ViewContext context)
     {
         OrganisationId? place =
-            reading.Places is [var only] && Starters.PlacesOf(procedure, context, only).Any() ? only : null;
+            reading.Places is [var only] && StartPermissions.OrganisationsFor(procedure, context, only).Any()
+                ? only
+                : null;
         var address = Addresses.With(
             $"/cases/start/{Uri.EscapeDataString(procedure.Id)}",
             ("situation", situation?.Id),
@@ -46,7 +48,7 @@ internal static class ProcedureHits
         );
         return new(context.Say(situation?.Name ?? procedure.Name), address, situation?.Follows?.In(context.Language))
         {
-            IsAct = Starters.PlacesOf(procedure, context).Any(),
+            IsAct = StartPermissions.OrganisationsFor(procedure, context).Any(),
         };
     }
 }

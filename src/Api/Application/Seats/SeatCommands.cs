@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Register;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
@@ -40,11 +39,7 @@ public sealed class SeatCommands(
     {
         var count = change.Given.Length + change.Replaced.Length;
         if (count == 0)
-            return Refusal.At(
-                "person",
-                "invalid",
-                new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")
-            );
+            return Refusal.Invalid("person", "Đề nghị chọn ít nhất một người.", "Choose at least one person.");
         if (count > MaxSeats)
             return new(
                 "too-many",
@@ -52,13 +47,10 @@ public sealed class SeatCommands(
                 $"You can save up to {Plural.Of(MaxSeats, "seat")} at a time. Save each committee separately."
             );
         if (change.Reason?.Length > LongestReason)
-            return Refusal.At(
+            return Refusal.Invalid(
                 "reason",
-                "invalid",
-                new(
-                    $"Lý do dài quá {LongestReason} ký tự.",
-                    $"The reason cannot be longer than {LongestReason} characters."
-                )
+                $"Lý do dài quá {LongestReason} ký tự.",
+                $"The reason cannot be longer than {LongestReason} characters."
             );
         return !change.Replaced.IsEmpty && string.IsNullOrWhiteSpace(change.Reason)
             ? Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)

@@ -53,7 +53,7 @@ internal sealed class SeatPlan(
         var name = eligible.GetValueOrDefault(entry.Person)?.Name ?? directory.NameOf(entry.Person) ?? "";
         var seat = new BodyMember(entry.Organisation, entry.Body, entry.Person, name, entry.From, entry.To);
         if (!eligible.ContainsKey(entry.Person) && !WasHeld(seat))
-            return Invalid(
+            return Refusal.Invalid(
                 "person",
                 "Ủy viên phải là đảng viên chính thức thuộc phạm vi của đồng chí.",
                 "Only full members of your own organisations can hold a seat."
@@ -68,7 +68,7 @@ internal sealed class SeatPlan(
         if (existing.Includes(seat))
             return null;
         var since = existing.From.Print();
-        return Invalid(
+        return Refusal.Invalid(
             "from",
             $"Đồng chí {name} đã là ủy viên từ {since}. Đề nghị sửa ngày ở dòng đó.",
             $"{name} has held this seat since {since}. Correct the dates on that entry instead."
@@ -82,22 +82,26 @@ internal sealed class SeatPlan(
         if (
             !isCorrection && SeatRules.BodiesOf(entry.Organisation, directory, today).All(body => body.Id != entry.Body)
         )
-            return Invalid(
+            return Refusal.Invalid(
                 "body",
                 $"{organisation.Name} không có tập thể này.",
                 $"{organisation.NameEn} has no such body."
             );
         if (entry.From == default)
-            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
+            return Refusal.Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
         if (!organisation.Exists(entry.From))
-            return Invalid(
+            return Refusal.Invalid(
                 "from",
                 $"{organisation.Name} không hoạt động vào ngày này (thành lập ngày {organisation.Founded.Print()}).",
                 $"{organisation.NameEn} is not active on that date (it was established on "
                     + $"{organisation.Founded.Print()})."
             );
         return entry.To < entry.From
-            ? Invalid("to", "Ngày cuối không được trước ngày bắt đầu.", "The end date cannot be before the start date.")
+            ? Refusal.Invalid(
+                "to",
+                "Ngày cuối không được trước ngày bắt đầu.",
+                "The end date cannot be before the start date."
+            )
             : null;
     }
 
@@ -145,8 +149,6 @@ internal sealed class SeatPlan(
             .ToArray();
         return holdings[key] = new(stored, [.. stored]);
     }
-
-    private static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
 
     /// <summary>The seats of one person in one body.</summary>
     private sealed record Holding(BodyMember[] Before, List<BodyMember> After);

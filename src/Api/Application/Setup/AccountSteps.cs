@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -83,7 +82,7 @@ public sealed class AccountSteps(
     }
 
     /// <summary>What the accounts still lack. These steps are listed only while they are open.</summary>
-    internal async Task<List<SetupStepView>> FollowUpsAsync(ViewContext context)
+    internal async Task<List<SetupStepView>> RemainingStepsAsync(ViewContext context)
     {
         var steps = new List<SetupStepView>();
         var withoutEmail = (await contacts.UsersWithoutEmailAsync()).Count;

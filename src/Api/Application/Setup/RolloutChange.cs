@@ -59,18 +59,15 @@ public sealed record RolloutChange(
                 new("Đề nghị chọn ít nhất một nhóm quy trình.", "Choose at least one group of procedures.")
             );
         if (Cells.Any(cell => Topic.All.All(group => group.Id != cell?.Group)))
-            return Refusal.At("cells", "invalid", new("Không có nhóm quy trình này.", "Group not found."));
+            return Refusal.Invalid("cells", "Không có nhóm quy trình này.", "Group not found.");
         if (Cells.Any(cell => cell is { Units: [], LaterUnits: false }))
             return Refusal.At("units", "missing", new("Đề nghị chọn ít nhất một đơn vị.", "Choose at least one unit."));
         var known = Switchboard.UnitsOn(today, directory).Select(unit => unit.Value);
         if (Cells.SelectMany(cell => cell.Units ?? []).Except(known).Any())
-            return Refusal.At(
+            return Refusal.Invalid(
                 "units",
-                "invalid",
-                new(
-                    "Chỉ chọn được cấp tỉnh và các tổ chức đảng trực thuộc tỉnh.",
-                    "Only the province and the organisations directly below it can be chosen."
-                )
+                "Chỉ chọn được cấp tỉnh và các tổ chức đảng trực thuộc tỉnh.",
+                "Only the province and the organisations directly below it can be chosen."
             );
         return null;
     }
@@ -80,21 +77,18 @@ public sealed record RolloutChange(
         if (To is RolloutStates.Off or RolloutStates.On)
             return null;
         if (To != RolloutStates.From)
-            return Refusal.At(
+            return Refusal.Invalid(
                 "to",
-                "invalid",
-                new(
-                    "Đề nghị chọn Tắt, Từ ngày hoặc Bật ngay.",
-                    "Choose whether to switch off, switch on now or start on a date."
-                )
+                "Đề nghị chọn Tắt, Từ ngày hoặc Bật ngay.",
+                "Choose whether to switch off, switch on now or start on a date."
             );
         if (Day is not { } day || day > today.AddYears(MostYearsAhead))
         {
             var example = Dates.Print(today.AddDays(1));
-            return Refusal.At(
+            return Refusal.Invalid(
                 "day",
-                "invalid",
-                new($"Đề nghị nhập ngày bắt đầu, ví dụ {example}.", $"Enter the start date, such as {example}.")
+                $"Đề nghị nhập ngày bắt đầu, ví dụ {example}.",
+                $"Enter the start date, such as {example}."
             );
         }
         return day < today ? RolloutCommands.PastDay : null;

@@ -45,22 +45,16 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
             )
     );
 
-    internal static readonly Refusal PastDay = Refusal.At(
+    internal static readonly Refusal PastDay = Refusal.Invalid(
         "day",
-        "invalid",
-        new(
-            "Ngày này đã qua. Đề nghị chọn từ hôm nay trở đi.",
-            "This date is in the past. Choose today or a later date."
-        )
+        "Ngày này đã qua. Đề nghị chọn từ hôm nay trở đi.",
+        "This date is in the past. Choose today or a later date."
     );
 
-    private static readonly Refusal UnknownPilot = Refusal.At(
+    private static readonly Refusal UnknownPilot = Refusal.Invalid(
         "pilots",
-        "invalid",
-        new(
-            "Có tổ chức thí điểm không có trong sổ vào ngày áp dụng. Đề nghị chọn lại.",
-            "A pilot organisation is not in the register on the start date. Choose again."
-        )
+        "Có tổ chức thí điểm không có trong sổ vào ngày áp dụng. Đề nghị chọn lại.",
+        "A pilot organisation is not in the register on the start date. Choose again."
     );
 
     /// <summary>A change that changes nothing is accepted, and writes nothing.</summary>

@@ -117,7 +117,7 @@ public sealed class SetupQueries(
             ),
             await ProceduresAsync(viewer, context),
             await accountSteps.GapsAsync(context, hasMembers: memberCount > 0),
-            .. await accountSteps.FollowUpsAsync(context),
+            .. await accountSteps.RemainingStepsAsync(context),
         ];
         if (steps.All(step => step.Done) && await IsInProgressAsync())
             await settings.SetAsync(SetupState.Setting, SetupState.Finished);

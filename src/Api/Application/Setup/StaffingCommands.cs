@@ -19,7 +19,7 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
         "A different address was entered for this person above. Each person can have only one."
     );
 
-    public IReadOnlyList<string> Ways => handOuts.AvailableMethods;
+    public IReadOnlyList<string> HandOutMethodIds => handOuts.AvailableMethods;
 
     public async Task<HandingOutResult> StaffAsync(
         Viewer viewer,

@@ -79,28 +79,22 @@ public sealed class SwitchCommands(
                 new("Đề nghị chọn quy trình cần bật.", "Choose the procedures to switch on.")
             );
         if (string.IsNullOrWhiteSpace(number) || number.Trim().Length > MaxNumberLength)
-            return Refusal.At(
+            return Refusal.Invalid(
                 "number",
-                "invalid",
-                new(
-                    $"Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU. Tối đa {MaxNumberLength} ký tự.",
-                    $"Enter the decision number, such as 12-QĐ/TU (up to {MaxNumberLength} characters)."
-                )
+                $"Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU. Tối đa {MaxNumberLength} ký tự.",
+                $"Enter the decision number, such as 12-QĐ/TU (up to {MaxNumberLength} characters)."
             );
         if (date is not { } orderDate)
-            return Refusal.At(
+            return Refusal.Invalid(
                 "date",
-                "invalid",
-                new("Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.", "Enter the decision date, such as 05/02/2026.")
+                "Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.",
+                "Enter the decision date, such as 05/02/2026."
             );
         if (orderDate > clock.Today)
-            return Refusal.At(
+            return Refusal.Invalid(
                 "date",
-                "invalid",
-                new(
-                    $"Ngày {orderDate.Print()} ở sau hôm nay ({clock.Today.Print()}).",
-                    $"{orderDate.Print()} is after today ({clock.Today.Print()})."
-                )
+                $"Ngày {orderDate.Print()} ở sau hôm nay ({clock.Today.Print()}).",
+                $"{orderDate.Print()} is after today ({clock.Today.Print()})."
             );
         var order = new SwitchOrder(number.Trim(), orderDate);
         var refusal = await database.RunAsync(

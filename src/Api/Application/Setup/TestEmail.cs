@@ -43,13 +43,10 @@ public sealed class TestEmail(
         if (!Mailbox.IsAddress(to))
             return (
                 null,
-                Refusal.At(
+                Refusal.Invalid(
                     "address",
-                    "invalid",
-                    new(
-                        "Đề nghị nhập thư điện tử của đồng chí, ví dụ binh@tinhuy.example.",
-                        "Enter your email address, such as binh@tinhuy.example."
-                    )
+                    "Đề nghị nhập thư điện tử của đồng chí, ví dụ binh@tinhuy.example.",
+                    "Enter your email address, such as binh@tinhuy.example."
                 )
             );
         if (await contacts.SetAsync(viewer, new ContactChange(viewer.Person, to)) is { } refusal)

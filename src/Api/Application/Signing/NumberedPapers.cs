@@ -5,7 +5,6 @@ using Procedures.Api.Application.Signing.National;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Signing;
 using Procedures.Running;
@@ -70,7 +69,7 @@ public sealed class NumberedPapers(
             TakesSignatures = takesSignatures,
             MayUpload =
                 takesSignatures
-                && (signer?.Person == viewer.Person || viewer.KeepsPapersOf(paper.Issuer, organisations)),
+                && (signer?.Person == viewer.Person || viewer.ManagesPapersOf(paper.Issuer, organisations)),
         };
     }
 

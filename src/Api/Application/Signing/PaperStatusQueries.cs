@@ -61,7 +61,7 @@ public sealed class PaperStatusQueries(
     }
 
     /// <summary>Whether this is a numbered paper whose issuer has signing on, or had it on when the paper was signed.</summary>
-    public async Task<bool> IsUnderSigningAsync(Viewer viewer, CaseId id, string paperId)
+    public async Task<bool> UsesDigitalSigningAsync(Viewer viewer, CaseId id, string paperId)
     {
         var issuers = await signing.IssuersAsync();
         var isInUse = issuers.Count > 0 || roots.AreConfigured;

@@ -36,13 +36,10 @@ public sealed class SittingCommands(
         )
     );
 
-    private static readonly Refusal UnanimityNotConfirmed = Refusal.At(
+    private static readonly Refusal UnanimityNotConfirmed = Refusal.Invalid(
         SittingFields.NoObjection,
-        "invalid",
-        new(
-            "Đề nghị đánh dấu “tất cả tán thành”, hoặc xét riêng từng hồ sơ.",
-            "Tick the box to confirm that all voted in favour, or consider each case separately."
-        )
+        "Đề nghị đánh dấu “tất cả tán thành”, hoặc xét riêng từng hồ sơ.",
+        "Tick the box to confirm that all voted in favour, or consider each case separately."
     );
 
     /// <summary>What completing a task does to the agenda.</summary>
@@ -126,11 +123,7 @@ public sealed class SittingCommands(
         if (!sitting.TakesItems)
             return Sitting.AgendaClosed;
         if (request.Items is not { Count: > 0 } wanted)
-            return Refusal.At(
-                SittingFields.Items,
-                "invalid",
-                new("Đề nghị chọn ít nhất một hồ sơ.", "Choose at least one case.")
-            );
+            return Refusal.Invalid(SittingFields.Items, "Đề nghị chọn ít nhất một hồ sơ.", "Choose at least one case.");
 
         var context = views.Context(viewer, Language.Vietnamese);
         var seat = sitting.SeatOn(context.Today, context.Organisations);

@@ -121,28 +121,34 @@ public sealed class ServiceAccounts(
             request.Organisation is not { } unit
             || referenceData.Current.Directory.Find(new OrganisationId(unit)) is null
         )
-            return Invalid("organisation", "Đề nghị tìm và chọn tổ chức.", "Search for and select an organisation.");
+            return Refusal.Invalid(
+                "organisation",
+                "Đề nghị tìm và chọn tổ chức.",
+                "Search for and select an organisation."
+            );
         if (request.Name is not { Length: > 0 and <= LongestName } name || name.Any(char.IsControl))
-            return Invalid(
+            return Refusal.Invalid(
                 "name",
                 $"Đề nghị ghi tên, không quá {LongestName} ký tự.",
                 $"Enter a name of up to {LongestName} characters."
             );
         if (others.Any(other => other.Name == name && IsActive(other)))
-            return Invalid("name", "Đã có tài khoản đang dùng tên này.", "An active account already has this name.");
+            return Refusal.Invalid(
+                "name",
+                "Đã có tài khoản đang dùng tên này.",
+                "An active account already has this name."
+            );
         if (request.Rights.Count == 0 || request.Rights.Except(ServicePermission.All.Select(right => right.Id)).Any())
-            return Invalid("rights", "Đề nghị chọn ít nhất một quyền.", "Choose at least one permission.");
+            return Refusal.Invalid("rights", "Đề nghị chọn ít nhất một quyền.", "Choose at least one permission.");
         var latest = clock.Today.AddMonths(MostMonths);
         if (request.LastDay is not { } day || day < clock.Today || day > latest)
-            return Invalid(
+            return Refusal.Invalid(
                 "lastDay",
                 $"Đề nghị ghi một ngày từ hôm nay đến {latest.Print()}.",
                 $"Enter a date between today and {latest.Print()}."
             );
         return null;
     }
-
-    private static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
 
     private Task LogAsync(ITransaction transaction, Viewer viewer, AuditAct act, ServiceAccount account)
     {

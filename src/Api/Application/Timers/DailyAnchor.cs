@@ -22,7 +22,7 @@ public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, IL
         if (due > now)
             return;
         var midnight = Instant.StartOf((now + -Delay).Day);
-        if (await anchors.TakeAsync(midnight, cancel) is { } anchor)
+        if (await anchors.SealAsync(midnight, cancel) is { } anchor)
             // the number of entries is not logged, because it would reveal that restricted entries exist
             log.LogInformation("Anchor of {Day:yyyy-MM-dd}: {Code}", anchor.Day, anchor.Code);
         var next = Instant.StartOf(midnight.Day.AddDays(1)) + Delay;

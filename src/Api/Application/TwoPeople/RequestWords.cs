@@ -52,7 +52,7 @@ internal static class RequestWords
             )
         );
 
-    public static MailContent Mail(AccessRequestMail mail, string to, MailAddresses addresses, Language language) =>
+    public static MailContent Mail(AccessRequestMail mail, string to, MailLinks addresses, Language language) =>
         new()
         {
             Language = language,

@@ -6,7 +6,6 @@ using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
-using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.WorkItems;
 

@@ -3,7 +3,6 @@ using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Deadlines;
@@ -66,7 +65,7 @@ public sealed class HandOver(
     {
         var context = views.Context(viewer, language);
         var names = await accounts.UserNamesAsync(people);
-        var loads = await inbox.LoadsAsync(names.Keys, viewer.Today);
+        var loads = await inbox.WorkloadsAsync(names.Keys, viewer.Today);
         return
         [
             .. names.Keys.Select(person =>

@@ -145,7 +145,7 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>Returns the work of the same case that the viewer can do at once after a step; null if there is none.</summary>
-    public async Task<WorkItemKey?> NextOwnAsync(Viewer viewer, WorkItemView done, Language language)
+    public async Task<WorkItemKey?> NextTaskAsync(Viewer viewer, WorkItemView done, Language language)
     {
         var id = WorkItemKey.Parse(done.Id, null).Case;
         var states = await cases.StatesAsync(viewer.ForReads(), [id]);

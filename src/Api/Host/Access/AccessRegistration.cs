@@ -82,7 +82,7 @@ internal static class AccessRegistration
     /// Treats requests to the sign-in page as anonymous, even if somebody has signed in in another tab.
     /// Its form was made for an anonymous user, and the typed name and password must be used. The same applies to the start page of a demo.
     /// </summary>
-    public static void UseOpenSignIn(this WebApplication app) =>
+    public static void UseAnonymousSignInPages(this WebApplication app) =>
         app.Use(
             (http, next) =>
             {

@@ -15,7 +15,7 @@ internal static class OpenIdConnectRegistration
     private static readonly TimeSpan SignInTimeout = TimeSpan.FromHours(1);
 
     /// <summary>Never HS256, whose key would be the client's secret, and never "none".</summary>
-    public static readonly string[] Asymmetric =
+    public static readonly string[] AsymmetricAlgorithms =
     [
         "RS256",
         "RS384",
@@ -74,7 +74,7 @@ internal static class OpenIdConnectRegistration
                 options.RemoteAuthenticationTimeout = options.ProtocolValidator.NonceLifetime = SignInTimeout;
                 options.PushedAuthorizationBehavior = PushedAuthorizationBehavior.Disable;
                 options.RefreshInterval = TimeSpan.FromSeconds(30);
-                options.TokenValidationParameters.ValidAlgorithms = Asymmetric;
+                options.TokenValidationParameters.ValidAlgorithms = AsymmetricAlgorithms;
                 options.TokenValidationParameters.ClockSkew = TimeSpan.FromMinutes(2);
                 options.MapInboundClaims = false;
                 options.ClaimActions.Clear();

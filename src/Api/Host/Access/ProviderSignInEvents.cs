@@ -76,7 +76,7 @@ internal sealed class ProviderSignInEvents(
     {
         var token = context.SecurityToken;
         // the package would accept an unsigned token from the token endpoint
-        if (!OpenIdConnectRegistration.Asymmetric.Contains(token.SignatureAlgorithm))
+        if (!OpenIdConnectRegistration.AsymmetricAlgorithms.Contains(token.SignatureAlgorithm))
         {
             context.Fail("The id_token is not signed with any of the provider's keys.");
             return;

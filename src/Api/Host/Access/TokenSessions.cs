@@ -25,7 +25,7 @@ internal sealed class TokenSessions(Sessions sessions, AccessTokens tokens)
     {
         if (viewer.Session is not { } session)
             return await SignInAsync(http, account);
-        await sessions.KeepAsync(session, account);
+        await sessions.RestampAsync(session, account);
         var token = tokens.Issue(account.UserName, account.Name, account.Stamp, session: session.Id);
         var secondsLeft = (int)sessions.TimeLeft(session).TotalSeconds;
         return new(token, Math.Min(secondsLeft, LifetimeSeconds));

@@ -14,17 +14,17 @@ internal sealed record DemoDetour(string Step, string Outcome, string Reason);
 /// starts.
 /// </summary>
 /// <param name="Number">the applicant's number: "Người xin vào Đảng 021"</param>
-/// <param name="Opened">how many working days before the first day it was opened</param>
-/// <param name="Waits">the step at which it waits on the first day; null if it has ended</param>
-/// <param name="Since">how many working days it has waited there</param>
-/// <param name="Turn">an unusual outcome that the case takes once</param>
+/// <param name="OpenedDaysAgo">how many working days before the first day it was opened</param>
+/// <param name="WaitingStep">the step at which it waits on the first day; null if it has ended</param>
+/// <param name="DaysWaiting">how many working days it has waited there</param>
+/// <param name="Detour">an unusual outcome that the case takes once</param>
 internal sealed record DemoAdmission(
     int Number,
     OrganisationId Cell,
-    int Opened,
-    string? Waits = null,
-    int Since = 0,
-    DemoDetour? Turn = null
+    int OpenedDaysAgo,
+    string? WaitingStep = null,
+    int DaysWaiting = 0,
+    DemoDetour? Detour = null
 )
 {
     public const string Procedure = "admission";
@@ -38,7 +38,7 @@ internal sealed record DemoAdmission(
     public string Applicant => $"Người xin vào Đảng {Number.ToString("000", CultureInfo.InvariantCulture)}";
 
     /// <summary>The case that the start page's first link opens. It waits for the vote of its cell.</summary>
-    public static DemoAdmission Featured => All.Single(admission => admission.Waits == "cell-vote");
+    public static DemoAdmission Featured => All.Single(admission => admission.WaitingStep == "cell-vote");
 
     /// <summary>The applicant is between twenty and thirty-four years old.</summary>
     public OpenCaseRequest Request(DateOnly firstDay)
@@ -49,17 +49,17 @@ internal sealed record DemoAdmission(
 
     /// <summary>Checks whether the case should wait at this step on the first day.</summary>
     public bool WaitsAt(string step, CaseState @case) =>
-        step == Waits && (Turn is null || @case.Visits.ContainsKey(Turn.Step));
+        step == WaitingStep && (Detour is null || @case.Visits.ContainsKey(Detour.Step));
 
     /// <summary>Checks whether a step leads to the step at which the case should wait. It is not done before that wait should begin.</summary>
     public bool LeadsToWaitingStep(string step, CaseState @case, Definition definition)
     {
-        if (Waits is null)
+        if (WaitingStep is null)
             return false;
-        if (Turn is not null)
-            return step == Turn.Step && !@case.Visits.ContainsKey(step);
+        if (Detour is not null)
+            return step == Detour.Step && !@case.Visits.ContainsKey(step);
         var seen = new HashSet<string>();
-        var pending = new Stack<string>([Waits]);
+        var pending = new Stack<string>([WaitingStep]);
         while (pending.TryPop(out var to))
             foreach (var from in definition.Lines.Where(line => line.To == to).Select(line => line.From))
                 if (from == step)
@@ -103,7 +103,7 @@ internal sealed record DemoAdmission(
         new(26, DemoProvince.MainCell, 23, "cell-comment", 13),
         new(27, DemoProvince.MainCell, 11, "sponsor-statements", 5),
         new(28, DemoProvince.MainCell, 9, "application", 1, UndatedApplication),
-        new(29, DemoProvince.MainCell, 45, Turn: NoSponsor),
+        new(29, DemoProvince.MainCell, 45, Detour: NoSponsor),
         new(30, SisterCell, 50),
         new(31, SisterCell, 35, "decision", 2),
         new(32, SisterCell, 17, "cell-vote", 4),
@@ -128,7 +128,7 @@ internal sealed record DemoAdmission(
         new(50, new(20), 32, "decision-vote", 9),
         new(51, new(21), 37, "decision-received", 3),
         new(52, new(22), 26, "cell-resolution", 2),
-        new(53, new(23), 36, Turn: NoSponsor),
+        new(53, new(23), 36, Detour: NoSponsor),
         new(54, new(24), 1, "open-dossier"),
         new(55, new(25), 49, "dossier-appraisal", 24),
         new(56, new(22), 42, "submit-to-body", 7),

@@ -41,12 +41,12 @@ internal sealed class DemoOfficials(
         var firstDay = clock.FirstDay;
         var daysLeft = referenceData.Current.Calendars.Province.WorkingDaysBetween(day, firstDay);
         await events.CreateDueAsync(daysLeft, firstDay);
-        var allCases = await cases.EveryAsync(cancel);
+        var allCases = await cases.AllIncludingClosedAsync(cancel);
         var open = await RoutineCasesAsync(allCases, cancel);
         var names = allCases.Select(@case => @case.Name).ToHashSet();
         foreach (
             var admission in DemoAdmission.All.Where(planned =>
-                planned.Opened >= daysLeft && !names.Contains(planned.Applicant)
+                planned.OpenedDaysAgo >= daysLeft && !names.Contains(planned.Applicant)
             )
         )
             await actor.OpenAsync(Roles.CellSecretary, admission.Request(firstDay));
@@ -70,7 +70,7 @@ internal sealed class DemoOfficials(
 
     /// <summary>Plays the stories on the first morning too, because a hearing must be on the same date as its pending vote.</summary>
     public async Task BeginFirstDayAsync(CancellationToken cancel) =>
-        await stories.PlayAsync(daysLeft: 0, await cases.EveryAsync(cancel), cancel);
+        await stories.PlayAsync(daysLeft: 0, await cases.AllIncludingClosedAsync(cancel), cancel);
 
     /// <summary>Returns the running cases that belong to no story. Most are unchanged since the day before, and are not read again.</summary>
     private async Task<CaseState[]> RoutineCasesAsync(IEnumerable<KnownCase> allCases, CancellationToken cancel)
@@ -114,7 +114,7 @@ internal sealed class DemoOfficials(
             return true;
         if (plan.WaitsAt(item.Step, @case))
             return false;
-        return daysLeft <= plan.Since || !plan.LeadsToWaitingStep(item.Step, @case, views.Definition(@case));
+        return daysLeft <= plan.DaysWaiting || !plan.LeadsToWaitingStep(item.Step, @case, views.Definition(@case));
     }
 
     /// <returns>true if the case took an unusual outcome, which may have closed its other tasks</returns>
@@ -125,7 +125,7 @@ internal sealed class DemoOfficials(
         if (later < Instant.StartOf(day) + DemoPast.Evening)
             clock.Backdate(later);
         var detour =
-            plan?.Turn is { } planned && planned.Step == item.Step && !@case.Visits.ContainsKey(item.Step)
+            plan?.Detour is { } planned && planned.Step == item.Step && !@case.Visits.ContainsKey(item.Step)
                 ? planned
                 : null;
         if (!await actor.CompleteAsync(@case, item, detour))

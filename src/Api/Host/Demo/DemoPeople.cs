@@ -51,9 +51,9 @@ internal static class DemoPeople
         for (var i = 0; i < cell.Members; i++)
         {
             var record =
-                i < cell.Official
+                i < cell.FullMembers
                     ? FullMember(cell, cell.FirstPerson + i)
-                    : ProbationaryMember(cell, i - cell.Official);
+                    : ProbationaryMember(cell, i - cell.FullMembers);
             var from = record.JoinDate > RegisterFrom ? record.JoinDate.Value : RegisterFrom;
             yield return new MemberRow(record, from, null, Instant.StartOf(from), "import");
         }
@@ -75,19 +75,20 @@ internal static class DemoPeople
             ProbationEnd = fullMemberFrom,
             OfficialDate = fullMemberFrom,
             VotingFrom = fullMemberFrom.AddDays(25),
-            TemporaryElsewhere = cell.Id == DemoProvince.CellOfNine && person == cell.FirstPerson + cell.Official - 1,
+            TemporaryElsewhere =
+                cell.Id == DemoProvince.CellOfNine && person == cell.FirstPerson + cell.FullMembers - 1,
         };
     }
 
     private static MemberRecord ProbationaryMember(DemoCell cell, int index)
     {
-        var person = cell.FirstPerson + cell.Official + index;
+        var person = cell.FirstPerson + cell.FullMembers + index;
         // Ceremonies of the year before the demo: some probations have just ended, some end within weeks, the last at the turn of the next year.
         var joinDate =
             cell.Id == DemoProvince.MainCell
                 ? JoinDatesOfTheMainScene[index]
                 : new DateOnly(2024, 12, 20).AddDays(DemoTree.Hash(person * 17) % 377);
-        var helper = cell.FirstPerson + Math.Min(DemoPosts.HelperIndex, cell.Official - 1);
+        var helper = cell.FirstPerson + Math.Min(DemoPosts.HelperIndex, cell.FullMembers - 1);
         return Person(cell, person, new DateOnly(1985, 1, 1).AddDays(DemoTree.Hash(person * 5) % 7_300)) with
         {
             State = MemberStates.Probationary,

@@ -152,7 +152,7 @@ internal sealed class DemoPosts
             cell.Id == DemoProvince.OneAccountCell
                 ? [Roles.CellSecretary]
                 : [Roles.CellSecretary, Roles.CellDeputy, Roles.Teller];
-        for (var i = 0; i < Math.Min(roles.Length, cell.Official); i++)
+        for (var i = 0; i < Math.Min(roles.Length, cell.FullMembers); i++)
             AssignPost(cell.FirstPerson + i, roles[i], cell.Id);
         if (cell.Id == DemoProvince.MainCell)
             AddAccount(cell.FirstPerson + HelperIndex, Roles.Helper, cell.Id);
@@ -209,7 +209,7 @@ internal sealed class DemoPosts
             foreach (var cell in cellsBelow)
             {
                 var free = firstFree.GetValueOrDefault(cell.Id, FirstFree);
-                if (free >= cell.Official || cell.Id == DemoProvince.OneAccountCell)
+                if (free >= cell.FullMembers || cell.Id == DemoProvince.OneAccountCell)
                     continue;
                 firstFree[cell.Id] = free + 1;
                 found = true;

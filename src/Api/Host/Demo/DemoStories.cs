@@ -28,18 +28,18 @@ internal sealed class DemoStories(
     /// <param name="daysLeft">working days until the demo's first day</param>
     public async Task PlayAsync(int daysLeft, IReadOnlyList<KnownCase> allCases, CancellationToken cancel)
     {
-        foreach (var story in DemoStory.All.Where(story => story.Opened >= daysLeft))
+        foreach (var story in DemoStory.All.Where(story => story.OpenedDaysAgo >= daysLeft))
         {
             var storyCases = allCases
                 .Where(@case => DemoStory.Of(@case.Procedure, @case.Organisation) == story)
                 .ToArray();
             if (
                 storyCases.Length > 0
-                && story.Opened > daysLeft
+                && story.OpenedDaysAgo > daysLeft
                 && storyCases.All(@case => @case.RunningVersion is null)
             )
                 continue;
-            if (story.Opened == daysLeft || storyCases.Length == 0)
+            if (story.OpenedDaysAgo == daysLeft || storyCases.Length == 0)
                 await OpenAsync(story, storyCases);
             foreach (var id in await cases.RunningAtAsync(story.Procedure, story.Organisation))
                 await ProcessAsync(story, id, daysLeft, cancel);
@@ -87,11 +87,11 @@ internal sealed class DemoStories(
     /// <summary>A step takes a day. The first step, a confirmation and a ballot follow at once.</summary>
     private bool IsDue(DemoStory story, CaseState state, WorkItem item, int daysLeft)
     {
-        if (story.Waits == (item.Step, item.Part))
+        if (story.WaitingStep == (item.Step, item.Part))
             return false;
         var step = views.Definition(state).Step(item.Step);
         var isHeld = step.IsHeldIn(item.Part);
-        if (isHeld && daysLeft > story.Meets)
+        if (isHeld && daysLeft > story.MeetingDaysAgo)
             return false;
         return item.OpenedOn < clock.Today
             || state.Visits.IsEmpty
@@ -110,7 +110,7 @@ internal sealed class DemoStories(
                 answers[field] = number;
             return answers;
         }
-        if (story is not { About: DemoSubject.Organisation, Meets: { } meets } || !state.Visits.IsEmpty)
+        if (story is not { About: DemoSubject.Organisation, MeetingDaysAgo: { } meets } || !state.Visits.IsEmpty)
             return answers;
         answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meets):O}";
         var organiser = actor.Viewer(item.Assignees[0].Person);

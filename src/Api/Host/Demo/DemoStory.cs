@@ -18,7 +18,7 @@ internal enum DemoSubject
 /// None is in the main cell, so visitors can start their own there. Days are working days before the demo's first day.
 /// </summary>
 /// <param name="Opener">the post that opens its cases</param>
-internal sealed record DemoStory(string Procedure, OrganisationId Organisation, string Opener, int Opened)
+internal sealed record DemoStory(string Procedure, OrganisationId Organisation, string Opener, int OpenedDaysAgo)
 {
     private const string Congress = "branch-congress";
     private const string Rating = "member-rating";
@@ -31,33 +31,39 @@ internal sealed record DemoStory(string Procedure, OrganisationId Organisation, 
     public DemoSubject About { get; init; }
 
     /// <summary>The day of its meeting or hearing. A negative one is still to come.</summary>
-    public int? Meets { get; init; }
+    public int? MeetingDaysAgo { get; init; }
 
     /// <summary>The step and its part at which it waits on the first day. Null: it goes as far as the days allow.</summary>
-    public (string Step, string? Part)? Waits { get; init; }
+    public (string Step, string? Part)? WaitingStep { get; init; }
 
     public static IReadOnlyList<DemoStory> All { get; } =
     [
-        new(Congress, new(35), Roles.OrganisationOfficer, Opened: 52) { Meets = 20 },
-        new(Congress, VotingCell, Roles.OrganisationOfficer, Opened: 35)
+        new(Congress, new(35), Roles.OrganisationOfficer, OpenedDaysAgo: 52) { MeetingDaysAgo = 20 },
+        new(Congress, VotingCell, Roles.OrganisationOfficer, OpenedDaysAgo: 35)
         {
-            Meets = 1,
-            Waits = ("elect-committee", Steps.Election.Ballot),
+            MeetingDaysAgo = 1,
+            WaitingStep = ("elect-committee", Steps.Election.Ballot),
         },
-        new(Rating, DemoProvince.CellOfEight, Roles.CellSecretary, Opened: 18) { About = DemoSubject.EveryMember },
-        new(Rating, RatingCell, Roles.CellSecretary, Opened: 4)
+        new(Rating, DemoProvince.CellOfEight, Roles.CellSecretary, OpenedDaysAgo: 18)
         {
             About = DemoSubject.EveryMember,
-            Waits = ("cell-vote", null),
         },
-        new(Discipline, DemoProvince.DelegatedCell, Roles.CellSecretary, Opened: 30) { About = DemoSubject.OneMember },
-        new(Discipline, JudgingCell, Roles.CellSecretary, Opened: 6)
+        new(Rating, RatingCell, Roles.CellSecretary, OpenedDaysAgo: 4)
+        {
+            About = DemoSubject.EveryMember,
+            WaitingStep = ("cell-vote", null),
+        },
+        new(Discipline, DemoProvince.DelegatedCell, Roles.CellSecretary, OpenedDaysAgo: 30)
         {
             About = DemoSubject.OneMember,
-            Meets = 0,
-            Waits = ("cell-vote", null),
         },
-        new("committee-sitting", DemoProvince.Commune, Roles.Clerk, Opened: 2) { Meets = -3 },
+        new(Discipline, JudgingCell, Roles.CellSecretary, OpenedDaysAgo: 6)
+        {
+            About = DemoSubject.OneMember,
+            MeetingDaysAgo = 0,
+            WaitingStep = ("cell-vote", null),
+        },
+        new("committee-sitting", DemoProvince.Commune, Roles.Clerk, OpenedDaysAgo: 2) { MeetingDaysAgo = -3 },
     ];
 
     /// <summary>The cases that the start page links to.</summary>

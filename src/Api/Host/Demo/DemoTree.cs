@@ -3,10 +3,10 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>A cell of the demo province and its members: persons with consecutive ids, full members first.</summary>
-internal sealed record DemoCell(Organisation Organisation, int FirstPerson, int Official, int Probationary)
+internal sealed record DemoCell(Organisation Organisation, int FirstPerson, int FullMembers, int Probationary)
 {
     public OrganisationId Id => Organisation.Id;
-    public int Members => Official + Probationary;
+    public int Members => FullMembers + Probationary;
 }
 
 /// <summary>Lays out the organisations in the order of their ids and gives every cell its members.</summary>

@@ -16,7 +16,7 @@ internal static class DefinitionResponses
         var workflow = WithVersion(version, stored.Json);
         var root = (JsonObject)workflow["root"]!;
         NodeIds.Assign(root);
-        Placeholders.ReplaceUnknownSteps(root);
+        Placeholders.ReplaceUnsupportedSteps(root);
         PortLists.AddTo(root);
         workflow["links"] = Links(version);
         // our additions: the revision counts the saves of one version

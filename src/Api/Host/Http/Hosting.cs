@@ -68,7 +68,7 @@ internal static class Hosting
         app.UseSecurityHeaders();
         app.UseProblems("/status/500");
         app.UseAuthentication();
-        app.UseOpenSignIn();
+        app.UseAnonymousSignInPages();
         app.UseMiddleware<RefusalLog>();
         app.UseMiddleware<RequestLimiter>();
         app.UseAuthorization();

@@ -60,7 +60,7 @@ internal static class Commands
                 await services.OpenExistingStorageAsync();
                 var exitCode = await services.VerifyAsync(output);
                 if (exitCode == 0)
-                    await line.NoteVerifiedBackupAsync(errors);
+                    await line.RecordVerifiedBackupAsync(errors);
                 return exitCode;
             case CommandList.ApproveRequest:
                 await services.OpenExistingStorageAsync();

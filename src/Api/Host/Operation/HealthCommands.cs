@@ -36,7 +36,7 @@ internal static class HealthCommands
     }
 
     /// <summary>Tells the live database that a backup was verified. A machine without that database may verify backups too.</summary>
-    public static async Task NoteVerifiedBackupAsync(this CommandLine line, TextWriter errors)
+    public static async Task RecordVerifiedBackupAsync(this CommandLine line, TextWriter errors)
     {
         if (line.LiveSettings is not { } settings)
             return;

@@ -34,7 +34,7 @@ internal static class StyleSheet
     {
         var formats = styles.Select(style => style.Format).Except(BuiltInFormats.Keys).ToList();
         var codes = formats.Select(
-            (code, i) => $"<numFmt numFmtId='{FirstOwnFormat + i}' formatCode='{Workbook.Xml(code)}'/>"
+            (code, i) => $"<numFmt numFmtId='{FirstOwnFormat + i}' formatCode='{Workbook.EscapeXml(code)}'/>"
         );
         var fills = ReservedFills.Select(pattern => $"<fill><patternFill patternType='{pattern}'/></fill>");
         var box = "<border><left style='thin'/><right style='thin'/><top style='thin'/><bottom style='thin'/></border>";

@@ -41,7 +41,9 @@ public sealed partial class Workbook(Stream to) : IDisposable
     public void Dispose()
     {
         sheets[^1].End();
-        var tabs = ForSheets((sheet, n) => $"""<sheet name="{Xml(sheet.Name)}" sheetId="{n}" r:id="sheet{n}"/>""");
+        var tabs = ForSheets(
+            (sheet, n) => $"""<sheet name="{EscapeXml(sheet.Name)}" sheetId="{n}" r:id="sheet{n}"/>"""
+        );
         var names = ForSheets((sheet, n) => sheet.DefinedNames(n - 1));
         WritePart(
             "xl/workbook.xml",
@@ -67,7 +69,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
         zip.Dispose();
     }
 
-    internal static string Xml(string text) => System.Security.SecurityElement.Escape(text);
+    internal static string EscapeXml(string text) => System.Security.SecurityElement.Escape(text);
 
     private string ForSheets(Func<Worksheet, int, string> xml) =>
         string.Concat(sheets.Select((sheet, i) => xml(sheet, i + 1)));

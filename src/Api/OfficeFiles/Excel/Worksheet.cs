@@ -65,7 +65,7 @@ public sealed partial class Worksheet
     /// <summary>Writes a cell. An empty one still shows its border and its background.</summary>
     public void Cell(int column, SheetValue value, int style)
     {
-        if (value.Excel is { } number)
+        if (value.NumberText is { } number)
             Write(column, style, "><v>", number, "</v></c>");
         else if (Clean(value.Text) is { Length: > 0 } text)
         {
@@ -80,8 +80,14 @@ public sealed partial class Worksheet
     /// <summary>Writes a formula with its result, for readers that do not compute.</summary>
     public void Formula(int column, string formula, SheetValue result, int style)
     {
-        var opening = result.Excel is null ? " t=\"str\"><f>" : "><f>";
-        Write(column, style, opening, formula, $"</f><v>{result.Excel ?? Workbook.Xml(result.Text ?? "")}</v></c>");
+        var opening = result.NumberText is null ? " t=\"str\"><f>" : "><f>";
+        Write(
+            column,
+            style,
+            opening,
+            formula,
+            $"</f><v>{result.NumberText ?? Workbook.EscapeXml(result.Text ?? "")}</v></c>"
+        );
     }
 
     public void Merge(int first, int last) => merged.Add($"<mergeCell ref=\"{Address(first)}:{Address(last)}\"/>");
@@ -108,7 +114,7 @@ public sealed partial class Worksheet
     /// <summary>The workbook names the row that each page repeats, and the range of the filter.</summary>
     internal string DefinedNames(int position)
     {
-        var sheet = Workbook.Xml($"'{Name.Replace("'", "''", StringComparison.Ordinal)}'");
+        var sheet = Workbook.EscapeXml($"'{Name.Replace("'", "''", StringComparison.Ordinal)}'");
         var header = setup.HeaderRow;
         var range = $"{sheet}!$A${header}:${letters[^1]}${row}";
         var filter =

@@ -37,7 +37,7 @@ internal sealed partial class XlsxFile : TableFile
             .ToDictionary(link => link.Id, link => link.Target);
         var stylesPart = links.Find(link => link.Is("styles"))?.Target ?? "xl/styles.xml";
         var stringsPart = links.Find(link => link.Is("sharedStrings"))?.Target ?? "xl/sharedStrings.xml";
-        using (var xml = XlsxParts.OpenKept(Part(zip, workbook)))
+        using (var xml = XlsxParts.OpenSmallPart(Part(zip, workbook)))
             while (xml.Read())
                 if (xml is { NodeType: XmlNodeType.Element, LocalName: "workbookPr" })
                     since1904 = xml.GetAttribute("date1904") is "1" or "true";
@@ -55,7 +55,7 @@ internal sealed partial class XlsxFile : TableFile
                         )
                     );
         if (XlsxParts.Find(zip, stylesPart) is not null)
-            using (var xml = XlsxParts.OpenKept(Part(zip, stylesPart)))
+            using (var xml = XlsxParts.OpenSmallPart(Part(zip, stylesPart)))
                 styles = XlsxStyles.Read(xml);
         if (XlsxParts.Find(zip, stringsPart) is not null)
             using (var xml = BoundedXml.Open(Part(zip, stringsPart)))

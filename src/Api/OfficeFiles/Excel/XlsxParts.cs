@@ -11,7 +11,7 @@ internal static class XlsxParts
     private const int MaxInMemoryBytes = 50_000_000;
 
     /// <summary>Opens a part whose content stays in memory: the list of sheets, the relationships, the styles.</summary>
-    public static XmlReader OpenKept(ZipArchiveEntry part) =>
+    public static XmlReader OpenSmallPart(ZipArchiveEntry part) =>
         part.Length > MaxInMemoryBytes
             ? throw new UnreadableException(ReadRefusals.LayoutTooLarge)
             : BoundedXml.Open(part);
@@ -40,7 +40,7 @@ internal static class XlsxParts
         var links = new List<XlsxRelationship>();
         if (Find(zip, $"{folder}_rels/{part[folder.Length..]}.rels") is not { } entry)
             return links;
-        using var xml = OpenKept(entry);
+        using var xml = OpenSmallPart(entry);
         while (xml.Read())
         {
             if (xml is not { NodeType: XmlNodeType.Element, LocalName: "Relationship" })

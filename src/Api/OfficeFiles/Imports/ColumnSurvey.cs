@@ -7,7 +7,7 @@ public sealed record SheetPlan(
     int Sheet,
     string Name,
     Header Header,
-    FontEncoding Letters,
+    FontEncoding Encoding,
     OrganisationId Scope,
     ImmutableArray<OrganisationId> TitleCells,
     string? TitleWords
@@ -29,7 +29,7 @@ public sealed record SheetPlan(
     public bool MarksWomen { get; set; }
     public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(merge => merge.Row);
 
-    public string Text(in Cell cell) => cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, Letters));
+    public string Text(in Cell cell) => cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, Encoding));
 }
 
 /// <summary>The first pass over the rows below a header. It collects the facts that only a whole column reveals.</summary>

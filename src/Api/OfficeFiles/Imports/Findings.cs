@@ -21,7 +21,7 @@ public sealed class Findings
     public int Lines { get; set; }
     public int Skipped { get; set; }
     public Occurrences OldFont { get; } = new();
-    public FontEncoding Letters { get; set; }
+    public FontEncoding Encoding { get; set; }
     public Occurrences Capitals { get; } = new();
     public Occurrences PartialBirth { get; } = new();
     public Occurrences PartialJoin { get; } = new();
@@ -62,10 +62,10 @@ public sealed class Findings
         const int MaxNamed = 50;
         var mismatches =
             string.Join(", ", NumberWrongRows.Take(MaxNamed)) + (NumberWrongRows.Count > MaxNamed ? " …" : "");
-        var font = Letters == FontEncoding.Vni ? "VNI" : "ABC";
+        var font = Encoding == FontEncoding.Vni ? "VNI" : "ABC";
         Note(
             OldFont,
-            Letters == FontEncoding.Vni ? "font-vni" : "font-tcvn3",
+            Encoding == FontEncoding.Vni ? "font-vni" : "font-tcvn3",
             $"Tệp gõ bằng phông chữ {font}; đã chuyển sang Unicode. Ví dụ: {OldFont.First}.",
             $"The file uses an old font ({font}) and was converted to Unicode. For example: {OldFont.First}."
         );

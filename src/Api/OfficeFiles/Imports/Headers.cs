@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <param name="LastRow">the last row of the header, because titles may take two rows</param>
 /// <param name="Columns">by field</param>
 /// <param name="Unused">the titles of columns that are not imported</param>
-/// <param name="Letters">the font encoding of the titles</param>
+/// <param name="Encoding">the font encoding of the titles</param>
 /// <param name="Known">how many titles were recognised</param>
 /// <param name="Titles">the titles of all columns</param>
 public sealed record Header(
@@ -15,7 +15,7 @@ public sealed record Header(
     int LastRow,
     ImmutableSortedDictionary<Field, int> Columns,
     ImmutableArray<string> Unused,
-    FontEncoding Letters,
+    FontEncoding Encoding,
     int Known,
     ImmutableArray<string> Titles
 )

@@ -30,7 +30,7 @@ internal sealed class ListFile : IListFile
         marksFullMembers = scans.Any(scanned => scanned.Survey.MarksFullMembers);
         var findings = new Findings
         {
-            Letters = plans.Select(plan => plan.Letters).FirstOrDefault(encoding => encoding != FontEncoding.Unicode),
+            Encoding = plans.Select(plan => plan.Encoding).FirstOrDefault(encoding => encoding != FontEncoding.Unicode),
         };
         var questions = ImmutableArray<ReadQuestion>.Empty;
         if (kind == ListKind.Organisations)
@@ -87,7 +87,7 @@ internal sealed class ListFile : IListFile
     private static SheetValue Value(SheetPlan plan, in Cell cell) =>
         cell.Kind == CellKind.Day && DateParser.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day
             ? (SheetValue)(KnownDay?)day
-            : OldFonts.Decode(cell.Text, plan.Letters);
+            : OldFonts.Decode(cell.Text, plan.Encoding);
 
     private IEnumerable<MemberLine> Members(Findings findings)
     {

@@ -7,7 +7,7 @@ internal enum NumberState
     Whole,
     ZerosRestored,
     Cut,
-    OldCard,
+    OldIdentityCard,
     Wrong,
 }
 
@@ -24,8 +24,8 @@ internal static class MemberNumbers
             null => (null, NumberState.Cut),
             { Length: 12 } whole => (whole, NumberState.Whole),
             { Length: 10 or 11 } cut when HasLostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
-            { Length: 9 } => (null, NumberState.OldCard),
-            { Length: 7 or 8 } old when HasLostZeros(cell, old) => (null, NumberState.OldCard),
+            { Length: 9 } => (null, NumberState.OldIdentityCard),
+            { Length: 7 or 8 } old when HasLostZeros(cell, old) => (null, NumberState.OldIdentityCard),
             _ => (null, NumberState.Wrong),
         };
 

@@ -28,8 +28,8 @@ internal static class OrganisationRowReader
         }
 
         var written = Text(Field.Name) ?? "";
-        var name = OrganisationWords.FromCapitals(written, plan.Letters);
-        if (plan.Letters != FontEncoding.Unicode)
+        var name = OrganisationWords.FromCapitals(written, plan.Encoding);
+        if (plan.Encoding != FontEncoding.Unicode)
             findings.OldFont.Add(name);
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");

@@ -94,9 +94,9 @@ internal sealed class PersonRowReader(
     private string ReadName()
     {
         var name = Text(Field.Name) ?? $"{Text(Field.FamilyName)} {Text(Field.GivenName)}".Trim();
-        if (plan.Letters != FontEncoding.Unicode && name.Any(letter => letter > '~'))
-            findings.OldFont.Add(CellText.FromCapitals(name, plan.Letters) ?? name);
-        if (CellText.FromCapitals(name, plan.Letters) is not { } written)
+        if (plan.Encoding != FontEncoding.Unicode && name.Any(letter => letter > '~'))
+            findings.OldFont.Add(CellText.FromCapitals(name, plan.Encoding) ?? name);
+        if (CellText.FromCapitals(name, plan.Encoding) is not { } written)
             return name.Any(char.IsUpper) ? name : PersonNames.Capitalised(name);
         findings.Capitals.Add(written);
         return written;
@@ -266,7 +266,7 @@ internal sealed class PersonRowReader(
             zeros.Add(value!);
         else if (state == NumberState.Cut)
             findings.CutNumbers.Add(text);
-        else if (state == NumberState.OldCard)
+        else if (state == NumberState.OldIdentityCard)
             findings.OldCards.Add(text);
         else if (state == NumberState.Wrong)
             AddFault("wrong-number", id, $"“{text}” không đủ số.", $"“{text}” has the wrong number of digits.");

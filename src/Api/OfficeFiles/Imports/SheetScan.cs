@@ -37,7 +37,7 @@ internal sealed class SheetScan
         {
             var first = top.TakeWhile((row, i) => i < Headers.SearchedRows).ToList();
             var header = Headers.Find(first, kind, context.HeaderRow);
-            var encoding = header?.Letters ?? FontEncoding.Unicode;
+            var encoding = header?.Encoding ?? FontEncoding.Unicode;
             var titles = top.TakeWhile(row => row.Number < (header?.Row ?? int.MaxValue))
                 .Take(Headers.SearchedRows)
                 .SelectMany(row => Texts(row, encoding))

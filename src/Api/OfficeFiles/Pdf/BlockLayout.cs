@@ -25,7 +25,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
 
     private IEnumerable<Strip> OfTable(W.Table table, IEnumerable<W.TableRow> tableRows)
     {
-        var hasBorders = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.Values;
+        var hasBorders = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.BorderedTable;
         var rows = tableRows
             .Select(row => Read(row, hasBorders ? PaperLayout.Padding : 0))
             .SelectMany(SplitIfTall)

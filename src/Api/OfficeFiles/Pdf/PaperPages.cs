@@ -21,7 +21,7 @@ internal sealed class PaperPages
     {
         var parsed = new ParsedPaper(paper);
         this.typeface = typeface;
-        code = paper.Code;
+        code = paper.QrCode;
         ownFooter = paper.Footer;
         width = parsed.IsLandscape ? PaperLayout.Height : PaperLayout.Width;
         height = parsed.IsLandscape ? PaperLayout.Width : PaperLayout.Height;

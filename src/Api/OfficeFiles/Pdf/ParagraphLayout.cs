@@ -87,7 +87,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     /// <summary>Returns a piece without text, in the font of a run.</summary>
     private Piece BlankOf(W.RunProperties run, WordStyles.ParagraphStyle style)
     {
-        if (run.RunStyle?.Val == WordStyles.Nation)
+        if (run.RunStyle?.Val == WordStyles.PartyName)
             style = style with { Size = PaperLayout.PartyNameFontSize, Bold = true, Underlined = true };
         var size = run.FontSize?.Val?.Value is { } own ? int.Parse(own, CultureInfo.InvariantCulture) : style.Size;
         var rise = 0;

@@ -30,7 +30,7 @@ internal readonly record struct TextFormat(
             _ => this,
         };
         if (element.ClassList.Contains("ruled"))
-            format = format with { Style = WordStyles.Nation };
+            format = format with { Style = WordStyles.PartyName };
         return element.ClassList.Contains("words") ? format with { KeepsLines = true } : format;
     }
 

@@ -132,7 +132,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
             "h2" or "h3" => WordStyles.Section,
             _ when classes.Contains("about") => WordStyles.About,
             // in older templates, a legal basis is italic unless it follows an upright one
-            _ when classes.Contains("ground") && !element.Matches(".basis ~ *") => WordStyles.Ground,
+            _ when classes.Contains("ground") && !element.Matches(".basis ~ *") => WordStyles.LegalBasis,
             _ when classes.Contains("act") => WordStyles.Act,
             _ when classes.Contains("restricted") => WordStyles.Restricted,
             _ when classes.Contains("void") => WordStyles.Void,
@@ -141,7 +141,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
         };
 
     /// <summary>An empty paragraph that separates two tables. Word would merge adjacent tables.</summary>
-    private static Block Spacer => new(WordLine.Empty(WordStyles.Between));
+    private static Block Spacer => new(WordLine.Empty(WordStyles.Spacer));
 
     private int[] EqualWidths(int count) => [.. Enumerable.Repeat(lineWidth / count, count)];
 
@@ -192,7 +192,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
         var cell = element.Owner!.CreateElement("td");
         cell.Append([.. element.ChildNodes.Select(node => node.Clone())]);
         return new(
-            Table(WordStyles.Values, [lineWidth]),
+            Table(WordStyles.BorderedTable, [lineWidth]),
             [new W.TableRow(new W.TableRowProperties(new W.CantSplit()), Cell(cell, lineWidth, WordStyles.SmallCell))]
         );
     }

@@ -7,9 +7,9 @@ namespace Procedures.Api.OfficeFiles.Word;
 
 /// <summary>One paper of a file.</summary>
 /// <param name="Html">as its template printed it</param>
-/// <param name="Code">the picture of the QR code that leads to its step; null if it has none</param>
+/// <param name="QrCode">the picture of the QR code that leads to its step; null if it has none</param>
 /// <param name="IsLandscape">true for landscape; a paper with a wide table is always landscape</param>
-public readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsLandscape = false)
+public readonly record struct WordPaper(string Html, byte[]? QrCode = null, bool IsLandscape = false)
 {
     /// <summary>One line at the foot of each of its pages; null or empty if it has none.</summary>
     public string? Footer { get; init; }
@@ -70,7 +70,7 @@ public static class WordFile
 
     private static W.Paragraph SectionBreak(W.SectionProperties section)
     {
-        var last = WordLine.Empty(WordStyles.Between);
+        var last = WordLine.Empty(WordStyles.Spacer);
         last.ParagraphProperties!.SectionProperties = section;
         return last;
     }

@@ -132,7 +132,7 @@ internal sealed class WordLine
                 ),
                 new W.SdtContentRun(
                     new W.Run(
-                        new W.RunProperties { RunStyle = new W.RunStyle { Val = WordStyles.Typed } },
+                        new W.RunProperties { RunStyle = new W.RunStyle { Val = WordStyles.Placeholder } },
                         new W.Text(prompt) { Space = SpaceProcessingModeValues.Preserve }
                     )
                 )

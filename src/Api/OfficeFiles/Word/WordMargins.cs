@@ -28,7 +28,7 @@ internal sealed class WordMargins(MainDocumentPart document)
             new W.HeaderReference
             {
                 Type = W.HeaderFooterValues.First,
-                Id = paper.Code is { } code ? AddCode(code) : emptyHeader,
+                Id = paper.QrCode is { } code ? AddCode(code) : emptyHeader,
             },
             .. FootersOf(paper),
             paper.IsLandscape

@@ -9,12 +9,12 @@ internal static class WordStyles
 {
     public const string Body = "Normal",
         Head = "Head",
-        Nation = "Nation",
+        PartyName = "Nation",
         Title = "PaperTitle",
         About = "About",
         Dashes = "Dashes",
         Letter = "Letter",
-        Ground = "Ground",
+        LegalBasis = "Ground",
         Act = "Act",
         Section = "Section",
         Restricted = "Restricted",
@@ -27,15 +27,15 @@ internal static class WordStyles
         SignRoom = "SignRoom",
         Item = "ListItem",
         Rule = "Rule",
-        Between = "Between",
+        Spacer = "Between",
         Cell = "Cell",
         CellHead = "CellHead",
         SmallCell = "SmallCell",
         SmallCellHead = "SmallCellHead",
         Columns = "Columns",
-        Values = "Values",
+        BorderedTable = "Values",
         PageNumber = "Header",
-        Typed = "PlaceholderText";
+        Placeholder = "PlaceholderText";
 
     private const string Typeface = "Times New Roman";
 
@@ -91,7 +91,7 @@ internal static class WordStyles
             Right = TextWidth - LetterheadLeftWidth,
             After = 240,
         },
-        new(Ground, "Căn cứ")
+        new(LegalBasis, "Căn cứ")
         {
             Italic = true,
             FirstLine = Indent,
@@ -157,7 +157,7 @@ internal static class WordStyles
         },
         new(Item, "Danh sách") { Left = 2 * Indent, After = ParagraphSpacing },
         new(Rule, "Đường kẻ") { Height = 120, After = 240 },
-        new(WordStyles.Between, "Khoảng cách sau bảng") { Size = 2, Height = 120 },
+        new(WordStyles.Spacer, "Khoảng cách sau bảng") { Size = 2, Height = 120 },
         new(Cell, "Ô của bảng") { Alignment = W.JustificationValues.Left },
         new(CellHead, "Đầu bảng") { Alignment = Centre, Bold = true },
         new(SmallCell, "Ô của bảng nhiều cột")
@@ -231,7 +231,7 @@ internal static class WordStyles
             )
             {
                 Type = W.StyleValues.Character,
-                StyleId = Nation,
+                StyleId = PartyName,
                 CustomStyle = true,
             },
             new W.Style(
@@ -240,11 +240,11 @@ internal static class WordStyles
             )
             {
                 Type = W.StyleValues.Character,
-                StyleId = Typed,
+                StyleId = Placeholder,
             },
             Table(Columns, "Các cột không kẻ", 0, []),
             Table(
-                Values,
+                BorderedTable,
                 "Bảng",
                 Padding,
                 [

@@ -43,7 +43,7 @@ internal sealed class WordTable
     public static Block Of(IHtmlTableElement table, WordBlocks blocks)
     {
         var converter = new WordTable(table, blocks);
-        return new(WordBlocks.Table(WordStyles.Values, converter.widths), converter.BuildRows(table));
+        return new(WordBlocks.Table(WordStyles.BorderedTable, converter.widths), converter.BuildRows(table));
     }
 
     private IEnumerable<W.TableRow> BuildRows(IHtmlTableElement table)

@@ -27,7 +27,7 @@ public sealed class BrowserSessions(Sessions sessions)
     {
         if (viewer.Session is not { } session)
             return;
-        await sessions.KeepAsync(session, account);
+        await sessions.RestampAsync(session, account);
         await WriteCookieAsync(http, account, session);
     }
 

@@ -50,10 +50,7 @@ public sealed class SentCodes(
     {
         var userName = Logins.KeyOf(typedName);
         if (userName.Length is 0 or > UserNames.Longest)
-            return (
-                null,
-                Refusal.At("userName", "invalid", new("Đề nghị nhập tên đăng nhập.", "Enter your username."))
-            );
+            return (null, Refusal.Invalid("userName", "Đề nghị nhập tên đăng nhập.", "Enter your username."));
         if (!throttle.MaySendCode(userName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress)))
             return (null, TooMany);
         var account = await logins.FindAsync(userName, http.RequestAborted);

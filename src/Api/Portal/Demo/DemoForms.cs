@@ -29,7 +29,7 @@ public static class DemoForms
         DemoEscalations escalations
     )
     {
-        if (await doors.SeatAsync(door, http.Language()) is not { } seat)
+        if (await doors.LoginAsync(door, http.Language()) is not { } seat)
             return Results.LocalRedirect("/sign-in");
         var address = door switch
         {

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Imports;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Imports;
 
 namespace Procedures.Api.Portal.Imports;

@@ -7,9 +7,9 @@ namespace Procedures.Api.Portal.Leading;
 public abstract class LatePageBase : PortalPage
 {
     [Inject]
-    internal LateQueries Late { get; set; } = default!;
+    internal OverdueQueries Late { get; set; } = default!;
 
-    private protected LateFilter Filter { get; private set; } = default!;
+    private protected OverdueFilter Filter { get; private set; } = default!;
 
     [SupplyParameterFromQuery]
     internal int? Organisation { get; set; }

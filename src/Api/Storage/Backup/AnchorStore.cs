@@ -69,7 +69,7 @@ public sealed class AnchorStore(IDatabase database)
     );
 
     /// <summary>Seals what was written before <paramref name="until"/> and is not sealed yet; null when that was done already, by this host or another.</summary>
-    public async Task<Anchor?> TakeAsync(Instant until, CancellationToken cancel = default)
+    public async Task<Anchor?> SealAsync(Instant until, CancellationToken cancel = default)
     {
         var last = await database.OneAsync<Anchor?>(ReadLast.With(), ReadAnchor, cancel);
         if (last is not null && last.Until >= until)
@@ -102,7 +102,7 @@ public sealed class AnchorStore(IDatabase database)
     /// <summary>The newest first.</summary>
     public async Task<AnchorListing> ListAsync(string? cursor, int size = 31, CancellationToken cancel = default)
     {
-        var before = Cursor.ReadPlace(cursor) is var (until, _) ? until : long.MaxValue;
+        var before = Cursor.ReadNumberAndText(cursor) is var (until, _) ? until : long.MaxValue;
         var page = await database.ListAsync(ReadPage.With(before, size + 1), ReadAnchor, cancel);
         return new(
             [.. page.Take(size)],

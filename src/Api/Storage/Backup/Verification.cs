@@ -4,7 +4,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;

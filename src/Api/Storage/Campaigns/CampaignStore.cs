@@ -244,7 +244,7 @@ public sealed class CampaignStore(IDatabase database)
                 || subCasesInUnits.Any(subCase => subCase.Parent == row.CaseId)
             );
         }
-        var casesWithAccess = Gate.Circle(db, scope);
+        var casesWithAccess = Gate.CasesWithAccess(db, scope);
         return await rows.OrderByDescending(row => row.LaunchedAt)
             .ThenByDescending(row => row.CaseId)
             .Select(row => new CampaignHead(

@@ -352,7 +352,7 @@ public sealed class SubCaseStore(IDatabase database)
         );
 
     /// <summary>The first organisations of a scope that were dissolved, or whose case has ended without being done.</summary>
-    public Task<List<(OrganisationId Organisation, DateOnly? Dissolved, bool HasSuccessor)>> GoneAsync(
+    public Task<List<(OrganisationId Organisation, DateOnly? Dissolved, bool HasSuccessor)>> DissolvedOrEndedAsync(
         StoredCampaign campaign,
         DateOnly today,
         CancellationToken cancel

@@ -58,7 +58,7 @@ public sealed class Tally(DateOnly today, int? opens = null)
     /// <summary>
     /// Calculates the allowed number of each capped result. Call it for one grassroots organisation, whose committee decides.
     /// </summary>
-    public void Allow(Campaign campaign, Func<string, RuleValue> rule)
+    public void CalculateAllowed(Campaign campaign, Func<string, RuleValue> rule)
     {
         foreach (var result in campaign.Results)
         {

@@ -12,10 +12,10 @@ namespace Procedures.Api.Storage.Cases;
 internal sealed class CaseForReader
 {
     private static readonly Statement ReadAny = new(
-        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1:case"
+        $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForSystem} where id = $1:case"
     );
     private static readonly Statement ReadCase = new(
-        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}",
+        $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}",
         Case,
         Int,
         Str,
@@ -32,7 +32,7 @@ internal sealed class CaseForReader
         "select w.class, a.role, a.organisation, a.how from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1:case and a.person = $2:int"
     );
     private static readonly ManyStatement ReadOrdinary = new(
-        $"select {StoredCases.Of("c")}, unit_path, id from {CaseRows.ForAnybody} c where id in ($keys:case)"
+        $"select {StoredCases.StateSql("c")}, unit_path, id from {CaseRows.ForAnybody} c where id in ($keys:case)"
     )
     {
         KeepsPlan = true,

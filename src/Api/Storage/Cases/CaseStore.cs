@@ -244,7 +244,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             (
                 scope.IsSystem
                     ? visible
-                    : await Gate.SecretCircle(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)
+                    : await Gate.CasesWithRestrictedAccess(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)
             ).ToHashSet()
         );
     }
@@ -347,7 +347,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 ? await rows.BeginningAmongAsync(db, scope, filter.Search.Words, indexed)
                 : await rows.BeginningAsync(db, scope, filter.Search.Words, isOfWholeProvince);
         rows = await rows.MatchingAsync(db, scope, filter.Query);
-        if (Cursor.ReadPlace(filter.Cursor) is var (opened, number))
+        if (Cursor.ReadNumberAndText(filter.Cursor) is var (opened, number))
         {
             var before = new Instant(opened);
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte

@@ -63,7 +63,7 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
                 ? cases.Where(row => row.Organisation == organisation).Where(within)
                 : cases.Where(within);
         }
-        var secretCases = Gate.SecretCircle(db, scope);
+        var secretCases = Gate.CasesWithRestrictedAccess(db, scope);
         var rows = db
             .Deadlines.Where(row =>
                 !row.IsWait

@@ -74,7 +74,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
                 return new UploadResult.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
-            name = anyType ? FileTypes.CleanName(name) : FileTypes.WithEnding(name, type);
+            name = anyType ? FileTypes.CleanName(name) : FileTypes.WithExtension(name, type);
             await database.WriteAsync(
                 [Begin.With(id, Concealed.Text(name), type, by, Instant.From(time.GetUtcNow()))],
                 cancel
@@ -215,7 +215,7 @@ public static class FileTypes
     /// Appends the ending of the file's real type, unless the name has it. A computer opens a download by its ending, and a script can
     /// begin like a PDF.
     /// </summary>
-    public static string WithEnding(string name, string type)
+    public static string WithExtension(string name, string type)
     {
         var clean = CleanName(name);
         var hasEnding = Endings[type].Any(ending => clean.EndsWith(ending, StringComparison.OrdinalIgnoreCase));

@@ -82,7 +82,7 @@ public sealed class OpenCaseStore(IDatabase database)
         database.ListAsync(SubCasesAbout.With(person, Concealed.Alias(person)), row => row.Case(0), cancel);
 
     /// <summary>Every case, with its version while it runs. For the demo, which plays the officials.</summary>
-    public Task<List<KnownCase>> EveryAsync(CancellationToken cancel) =>
+    public Task<List<KnownCase>> AllIncludingClosedAsync(CancellationToken cancel) =>
         database.ListAsync(
             Every.With(),
             row => new KnownCase(row.Text(0), row.Organisation(1), row.DecryptedText(2), row.Case(3), row.IntOrNull(4)),

@@ -25,7 +25,7 @@ public static class Cursor
         return values.Length == parts + 1 && !values.Any(part => part.Contains('\0')) ? values[..parts] : null;
     }
 
-    public static (long, string)? ReadPlace(string? cursor) =>
+    public static (long, string)? ReadNumberAndText(string? cursor) =>
         Read(cursor, 2) is { } parts && long.TryParse(parts[0], CultureInfo.InvariantCulture, out var number)
             ? (number, parts[1])
             : null;

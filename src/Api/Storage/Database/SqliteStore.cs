@@ -81,7 +81,7 @@ internal sealed class SqliteStore : IStore
     {
         PageReads.StopCaching();
         if (alone)
-            return await writer.Value.AloneAsync(step);
+            return await writer.Value.RunExclusiveAsync(step);
         var reader = TakeReader();
         try
         {
@@ -96,7 +96,7 @@ internal sealed class SqliteStore : IStore
     public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel)
     {
         PageReads.StopCaching();
-        return writer.Value.AloneAsync(step, repeatable: true);
+        return writer.Value.RunExclusiveAsync(step, repeatable: true);
     }
 
     public Task ReadAsync(CancellationToken cancel, params Query[] queries)

@@ -76,7 +76,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
 
     /// <summary>Runs a whole step inside the writer, in turn with the others. It may take numbers, and it sees all earlier writes.</summary>
     /// <param name="repeatable">the step is run again if it is lost, so its commit does not wait for the disk</param>
-    public Task<T> AloneAsync<T>(Func<ITransaction, Task<T>> step, bool repeatable = false) =>
+    public Task<T> RunExclusiveAsync<T>(Func<ITransaction, Task<T>> step, bool repeatable = false) =>
         EnqueueAsync(
             session =>
             {

@@ -40,7 +40,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
             return await CountAsync(db.CasesVisibleTo(scope));
         var ordinary = db.CasesVisibleTo(scope).Where(row => row.Class < NeedToKnow.From);
         var forAll = await sums.GetAsync("running cases", () => CountAsync(ordinary));
-        var circle = Secrecy.Gate.Circle(db, scope);
+        var circle = Secrecy.Gate.CasesWithAccess(db, scope);
         var restricted = await CountAsync(
             db.CasesVisibleTo(scope).Where(row => circle.Contains(row.Id) && row.Class >= NeedToKnow.From)
         );

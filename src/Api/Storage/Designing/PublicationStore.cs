@@ -115,7 +115,7 @@ public sealed class PublicationStore(IDatabase database)
         if (!rows.Any(row => row.Class.IsNeedToKnow()))
             return [.. rows.Select(row => new OpenCaseRow(row.Id, row.Version, true))];
         await using var db = database.Open();
-        var circle = (await Gate.Circle(db, scope).Distinct().ToListAsync(cancel)).ToHashSet();
+        var circle = (await Gate.CasesWithAccess(db, scope).Distinct().ToListAsync(cancel)).ToHashSet();
         return
         [
             .. rows.Select(row => new OpenCaseRow(

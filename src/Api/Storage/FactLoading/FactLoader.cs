@@ -81,7 +81,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             {
                 var value = batch is not null && batch.TryGetValue(key, out var fact) ? fact : await LoadAsync(key);
                 facts.Add(key, value);
-                PageFacts.Keep(key, value);
+                PageFacts.Cache(key, value);
             }
         }
     }
@@ -181,7 +181,11 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
                 {
                     if (
                         found is null
-                        && viewer.Knows((Confidentiality)row.Int(2), row.Text(3), (Confidentiality?)row.IntOrNull(4))
+                        && viewer.CanSeeStep(
+                            (Confidentiality)row.Int(2),
+                            row.Text(3),
+                            (Confidentiality?)row.IntOrNull(4)
+                        )
                     )
                         found = new SharedMeeting(row.Text(1), JsonElement.Parse(row.DecryptedText(0)));
                 }

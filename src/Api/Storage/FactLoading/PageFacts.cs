@@ -9,7 +9,7 @@ internal static class PageFacts
     private static readonly PageCache<FactKey, object?> Cached = new();
 
     /// <summary>Keeps a fact if its key alone decides its value. Other facts depend on who asks, or on the case.</summary>
-    public static void Keep(FactKey key, object? value)
+    public static void Cache(FactKey key, object? value)
     {
         if (key is MemberFact or RollFact or AccountFact or RecordsFact or EarlierCasesFact or OtherCaseFact)
             Cached.Put(key, value);

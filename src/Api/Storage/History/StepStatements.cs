@@ -9,12 +9,12 @@ namespace Procedures.Api.Storage.History;
 internal static class StepStatements
 {
     public static readonly Statement ReadCase = new(
-        $"select {StoredCases.Of("cases")}, version, unit_path, head, (select version from register_version where id = 1) from {CaseRows.ForSystem} where id = $1:case"
+        $"select {StoredCases.StateSql("cases")}, version, unit_path, head, (select version from register_version where id = 1) from {CaseRows.ForSystem} where id = $1:case"
     );
 
     /// <summary>The columns of <see cref="ReadCase"/>, and then the id.</summary>
     public static readonly ManyStatement ReadCases = new(
-        $"select {StoredCases.Of("cases")}, version, unit_path, head, (select version from register_version where id = 1), id from {CaseRows.ForSystem} where id in ($keys:case)"
+        $"select {StoredCases.StateSql("cases")}, version, unit_path, head, (select version from register_version where id = 1), id from {CaseRows.ForSystem} where id in ($keys:case)"
     )
     {
         KeepsPlan = true,
@@ -234,7 +234,7 @@ internal static class StepStatements
         "select distinct person from outbox where case_id = $1:case and entry >= $2:int and kind = 'notice' and state in ('gathered', 'accepted', 'not-configured')"
     );
 
-    public static readonly Statement TakePaper = new(
+    public static readonly Statement InsertPaper = new(
         "insert into papers (issuer, series, book, number, serial, case_id, code, step, paper_date, lapsed) values ($1:int, $2:text, $3:int, $4:text, $5:int, $6:case, $7:text, $8:text, $9:day, $10:flag)"
     );
 
@@ -280,7 +280,7 @@ internal static class StepStatements
     );
 
     // does nothing if this case already has the row; a row of another case does not count
-    public static readonly Statement KeepSubject = new(
+    public static readonly Statement EnsureOpenSubject = new(
         "insert into open_subjects (procedure, subject_key, case_id) select $1:text, $2:bytes, $3:case where not exists (select 1 from open_subjects where procedure = $1 and subject_key = $2 and case_id = $3)"
     );
 

@@ -23,7 +23,7 @@ internal static class StoredCases
     );
 
     private static readonly ManyStatement ReadStates = new(
-        $"select id, {Of("cases")}, version from {CaseRows.ForSystem} where id in ($keys:case)"
+        $"select id, {StateSql("cases")}, version from {CaseRows.ForSystem} where id in ($keys:case)"
     )
     {
         KeepsPlan = true,
@@ -42,7 +42,7 @@ internal static class StoredCases
 
     /// <summary>Returns the SQL expression that reads a case's state, for <see cref="StateOf"/>.</summary>
     /// <param name="cases">what the statement calls the table</param>
-    public static string Of(string cases) =>
+    public static string StateSql(string cases) =>
         $"coalesce({cases}.state, case when {cases}.version = 1 and {cases}.closed_at is null then (select f.payload from case_events f where f.case_id = {cases}.id and f.number = 1) end)";
 
     /// <summary>Null when the case is closed.</summary>
@@ -86,17 +86,17 @@ internal static class StoredCases
         if (closed.Count == 0 && states.Count == 1)
             return states;
         foreach (var chunk in closed.Chunk(HistoriesAtOnce))
-        foreach (var (id, state) in await ClosedAsync(read, chunk.ToDictionary()))
+        foreach (var (id, state) in await RebuildClosedAsync(read, chunk.ToDictionary()))
             states.Add(id, state);
         return ids.Where(states.ContainsKey).ToDictionary(id => id, id => states[id]);
     }
 
     /// <summary>Rebuilds a closed case as it was after an entry.</summary>
-    public static async Task<CaseState> ClosedAsync(Func<Query[], Task> read, CaseId id, int version) =>
-        (await ClosedAsync(read, new Dictionary<CaseId, int> { [id] = version }))[id];
+    public static async Task<CaseState> RebuildClosedAsync(Func<Query[], Task> read, CaseId id, int version) =>
+        (await RebuildClosedAsync(read, new Dictionary<CaseId, int> { [id] = version }))[id];
 
     /// <param name="versions">the entry after which each case is wanted</param>
-    private static async Task<Dictionary<CaseId, CaseState>> ClosedAsync(
+    private static async Task<Dictionary<CaseId, CaseState>> RebuildClosedAsync(
         Func<Query[], Task> read,
         Dictionary<CaseId, int> versions
     )

@@ -174,7 +174,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         );
 
     /// <summary>Counts the lines in each state, and stores the counts with the import.</summary>
-    public async Task<ImportCounts> CountAsync(int number, CancellationToken cancel = default)
+    public async Task<ImportCounts> UpdateCountsAsync(int number, CancellationToken cancel = default)
     {
         var rows = await database.ListAsync(CountLines.With(number), row => (row.Text(0), (int)row.Long(1)), cancel);
         var counts = ImportCounts.From(rows.ToDictionary());

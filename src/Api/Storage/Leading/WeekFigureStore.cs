@@ -38,7 +38,7 @@ public sealed class WeekFigureStore(IDatabase database)
         }
     }
 
-    public Task KeepAsync(IEnumerable<(OrganisationId Unit, WeekFigures Week)> units) =>
+    public Task SaveAsync(IEnumerable<(OrganisationId Unit, WeekFigures Week)> units) =>
         database.WriteAsync([
             .. units.Select(figures =>
                 Insert.With(figures.Unit, figures.Week.Day, JsonSerializer.Serialize(figures.Week.Numbers))

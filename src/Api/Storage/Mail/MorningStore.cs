@@ -132,7 +132,7 @@ public sealed class MorningStore(
     }
 
     /// <summary>A person's open work, the most urgent first; restricted work is marked and never named.</summary>
-    public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default)
+    public async Task<List<OwnWork>> TasksOfAsync(PersonId person, CancellationToken cancel = default)
     {
         var rows = await database.ListAsync(
             ReadOwn.With(person),

@@ -132,7 +132,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
             scope,
             book,
             filter,
-            Cursor.ReadPlace(cursor) is { } place ? ((int)place.Item1, place.Item2) : null,
+            Cursor.ReadNumberAndText(cursor) is { } place ? ((int)place.Item1, place.Item2) : null,
             descending: true,
             size + 1,
             cancel

@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;

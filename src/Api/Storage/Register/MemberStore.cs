@@ -330,7 +330,7 @@ public sealed class MemberStore(
             return [];
         CaseId[] ids = [.. causes.Select(ofCase => ofCase.Key)];
         await using var db = database.Open();
-        var accessible = Gate.Circle(db, scope);
+        var accessible = Gate.CasesWithAccess(db, scope);
         return
         [
             .. (

@@ -86,7 +86,7 @@ public static class RecordRows
         rows.ExceptBy(rows.Select(row => row.Replaces), row => row.Id);
 
     private static Task<List<RecordLink>> ReadAsync(FactLoader loader, Call call) =>
-        RowLists.ListAsync<RecordLink>(loader.ReadAsync, call, row =>
+        DatabaseExtensions.ListAsync<RecordLink>(loader.ReadAsync, call, row =>
             new(row.Long(0), row.LongOrNull(1), row.Text(2), row.TextOrNull(3))
         );
 }

@@ -202,7 +202,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                 foreach (var (key, value) in knownFacts.Where(fact => !requestedKeys.Contains(fact.Key)))
                 {
                     facts.Add(key, value);
-                    PageFacts.Keep(key, value);
+                    PageFacts.Cache(key, value);
                 }
             }
             if (others.Length >= ParallelThreshold)

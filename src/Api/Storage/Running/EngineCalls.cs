@@ -1,5 +1,4 @@
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;

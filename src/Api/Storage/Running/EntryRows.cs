@@ -64,7 +64,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         if (HasCorrectedDetails(entry) && !after.IsClosed && definition.Start.Single && after.Occasion is null)
         {
             var key = Concealed.SubjectKey(after.Procedure, SubjectKeys.Of(after.Subject, settings.SubjectKey));
-            rows.Add(StepStatements.KeepSubject.With(after.Procedure, key, after.Id));
+            rows.Add(StepStatements.EnsureOpenSubject.With(after.Procedure, key, after.Id));
         }
         if (occasionKey is not null)
             rows.Add(

@@ -76,7 +76,7 @@ internal sealed class StepPlanner(
             return open;
 
         // a closed case has no stored state, so it is rebuilt from its entries
-        var replayed = await StoredCases.ClosedAsync(transaction.ReadAsync, id, ended.Entries);
+        var replayed = await StoredCases.RebuildClosedAsync(transaction.ReadAsync, id, ended.Entries);
         return new(replayed, ended.UnitPath, ended.Head, ended.ReferenceVersion);
     }
 
@@ -145,7 +145,7 @@ internal sealed class StepPlanner(
         if (!accepted.State.IsClosed)
             foreach (var identity in identities)
                 rows.Add(
-                    StepStatements.KeepSubject.With(
+                    StepStatements.EnsureOpenSubject.With(
                         step.Before.Procedure,
                         Concealed.SubjectKey(step.Before.Procedure, identity.Key),
                         step.Before.Id

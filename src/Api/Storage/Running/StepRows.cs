@@ -282,7 +282,7 @@ internal sealed class StepRows(DataCipher cipher)
         entry.Number == 1 ? upsert.OfNew() : upsert;
 
     private static Call AddingPaper(PaperRow paper) =>
-        StepStatements.TakePaper.With(
+        StepStatements.InsertPaper.With(
             paper.Issuer,
             paper.Series,
             paper.Book,
@@ -322,7 +322,7 @@ internal sealed class StepRows(DataCipher cipher)
             );
         // a closed case opens again
         if (before?.IsClosed == true && !after.IsClosed && storedKey is not null)
-            calls.Add(StepStatements.KeepSubject.With(after.Procedure, storedKey, after.Id));
+            calls.Add(StepStatements.EnsureOpenSubject.With(after.Procedure, storedKey, after.Id));
         if (after.IsClosed && before?.IsClosed != true)
             calls.Add(StepStatements.CloseSubject.With(after.Id));
         if (after.Outcome == CaseEnds.Discarded)

@@ -45,7 +45,7 @@ internal static class Gate
     /// Returns the cases whose circle includes the person: those in which they have or had work, and those that an explicit circle currently
     /// lets them know.
     /// </summary>
-    public static IQueryable<CaseId> Circle(ProceduresDb db, ReadScope scope) =>
+    public static IQueryable<CaseId> CasesWithAccess(ProceduresDb db, ReadScope scope) =>
         scope.HidesRestricted
             ? Work(db, scope)
                 .Select(row => row.CaseId)
@@ -101,7 +101,7 @@ internal static class Gate
     }
 
     /// <summary>The cases of whose secret steps the person knows.</summary>
-    public static IQueryable<CaseId> SecretCircle(ProceduresDb db, ReadScope scope) =>
+    public static IQueryable<CaseId> CasesWithRestrictedAccess(ProceduresDb db, ReadScope scope) =>
         scope.HidesRestricted
             ? db.Set<CaseRow>().Where(_ => false).Select(row => row.Id)
             : Work(db, scope)

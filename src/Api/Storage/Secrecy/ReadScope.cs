@@ -83,7 +83,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
 
     /// <summary>Checks whether the reader may know of a step of this class in a case at this path.</summary>
     /// <param name="classOfWork">the highest class of the reader's own work in the case; null if there is none</param>
-    internal bool Knows(Confidentiality step, string unitPath, Confidentiality? classOfWork) =>
+    internal bool CanSeeStep(Confidentiality step, string unitPath, Confidentiality? classOfWork) =>
         IsSystem
         || (
             step.IsNeedToKnow()

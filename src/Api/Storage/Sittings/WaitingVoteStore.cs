@@ -39,7 +39,7 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
     public async Task<IReadOnlyList<CaseId>> RestrictedAsync(ReadScope scope, OrganisationId committee, DateOnly day)
     {
         await using var db = database.Open();
-        return await Gate.SecretCircle(db, scope)
+        return await Gate.CasesWithRestrictedAccess(db, scope)
             .Where(id =>
                 db.WorkItems.Any(item => item.CaseId == id && item.State == WorkItemRow.Open)
                 || db.Set<MeetingRow>()

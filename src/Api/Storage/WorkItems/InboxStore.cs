@@ -253,20 +253,20 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         await database.OneAsync(DoneBy.With(@case, item), row => row.PersonOrNull(0), cancel);
 
     /// <summary>Counts each person's unshared tasks, and the overdue ones among them. Restricted tasks are left out.</summary>
-    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(
+    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> WorkloadsAsync(
         IEnumerable<PersonId> people,
         DateOnly today,
         CancellationToken cancel = default
-    ) => LoadsAsync(Load, people, today, cancel);
+    ) => WorkloadsAsync(Load, people, today, cancel);
 
     /// <summary>Returns the same counts, including work in the queues of their posts.</summary>
-    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsWithQueueAsync(
+    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> WorkloadsWithQueueAsync(
         IEnumerable<PersonId> people,
         DateOnly today,
         CancellationToken cancel = default
-    ) => LoadsAsync(LoadWithQueue, people, today, cancel);
+    ) => WorkloadsAsync(LoadWithQueue, people, today, cancel);
 
-    private async Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(
+    private async Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> WorkloadsAsync(
         ManyStatement load,
         IEnumerable<PersonId> people,
         DateOnly today,

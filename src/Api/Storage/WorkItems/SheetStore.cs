@@ -35,7 +35,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
 
     private static readonly OwnWorkStatement Rows = new(
         $"""
-        select w.item, {StoredCases.Of("c")}, d.data, d.version, d.at,
+        select w.item, {StoredCases.StateSql("c")}, d.data, d.version, d.at,
         (select max(s.class) from work_item_assignees b join work_items s on s.case_id = b.case_id and s.item = b.item where b.case_id = w.case_id and b.person = $1 and {InboxStore.HasAccessSql(
             "b"
         )}), w.case_id
@@ -51,7 +51,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     // a person may know of work that they had on a sheet
     private static readonly ManyStatement ReadFormerRows = new(
         $"""
-        select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.Of(
+        select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.StateSql(
             "c"
         )} end, c.procedure, c.definition_version, c.number, c.organisation, c.subject_kind, c.subject_person, c.subject_name, w.case_id, w.item
         from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id

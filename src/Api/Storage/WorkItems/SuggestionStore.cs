@@ -144,7 +144,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         );
 
     /// <summary>Marks the suggestions found on an earlier morning as still valid today.</summary>
-    public Task KeepAsync(string procedure, DateOnly found, DateOnly today, CancellationToken cancel) =>
+    public Task RenewAsync(string procedure, DateOnly found, DateOnly today, CancellationToken cancel) =>
         database.WriteAsync([Renew.With(procedure, found, today)], cancel);
 
     /// <summary>Deletes the suggestions that were not found this morning.</summary>

@@ -50,12 +50,12 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         var people = unit.Moves.AdmittedIn(unit.Unit);
-        var known = unit.Knows(people.Count);
+        var known = unit.IsCountKnown(people.Count);
         MemberLines.Count(Prefix, [.. people.Select(move => move.Who)], unit, known, tally);
         tally.Set(
             Figure.AdmittedDecided,
             unit.Moves.Of(unit.Unit, UnitMoves.Decided),
-            unit.Knows(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
+            unit.IsCountKnown(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
         );
         tally.MarkUnknown(MembershipForm.Occupations(Prefix));
         tally.Set(Readmitted, people.Count(move => move.Who.Readmitted), known);

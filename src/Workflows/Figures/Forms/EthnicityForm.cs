@@ -22,7 +22,7 @@ public sealed record EthnicityForm()
         yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of whom: women"), 1);
         // the country's largest group first, then the others by name, and members without an entry last
         foreach (
-            var id in look.EndsOf(Prefix)
+            var id in look.SuffixesOf(Prefix)
                 .OrderBy(id =>
                     id switch
                     {

@@ -107,9 +107,9 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
                 };
             // the line for rare reasons appears only when there is such a case
             if (figure != Others || count > 0)
-                tally.Set(figure, count, unit.Knows(count));
+                tally.Set(figure, count, unit.IsCountKnown(count));
         }
         var probationers = unit.Moves.Of(unit.Unit, MemberMoves.StruckOffProbationary);
-        tally.Set(OfProbationers, probationers, unit.Knows(probationers));
+        tally.Set(OfProbationers, probationers, unit.IsCountKnown(probationers));
     }
 }

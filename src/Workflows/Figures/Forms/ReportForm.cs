@@ -39,7 +39,7 @@ public sealed record FormLook(
 )
 {
     /// <summary>Returns the suffixes of the shown figure ids that have this prefix.</summary>
-    internal IEnumerable<string> EndsOf(string prefix) =>
+    internal IEnumerable<string> SuffixesOf(string prefix) =>
         Shown
             .Where(id => id.StartsWith(prefix, StringComparison.Ordinal))
             .Select(id => id[prefix.Length..])

@@ -37,7 +37,7 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
         }
         yield return new(Badges, new("Tặng Huy hiệu Đảng", "Party badges")) { Mark = "3" };
         foreach (
-            var years in look.EndsOf(Badges + ".")
+            var years in look.SuffixesOf(Badges + ".")
                 .OrderBy(years => years.Length)
                 .ThenBy(years => years, StringComparer.Ordinal)
         )
@@ -71,6 +71,6 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
             if (figure.StartsWith(Badges + ".", StringComparison.Ordinal))
                 Set(figure, count);
 
-        void Set(string figure, long count) => tally.Set(figure, count, unit.Knows(count));
+        void Set(string figure, long count) => tally.Set(figure, count, unit.IsCountKnown(count));
     }
 }

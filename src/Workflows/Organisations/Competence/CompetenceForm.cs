@@ -301,7 +301,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         CompetentParty[] parties = [.. typed.Rows(Parties).Select(Party)];
         if (parties.Length == 0)
             throw typed.ErrorAt(Parties, "Đề nghị chọn tập thể quyết định.", "Choose the body that decides.");
-        if (CompetenceRow.Undecided(parties) is { } undecidedGrade)
+        if (CompetenceRow.GradeWithoutDecider(parties) is { } undecidedGrade)
             throw typed.ErrorAt(
                 Parties,
                 undecidedGrade.Length == 0

@@ -82,7 +82,7 @@ internal sealed class CompetenceKind : OwnKind
             if (
                 row.Bodies is { } bodies
                 && bodies.All(body => body.May is not null)
-                && CompetenceRow.Undecided(bodies) is { } undecidedGrade
+                && CompetenceRow.GradeWithoutDecider(bodies) is { } undecidedGrade
             )
             {
                 if (undecidedGrade.Length == 0)

@@ -57,7 +57,7 @@ internal sealed record CompetenceRow(
     private string? UndecidedFault =>
         Bodies is null
             ? null
-            : Undecided(Bodies) switch
+            : GradeWithoutDecider(Bodies) switch
             {
                 null => null,
                 "" => "nobody may decide",
@@ -70,7 +70,7 @@ internal sealed record CompetenceRow(
     [JsonIgnore]
     public IEnumerable<CompetentParty> Named => Bodies ?? new[] { Proposer, Decider }.OfType<CompetentParty>();
 
-    public bool Holds(string matter, DateOnly on) => Matters.Contains(matter) && !(on < From) && !(on > To);
+    public bool AppliesTo(string matter, DateOnly on) => Matters.Contains(matter) && !(on < From) && !(on > To);
 
     public string? Fault(IReadOnlyCollection<Matter> matters, Bodies bodies)
     {
@@ -99,7 +99,7 @@ internal sealed record CompetenceRow(
     /// Returns a grade that no body may decide, so that its case would wait forever. Returns an empty string if no body may decide
     /// anything, and null if there is no such problem.
     /// </summary>
-    public static string? Undecided(IReadOnlyCollection<CompetentParty> bodies) =>
+    public static string? GradeWithoutDecider(IReadOnlyCollection<CompetentParty> bodies) =>
         !bodies.Any(body => body.May!.WithAll == Power.Decide || body.May.ByGrade.ContainsValue(Power.Decide))
             ? ""
             : bodies

@@ -67,7 +67,7 @@ public sealed class CompetenceTable
                         (
                             From: day,
                             To: at + 1 < days.Length ? days[at + 1].AddDays(-1) : (DateOnly?)null,
-                            Rows: rows.Where(row => row.Holds(matter, day))
+                            Rows: rows.Where(row => row.AppliesTo(matter, day))
                                 .Select(row => row with { Matters = [matter], To = null })
                                 .ToImmutableArray()
                         )
@@ -157,7 +157,7 @@ public sealed class CompetenceTable
         OrganisationDirectory directory,
         Func<string, bool> isTarget
     ) =>
-        RowsOf(matter, on).Any(row => row.Refused is not null && row.Holds(matter, on))
+        RowsOf(matter, on).Any(row => row.Refused is not null && row.AppliesTo(matter, on))
         && FindRow(matter, cell, on, directory, isTarget, null)?.Refused is { } refused
             ? new(refused.Vi, refused.En)
             : null;
@@ -174,7 +174,7 @@ public sealed class CompetenceTable
                     : [.. file.Rows, .. overridesByNumber.Values.SelectMany(entry => entry.Rows)]
             )
                 .Where(row =>
-                    row.Refused is null && (on is { } day ? row.Holds(matter, day) : row.Matters.Contains(matter))
+                    row.Refused is null && (on is { } day ? row.AppliesTo(matter, day) : row.Matters.Contains(matter))
                 )
                 .Select(row => new CompetentParties(
                     [
@@ -212,7 +212,7 @@ public sealed class CompetenceTable
     ) =>
         RowsOf(matter, on)
             .FirstOrDefault(row =>
-                row.Holds(matter, on)
+                row.AppliesTo(matter, on)
                 && row.When.All(condition =>
                     condition.Holds(At(condition.Of, cell, on, directory), on, directory, isTarget, termOf)
                 )

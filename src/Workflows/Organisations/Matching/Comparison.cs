@@ -182,8 +182,8 @@ public static class Comparison
             )
         )
             return new(
-                $"Trong sổ là “{MemberStates.OpenLabelOf(record.State).Vi}”, tệp ghi “{MemberStates.NameOf(updated.State)}”.",
-                $"The register says “{MemberStates.OpenLabelOf(record.State).En}”, but the file says "
+                $"Trong sổ là “{MemberStates.UnrestrictedLabelOf(record.State).Vi}”, tệp ghi “{MemberStates.NameOf(updated.State)}”.",
+                $"The register says “{MemberStates.UnrestrictedLabelOf(record.State).En}”, but the file says "
                     + $"“{MemberStates.LabelOf(updated.State).En}”."
             );
         if (record.Name != updated.Name)

@@ -67,7 +67,7 @@ public sealed record Marked(
     public override string? MayApply(MemberRecord record) =>
         MemberMark.Find(Mark) is null
             ? $"Không có tình trạng “{Mark}”."
-            : Unless(record.IsMember, record, "ghi tình trạng kèm theo");
+            : RefuseUnless(record.IsMember, record, "ghi tình trạng kèm theo");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         MemberMark.Find(Mark)!.Set(record, true) with
@@ -82,7 +82,7 @@ public sealed record Unmarked([property: JsonRequired] string Mark, [property: J
     public override string? MayApply(MemberRecord record) =>
         MemberMark.Find(Mark) is null
             ? $"Không có tình trạng “{Mark}”."
-            : Unless(record.IsMember, record, "bỏ tình trạng kèm theo");
+            : RefuseUnless(record.IsMember, record, "bỏ tình trạng kèm theo");
 
     private protected override MemberRecord Changed(MemberRecord record) =>
         MemberMark.Find(Mark)!.Set(record, false) with
@@ -134,7 +134,7 @@ public sealed record MovedIn(
     public override int Headcount => 1;
 
     public override string? MayApply(MemberRecord record) =>
-        Unless(
+        RefuseUnless(
             record.State == MemberStates.Elsewhere
                 || JoinDate is not null && record.State is MemberStates.Sympathiser or MemberStates.Out,
             record,
@@ -171,7 +171,7 @@ public sealed record MembershipRestored([property: JsonRequired] DateOnly From, 
     public override int Headcount => 1;
 
     public override string? MayApply(MemberRecord record) =>
-        Unless(
+        RefuseUnless(
             MemberStates.HasEnded(record.State) && record.State != MemberStates.Deceased,
             record,
             "khôi phục đảng tịch"

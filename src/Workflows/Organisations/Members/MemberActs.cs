@@ -71,7 +71,7 @@ public static class MemberActs
         var after = MemberTimeline.Of([.. facts.History, .. decision.Added], facts.Now);
         if (after.FaultSince(before, facts.Directory) is { } fault)
             return MemberDecision.Refuse(Refusal.At(act.Since is null ? "cell" : "from", "invalid", fault));
-        var seats = MemberSeats.Following(act.Person, before, after, facts.Directory);
+        var seats = MemberSeats.ChangedSeats(act.Person, before, after, facts.Directory);
         return decision with
         {
             Seats = seats,
@@ -565,21 +565,18 @@ public static class MemberActs
         );
 
     internal static Refusal FutureDate(string path, DateOnly day) =>
-        Refusal.At(
+        Refusal.Invalid(
             path,
-            "invalid",
-            new(
-                $"Ngày {day.Print()} chưa đến; đề nghị ghi khi đến ngày.",
-                $"{day.Print()} is in the future. Record the change on or after that date."
-            )
+            $"Ngày {day.Print()} chưa đến; đề nghị ghi khi đến ngày.",
+            $"{day.Print()} is in the future. Record the change on or after that date."
         );
 
     private static Refusal WrongState(MemberRecord record) =>
         new(
             "wrong-state",
-            $"{record.Name} đang là “{MemberStates.OpenLabelOf(record.State).Vi}” nên không ghi được việc này.",
+            $"{record.Name} đang là “{MemberStates.UnrestrictedLabelOf(record.State).Vi}” nên không ghi được việc này.",
             $"This cannot be recorded, because {record.Name} has the status "
-                + $"“{MemberStates.OpenLabelOf(record.State).En}”."
+                + $"“{MemberStates.UnrestrictedLabelOf(record.State).En}”."
         );
 
     private static readonly Refusal Unknown = new(

@@ -107,7 +107,7 @@ public static class MemberAmendments
             }
         );
         var posts = PostsEndedBefore(day, member.Id, at: null, facts);
-        var name = MemberStates.OpenLabelOf(ended.State);
+        var name = MemberStates.UnrestrictedLabelOf(ended.State);
         if (correctedDate is not { } date)
             return BuildDecision(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
         if (MemberActs.FaultOfEndDay(after, date, facts.Directory) is { } fault)

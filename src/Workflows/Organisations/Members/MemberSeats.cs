@@ -4,7 +4,7 @@ namespace Procedures.Organisations;
 internal static class MemberSeats
 {
     /// <summary>Returns the person's seats that a change of the history affects, with their new dates.</summary>
-    public static ImmutableArray<BodyMember> Following(
+    public static ImmutableArray<BodyMember> ChangedSeats(
         PersonId person,
         MemberTimeline before,
         MemberTimeline after,

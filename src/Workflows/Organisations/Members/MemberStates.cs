@@ -67,7 +67,7 @@ public static class MemberStates
         state == Expelled && told == SanctionsTold.Nothing ? Out : state;
 
     /// <summary>Returns a name of the state that any reader may see, for use in refusals.</summary>
-    internal static Text OpenLabelOf(string state) => LabelOf(ToldAs(state, SanctionsTold.Nothing));
+    internal static Text UnrestrictedLabelOf(string state) => LabelOf(ToldAs(state, SanctionsTold.Nothing));
 
     /// <summary>Members who are counted in their cell's headcount.</summary>
     public static bool IsMember(string state) => state is Probationary or Official;

@@ -15,7 +15,7 @@ internal sealed class BodiesKind : OwnKind
         Committee = "committee",
         Retired = "retired";
 
-    public override string Id => PostBook.BodiesOf;
+    public override string Id => PostBook.BodyKindId;
     public override Text Name => new("Tập thể", "Bodies");
     public override Text? New => new("Thêm tập thể", "Add a body");
     public override bool HasBasis => false;

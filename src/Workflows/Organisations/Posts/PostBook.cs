@@ -8,8 +8,8 @@ namespace Procedures.Organisations;
 public sealed class PostBook
 {
     /// <summary>The ids of these two kinds of content in the office's overrides.</summary>
-    internal const string Posts = "post",
-        BodiesOf = "body";
+    internal const string PostKindId = "post",
+        BodyKindId = "body";
 
     private static readonly JsonSerializerOptions Json = new(RuleJson.Strict)
     {
@@ -67,8 +67,8 @@ public sealed class PostBook
     public PostBook Over(OwnLayer layer)
     {
         return With(
-            Last<PostKind>(Posts, kind => kind with { Retired = true }, Roles.IsKnown),
-            Last<BodyKind>(BodiesOf, kind => kind with { Retired = true }, Bodies.IsKnown)
+            Last<PostKind>(PostKindId, kind => kind with { Retired = true }, Roles.IsKnown),
+            Last<BodyKind>(BodyKindId, kind => kind with { Retired = true }, Bodies.IsKnown)
         );
 
         T[] Last<T>(string kind, Func<T, T> retired, Func<string, bool> isShipped)

@@ -43,7 +43,7 @@ public sealed record PostKind(
 /// A right that comes with a post, besides the work that procedures give it. Every holder may read the ordinary cases of their organisation
 /// and below.
 /// </summary>
-[JsonConverter(typeof(NamesOnly<PostRight>))]
+[JsonConverter(typeof(EnumNameConverter<PostRight>))]
 public enum PostRight
 {
     /// <summary>

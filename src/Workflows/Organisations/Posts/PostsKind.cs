@@ -19,7 +19,7 @@ internal sealed class PostsKind : OwnKind
         May = "may",
         Retired = "retired";
 
-    public override string Id => PostBook.Posts;
+    public override string Id => PostBook.PostKindId;
     public override Text Name => new("Chức danh", "Posts");
     public override Text? New => new("Thêm chức danh", "Add a post");
     public override bool HasBasis => false;

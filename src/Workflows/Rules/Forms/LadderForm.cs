@@ -40,7 +40,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                         Whole = true,
                         Min = 1,
                         Max = 366,
-                        RequiredWhen = With("when", Before, After, Month),
+                        RequiredWhen = WhenChosen("when", Before, After, Month),
                         Help = new("Để trống khi nhắc đúng ngày đến hạn.", "Leave empty to send it on the due date."),
                     },
                     new("unit", FieldType.Choice, new("Tính bằng", "Unit"))
@@ -83,7 +83,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
         [
             .. new[] { "handler", "head", Roles.Helper }.Select(who => new FieldOption(
                 who,
-                RuleWords.Who(who, context.Roles)
+                RuleWords.RecipientLabel(who, context.Roles)
             )),
             .. RuleWords.Posts(
                 context,

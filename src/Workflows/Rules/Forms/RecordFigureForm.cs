@@ -131,7 +131,7 @@ internal static class RecordFigureForm
     private static Field OnlyFor(this Field field, params RecordMeasure[] measures) =>
         field with
         {
-            ShownWhen = RuleForm.With("measure", [.. measures.Select(measure => $"{measure}")]),
+            ShownWhen = RuleForm.WhenChosen("measure", [.. measures.Select(measure => $"{measure}")]),
             Help = new(
                 $"Chỉ ghi khi tính: {string.Join("; ", measures.Select(NameOf))}.",
                 $"Only for: {string.Join("; ", measures.Select(measure => NameOf(measure).En))}."

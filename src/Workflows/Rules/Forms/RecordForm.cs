@@ -77,7 +77,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             },
             new("options", FieldType.Choice, new("Danh mục", "List"))
             {
-                ShownWhen = With("type", RecordField.Choice),
+                ShownWhen = WhenChosen("type", RecordField.Choice),
                 Help = new("Chỉ ghi với kiểu “Chọn trong danh mục”.", "Only for “Single choice” fields."),
                 Required = true,
                 Options = [.. context.RulesOf<GradesRule>(), .. context.RulesOf<ListRule>()],

@@ -19,7 +19,7 @@ internal abstract class RuleForm
     public abstract RuleContent Read(RuleInput typed, RuleContent? current);
 
     /// <summary>Builds a condition that holds when another field has one of the given choices.</summary>
-    internal static Condition With(string field, params string[] chosen) =>
+    internal static Condition WhenChosen(string field, params string[] chosen) =>
         new Compare(new PathTerm(field), Operator.In, new LiteralTerm(JsonSerializer.SerializeToElement(chosen)));
 
     private protected static Field Whole(string id, Text label, int min = 1) =>

@@ -141,7 +141,7 @@ internal static class RuleWords
                 .Concat(current.OfType<string>())
                 .Distinct()
                 .Order(StringComparer.Ordinal)
-                .Select(who => new FieldOption(who, Who(who, context.Roles))),
+                .Select(who => new FieldOption(who, RecipientLabel(who, context.Roles))),
         ];
 
     private static readonly string[] Usual =
@@ -152,7 +152,7 @@ internal static class RuleWords
     ];
 
     /// <summary>"handler", "organisation-officer@above" in words.</summary>
-    public static Text Who(string who, Roles roles) =>
+    public static Text RecipientLabel(string who, Roles roles) =>
         who.Split('@') switch
         {
             ["handler"] => new("Người đang xử lý", "Assignee"),

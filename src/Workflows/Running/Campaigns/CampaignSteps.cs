@@ -69,7 +69,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
 
     /// <summary>Ends the consultation after its answers were processed. Whoever has not answered is no longer asked.</summary>
     /// <param name="token">the token of the step that has just been completed</param>
-    internal void StopAsking(Token token)
+    internal void EndConsultationBefore(Token token)
     {
         if (
             token.From is { } before
@@ -146,12 +146,15 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             || Value.From(launch.Given[path]).Day is not { } from
         )
             return Decision.Refuse(
-                Refusal.At("milestone", "invalid", new("Đề nghị chọn một mốc của đợt.", "Choose a campaign milestone."))
+                Refusal.Invalid("milestone", "Đề nghị chọn một mốc của đợt.", "Choose a campaign milestone.")
             );
         if (from == move.To)
             return Accept(Nothing);
         var moved = launch with { Given = launch.Given.SetItem(path, JsonSerializer.SerializeToElement(move.To)) };
-        if (Launch.CheckOrder([.. Launch.Days(campaign, Facts, new GivenValues(Values(), moved.Given))]) is { } refusal)
+        if (
+            Launch.CheckOrder([.. Launch.DueDates(campaign, Facts, new GivenValues(Values(), moved.Given))]) is
+            { } refusal
+        )
             return Decision.Refuse(Refusal.At("to", refusal.Code, refusal.Sentence));
         Emit(new MilestoneMoved(move.Step, milestone.Id, milestone.Label, from, move.To, move.Reason, moved));
         return Accept(Nothing);

@@ -15,7 +15,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         if (State.Status == CaseStatus.Suspended && !deadline.ComesInRest)
             return Accept(Nothing);
         if (deadline.Reminder is not null)
-            Run.Reminders.SendReminder(deadline);
+            Run.Reminders.Fire(deadline);
         else if (deadline.IsWait)
             EndWaitIfDue(deadline);
         else
@@ -38,7 +38,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         if (Run.Events.Count > 0 || scheduled.Next == deadline.Next)
             return;
         Emit(new DeadlineChanged(scheduled, "kept", null));
-        Run.TakingBack.KeepTakeBack();
+        Run.TakingBack.PreserveUndo();
     }
 
     /// <summary>Ends a deadline that needs a value which cannot be computed, and parks its token for an administrator.</summary>

@@ -197,7 +197,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         Emit(new CaseReopened(new KeptCorrections(Facts.History(), missed).ApplyTo(Facts.StateBefore(missed))));
         RefuseUnless(
             Run.Rights.IsHandler()
-                || State.WorkItems.Values.Any(item => Run.Rights.IsOnBehalf(Definition.Step(item.Step))),
+                || State.WorkItems.Values.Any(item => Run.Rights.MayActOnBehalf(Definition.Step(item.Step))),
             Refusal.NotAllowed
         );
         Run.Disturbances.FollowCalendar("Nhập sau");

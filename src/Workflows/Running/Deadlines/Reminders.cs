@@ -84,7 +84,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
             )
         );
 
-    internal void SendReminder(Deadline timer)
+    internal void Fire(Deadline timer)
     {
         if (Now < timer.Next)
             return;

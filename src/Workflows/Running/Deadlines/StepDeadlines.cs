@@ -192,7 +192,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     internal Decision Recount(RecountDeadlines recount)
     {
         Run.Disturbances.FollowCalendar(recount.Reason);
-        Run.TakingBack.KeepTakeBack();
+        Run.TakingBack.PreserveUndo();
         return Accept(Nothing);
     }
 
@@ -228,7 +228,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         }
         Run.ComputedDates.FollowCalendar(reason);
 
-        static bool IsProvisional(Deadline deadline) => DeadlineExplanation.SaysProvisional(deadline.Explanation);
+        static bool IsProvisional(Deadline deadline) => DeadlineExplanation.MentionsProvisional(deadline.Explanation);
     }
 
     /// <summary>Treats work that somebody else has reopened as newly arrived, so that a passed internal deadline gets a new date.</summary>

@@ -12,13 +12,10 @@ internal sealed class ScanFiles(Run run) : RunPart(run)
             scans.Files is { IsDefaultOrEmpty: false, Length: <= MaxScans } files
                 && files.Distinct().Count() == files.Length
                 && files.All(Facts.FileExists),
-            Refusal.At(
+            Refusal.Invalid(
                 "files",
-                "invalid",
-                new(
-                    $"Đề nghị chọn ảnh hoặc bản quét, nhiều nhất {MaxScans} tệp một lần.",
-                    $"Choose up to {MaxScans} photos or scans at a time."
-                )
+                $"Đề nghị chọn ảnh hoặc bản quét, nhiều nhất {MaxScans} tệp một lần.",
+                $"Choose up to {MaxScans} photos or scans at a time."
             )
         );
         Emit(new PaperScanned(scans.Line, scans.Files));
@@ -29,16 +26,9 @@ internal sealed class ScanFiles(Run run) : RunPart(run)
     {
         RefuseUnless(
             !string.IsNullOrWhiteSpace(scan.Reason),
-            Refusal.At(
-                "reason",
-                "invalid",
-                new("Đề nghị ghi rõ lý do bỏ ảnh này.", "Enter a reason for removing this photo.")
-            )
+            Refusal.Invalid("reason", "Đề nghị ghi rõ lý do bỏ ảnh này.", "Enter a reason for removing this photo.")
         );
-        RefuseUnless(
-            Facts.FileExists(scan.File),
-            Refusal.At("file", "invalid", new("Không có ảnh này.", "Photo not found."))
-        );
+        RefuseUnless(Facts.FileExists(scan.File), Refusal.Invalid("file", "Không có ảnh này.", "Photo not found."));
         Emit(new ScanTakenOff(scan.Line, scan.File, scan.Reason.Trim()));
         return Accept(Nothing);
     }

@@ -215,7 +215,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     /// <summary>
     /// Removes recipients without access from an email. A reminder that has no recipient left goes to the step's handlers.
     /// </summary>
-    internal CaseEvent WithinCircle(CaseEvent @event) =>
+    internal CaseEvent RestrictRecipients(CaseEvent @event) =>
         @event switch
         {
             Reminded reminded => reminded with

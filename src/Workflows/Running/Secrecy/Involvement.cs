@@ -13,7 +13,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
     /// <summary>The id of the rule that says for how long such a head is admitted.</summary>
     internal const string HeadAccessRule = "circle.head";
 
-    internal Decision Ask(AskToKnow ask)
+    internal Decision RequestAccess(AskToKnow ask)
     {
         var post =
             By.Person is { } actor && State is { Circle: not null, IsClosed: false } && !Excluded.Contains(actor)

@@ -41,7 +41,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     internal Decision PlaceAtSitting(PlaceAtSitting place)
     {
         var item = Run.WorkItems.Require(place.WorkItem);
-        Run.Rights.RightTo(item, Definition.Step(item.Step));
+        Run.Rights.RequireRightTo(item, Definition.Step(item.Step));
         if (SittingOf(place.Sitting) is not { TakesItems: true } sitting)
             return Decision.Refuse(Sitting.AgendaClosed);
         RefuseUnless(
@@ -65,7 +65,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     private bool MayEditAgenda(Sitting sitting) =>
         State.WorkItems.Values.Any(item =>
             item.Assignees.Any(assignee => assignee.Person == By.Person)
-            || Run.Rights.IsOnBehalf(Definition.Step(item.Step))
+            || Run.Rights.MayActOnBehalf(Definition.Step(item.Step))
         ) || Run.Routing.Assignees(sitting.Step.Who).Any(assignee => assignee.Person == By.Person);
 
     /// <summary>Requires and returns the reason for adding an item; null if nobody is invited yet, so that no reason is needed.</summary>

@@ -89,7 +89,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     }
 
     /// <summary>Prefills a restricted vote with what its sitting has recorded so far. Such a vote is entered on its own page.</summary>
-    internal void TakeOverSitting(JsonObject start, StepContext context)
+    internal void PrefillFromSitting(JsonObject start, StepContext context)
     {
         if (
             context.Item!.Sitting is not { } link

@@ -101,7 +101,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         RefuseUnless(!onPaper || round.IsKeptBy(By.Person) && !hasAnsweredDirectly, Refusal.NotYours);
         RefuseUnless(
             answer.Answer is WrittenRound.Agree or WrittenRound.Disagree or WrittenRound.Discuss,
-            Refusal.At("answer", "invalid", new("Đề nghị chọn một ý kiến.", "Choose an answer."))
+            Refusal.Invalid("answer", "Đề nghị chọn một ý kiến.", "Choose an answer.")
         );
 
         if (answer.Answer == WrittenRound.Discuss)

@@ -32,7 +32,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
         Emit(MessageOf(item.Id, step.Id, step.Sending) with { AwaitsAnswer = true, Due = AnswerDue(item) });
     }
 
-    internal Decision TakeAnswer(AnswerFromSystem answer)
+    internal Decision ReceiveAnswer(AnswerFromSystem answer)
     {
         if (
             State.WorkItems.GetValueOrDefault(answer.WorkItem) is not { } item

@@ -63,7 +63,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             && State.Dossier.Keys.SequenceEqual(Run.Before!.Dossier.Keys)
             && State.Class == Run.Before.Class
         )
-            Run.TakingBack.KeepTakeBack();
+            Run.TakingBack.PreserveUndo();
         return Accept(Nothing);
     }
 
@@ -123,7 +123,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 deadlinesBefore[deadline.Id].Due,
                 Facts.NoticeReaders(entry)
             );
-        Run.TakingBack.KeepTakeBack();
+        Run.TakingBack.PreserveUndo();
         return Accept(Nothing);
     }
 

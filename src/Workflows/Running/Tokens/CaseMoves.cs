@@ -68,7 +68,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
     internal OrganisationId? MovesTo { get; private set; }
 
     /// <summary>Sets the target cell for a form that is only displayed.</summary>
-    internal void Consider(OrganisationId? cell) => MovesTo = cell;
+    internal void PreviewTarget(OrganisationId? cell) => MovesTo = cell;
 
     /// <summary>Whether the case's organisation and the other one are today below the same committee directly under the province.</summary>
     internal bool IsInSameCommune(OrganisationId other) =>

@@ -119,11 +119,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             var named = check.In(every, open.Period);
             RefuseUnless(
                 named is not null,
-                Refusal.At(
-                    "period",
-                    "invalid",
-                    new($"Không có kỳ “{open.Period}”.", $"There is no period “{open.Period}”.")
-                )
+                Refusal.Invalid("period", $"Không có kỳ “{open.Period}”.", $"There is no period “{open.Period}”.")
             );
             return named;
         }

@@ -189,7 +189,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
 
     internal OfferedInterrupt Offer(InterruptCommand command)
     {
-        Run.Moves.Consider(
+        Run.Moves.PreviewTarget(
             command is MoveCase { Organisation: var to } && Facts.Organisations.Find(to) is not null ? to : null
         );
         if (FindMatching(command) is not { } interrupt)

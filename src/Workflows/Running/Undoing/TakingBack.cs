@@ -19,7 +19,7 @@ internal sealed class TakingBack(Run run) : RunPart(run)
     /// <summary>
     /// Lets the author still take back the last completion, if this entry has changed only assignees, due dates or the version.
     /// </summary>
-    internal void KeepTakeBack()
+    internal void PreserveUndo()
     {
         var isRoutine = Run.Events.All(@event =>
             @event

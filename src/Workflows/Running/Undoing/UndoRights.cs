@@ -66,7 +66,7 @@ public sealed class UndoRights(
     {
         var isReopenable = definition.Nodes.GetValueOrDefault(step) is HumanStep { Campaign: null };
         if (!isReopenable || @case.Visits.GetValueOrDefault(step) is not { Lapsed: false, Number: > 1 } visit)
-            return Refusal.At("step", "invalid", new("Đề nghị chọn một bước đã làm xong.", "Choose a completed step."));
+            return Refusal.Invalid("step", "Đề nghị chọn một bước đã làm xong.", "Choose a completed step.");
         if (person == @case.Subject.Person || !Oversees(visit.Number, fromAbove: true, knowsSecrets: IsSecret(step)))
             return new(
                 Refusal.NotAllowed.Code,

@@ -9,7 +9,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
     internal Decision Claim(Claim claim)
     {
         var item = Run.WorkItems.Require(claim.WorkItem);
-        Run.Rights.RightTo(item, Definition.Step(item.Step));
+        Run.Rights.RequireRightTo(item, Definition.Step(item.Step));
         if (item.ClaimedBy != By.Person)
             Emit(Assigned(item.Id, "claimed", item.Assignees, By.Person, item.DelegatedBy, null));
         return Accept(Nothing);
@@ -55,7 +55,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
     internal Decision DelegateTask(Delegate delegation)
     {
         var item = Run.WorkItems.Require(delegation.WorkItem);
-        Run.Rights.RightTo(item, Definition.Step(item.Step));
+        Run.Rights.RequireRightTo(item, Definition.Step(item.Step));
         RequireReason(delegation.Reason);
         Emit(
             Assigned(
@@ -138,7 +138,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
     {
         RefuseUnless(
             !string.IsNullOrWhiteSpace(comment.Text),
-            Refusal.At("text", "invalid", new("Đề nghị viết ý kiến.", "Enter a comment."))
+            Refusal.Invalid("text", "Đề nghị viết ý kiến.", "Enter a comment.")
         );
         Emit(new CommentAdded(comment.Text.Trim()));
         return Accept(Nothing);

@@ -13,7 +13,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         var step = Definition.Step(item.Step);
         if (done.Sitting is { } call)
             return Run.SittingVotes.VoteAtSitting(item, step, done, call);
-        var how = Run.Rights.RightTo(item, step);
+        var how = Run.Rights.RequireRightTo(item, step);
 
         return item.Pending is { } pending
             ? Run.Confirmations.Confirm(item, step, pending, done, how)
@@ -60,7 +60,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         var outcome = settled is null ? context.Chosen : OutcomeOf(context, settled);
         if (outcome is not null && settled is not { TookPlace: false })
         {
-            Run.FormChecks.CheckPapers(currentStep, outcome, done, data, errors);
+            Run.FormChecks.CheckOutcomeRequirements(currentStep, outcome, done, data, errors);
             // a meeting or a step in parts may yet turn out not to take place, or not to end
             if (isFormValid || settled is not null || step is { Parts.IsEmpty: true, IsMeeting: false })
                 Run.FormChecks.Check(
@@ -178,7 +178,7 @@ internal sealed class Completion(Run run) : RunPart(run)
             return;
         }
 
-        Run.Campaigns.StopAsking(token);
+        Run.Campaigns.EndConsultationBefore(token);
         Run.Circle.Disclose(step.Id, outcome.Id);
         Run.Spans.EndAt(step.Id, on, reason, outcome.Id);
         var values = Values(step, data, outcome.Id);
@@ -293,7 +293,7 @@ internal sealed class Completion(Run run) : RunPart(run)
     {
         var item = Run.WorkItems.Require(@void.WorkItem);
         var step = Definition.Step(item.Step);
-        Run.Rights.RightTo(item, step);
+        Run.Rights.RequireRightTo(item, step);
         RequireReason(@void.Reason);
         var part = State.PartsOf(step.Id).FirstOrDefault(part => part.Number == @void.Entry && part.Voided is null);
         RefuseUnless(

@@ -87,7 +87,13 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     /// Checks what is required besides the fields: the comment, the return target and the dossier. These errors are
     /// reported together with those of the fields.
     /// </summary>
-    internal void CheckPapers(HumanStep step, Outcome outcome, CompleteWorkItem done, JsonElement data, Errors errors)
+    internal void CheckOutcomeRequirements(
+        HumanStep step,
+        Outcome outcome,
+        CompleteWorkItem done,
+        JsonElement data,
+        Errors errors
+    )
     {
         var values = Values(step, data, outcome.Id);
         if (outcome.CommentRequired && string.IsNullOrWhiteSpace(done.Comment))

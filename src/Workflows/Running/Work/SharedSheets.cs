@@ -55,7 +55,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
     {
         var item = Run.WorkItems.Require(put.WorkItem);
         RefuseUnless(put.Version is null || put.Version == item.Version, Refusal.StaleVersion);
-        Run.Rights.RightTo(item, Definition.Step(item.Step));
+        Run.Rights.RequireRightTo(item, Definition.Step(item.Step));
         RefuseUnless(item.Together is not null, NotOnASheet);
         CheckPutOff(item, put.Reason, put.NewDate);
         Emit(new SheetRowMoved(item.Id, item.Step, item.Together! with { PutOff = put.NewDate }, put.Reason.Trim()));

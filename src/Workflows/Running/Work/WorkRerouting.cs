@@ -19,7 +19,7 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
         if (reroute.Moved && Run.Moves.NewCellOfSubject() is { } cell && Run.Moves.TryFollowTo(cell, reroute.Reason))
             return Accept(Nothing);
         Run.Disturbances.FollowPeople(reroute.Reason);
-        Run.TakingBack.KeepTakeBack();
+        Run.TakingBack.PreserveUndo();
         return Accept(Nothing);
     }
 

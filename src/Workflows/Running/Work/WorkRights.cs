@@ -34,7 +34,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
         };
 
     /// <summary>Returns the right through which the actor acts on a work item. Refuses if there is none.</summary>
-    internal string RightTo(WorkItem item, HumanStep step)
+    internal string RequireRightTo(WorkItem item, HumanStep step)
     {
         RefuseUnless(item.InWriting is null, WrittenRounds.BeingAsked);
         RefuseUnless(By.Person is null || By.Person != Concerned || step.IsForConcerned, Refusal.PersonConcerned);
@@ -44,13 +44,13 @@ internal sealed class WorkRights(Run run) : RunPart(run)
             return assignee.How;
         }
         // A second person who confirms a vote has an account, so nobody confirms on that person's behalf.
-        RefuseUnless(item.Pending is null && IsOnBehalf(step), Refusal.NotYours);
+        RefuseUnless(item.Pending is null && MayActOnBehalf(step), Refusal.NotYours);
         RefuseUnless(item.ClaimedBy is null || item.ClaimedBy == By.Person, Refusal.ClaimedByAnother(item));
         return Holder.OnBehalf;
     }
 
     /// <summary>The organisation officer of the grassroots organisation may enter any step of a cell on behalf of people without an account.</summary>
-    internal bool IsOnBehalf(HumanStep step) =>
+    internal bool MayActOnBehalf(HumanStep step) =>
         State.Circle is null
         && By.Person is { } person
         && step.Who.Any(who => who.Of == "cell" || who.Person is not null)

@@ -363,7 +363,7 @@ internal static class ConsultationKind
                 StepInput.Text("Vi", InputEditor.Text, "Cách phổ biến", "In Vietnamese", "", ""),
                 StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", "")
             ),
-            .. StepKind.Human.Where(input =>
+            .. StepKind.HumanInputs.Where(input =>
                 input.Name
                     is "Who"
                         or "Instructions"
@@ -374,7 +374,7 @@ internal static class ConsultationKind
                         or "Neutral"
                         or "Effects"
             ),
-            StepKind.DrawnOutcomes,
+            StepKind.OutcomesInput,
         ],
     };
 

@@ -150,7 +150,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             throw new RefusedException(
                 CampaignRefusals.LaunchedTwice(launched.Name, before.OpenedOn ?? before.EventDate)
             );
-        if (Launch.CheckOrder([.. Launch.Days(Opened, context.Facts, context.Values)]) is { } refusal)
+        if (Launch.CheckOrder([.. Launch.DueDates(Opened, context.Facts, context.Values)]) is { } refusal)
             throw new RefusedException(refusal);
         return errors.IsEmpty
             ? Settled.Then(
@@ -608,8 +608,8 @@ internal static class SubCasesKind
                 "Kết thúc dù còn hồ sơ chưa xong",
                 "Ends on this date even if cases are still open"
             ),
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
             StepInput.NamedList(
                 "Structure",
                 "Cơ cấu",

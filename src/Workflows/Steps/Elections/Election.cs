@@ -91,7 +91,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
         context.Values.At($"{Meeting}.meetingDate").Day ?? context.On;
 
     internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
-        Work(context).Sheet(context.Step.Fields);
+        Work(context).CurrentFields(context.Step.Fields);
 
     internal override JsonObject Prefill(StepContext context) => Work(context).Prefill();
 
@@ -134,7 +134,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 internal interface IElectionWork
 {
     /// <summary>Returns the fields that the form shows now.</summary>
-    ImmutableArray<Field> Sheet(ImmutableArray<Field> fields);
+    ImmutableArray<Field> CurrentFields(ImmutableArray<Field> fields);
     JsonObject Prefill();
     JsonObject Example();
     OfferedSheet Offer();
@@ -285,8 +285,8 @@ internal static class ElectionKind
                 "Mã quy định; để trống: đại hội quyết định",
                 "A rule id; default: the meeting decides"
             ),
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
         ],
     };
 

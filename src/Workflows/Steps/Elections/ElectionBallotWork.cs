@@ -34,7 +34,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     private Round CurrentRound => before.Course.Next!;
     private bool IsVoid => ElectionForm.Yes(context.Typed, ElectionFields.Void);
 
-    public ImmutableArray<Field> Sheet(ImmutableArray<Field> fields)
+    public ImmutableArray<Field> CurrentFields(ImmutableArray<Field> fields)
     {
         var lacksQuorum = day.QuorumError() is not null;
         var nextRound = Counted(context.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;

@@ -78,7 +78,7 @@ internal sealed class ElectionListWork : IElectionWork
             "All eligible candidates already hold another post, so this post remains vacant."
         );
 
-    public ImmutableArray<Field> Sheet(ImmutableArray<Field> allFields)
+    public ImmutableArray<Field> CurrentFields(ImmutableArray<Field> allFields)
     {
         if (IsNobodyLeft)
             return [.. allFields.Where(field => field.Id == ElectionFields.MeetingDate)];

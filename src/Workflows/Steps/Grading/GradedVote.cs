@@ -419,8 +419,8 @@ internal static class GradedVoteKind
             Quota.Input,
             VoteInputs.Reroute,
             VoteInputs.SharesMeeting,
-            .. StepKind.Human.Where(input => input.Name != "Question"),
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs.Where(input => input.Name != "Question"),
+            StepKind.OutcomesInput,
         ],
     };
 

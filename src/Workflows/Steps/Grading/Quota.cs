@@ -121,7 +121,7 @@ public sealed record Quota(string Rule, string Grade, Term Group)
             "Không cho vượt khi",
             "Enforce when",
             "Để trống: khi quyết định",
-            "Default: the deciding organisation"
+            "Default: when the grade is decided"
         ),
         StepInput.Text(
             "Points",

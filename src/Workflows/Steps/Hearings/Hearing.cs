@@ -459,8 +459,8 @@ internal static class HearingKind
                 "Mã quy định; giấy mời phải đến tay trước ngày nghe chừng ấy",
                 "A rule id: how long before the hearing an invitation must arrive"
             ),
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
         ],
     };
 

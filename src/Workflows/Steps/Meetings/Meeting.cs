@@ -156,14 +156,14 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var start = IsConvened(context)
             ? MeetingForm.ResultPrefill(this, context)
             : MeetingForm.InvitationPrefill(this, context);
-        return IsSitting ? SittingForm.Start(this, context, start) : start;
+        return IsSitting ? SittingForm.Prefill(this, context, start) : start;
     }
 
-    internal override void TakeOver(JsonObject start, JsonElement meeting)
+    internal override void PrefillFromMeeting(JsonObject start, JsonElement meeting)
     {
-        base.TakeOver(start, meeting);
+        base.PrefillFromMeeting(start, meeting);
         if (meeting.TryGetProperty(MeetingFields.Roll, out var absentees))
-            MeetingForm.TakeOver(start, absentees);
+            MeetingForm.CopyAttendance(start, absentees);
     }
 
     internal override JsonObject Example(StepContext context)
@@ -537,8 +537,8 @@ internal static class MeetingKind
                 "Lấy sẵn nơi họp, chủ trì, thư ký từ việc khác của cùng phiên họp",
                 "Copies the venue, chair and minute-taker from other tasks for the same meeting"
             ),
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
         ],
     };
 

@@ -153,7 +153,7 @@ internal static class MeetingForm
     }
 
     /// <summary>Copies the roll of the same meeting from another case. Members who are not listed there were present.</summary>
-    public static void TakeOver(JsonObject prefill, JsonElement absentees)
+    public static void CopyAttendance(JsonObject prefill, JsonElement absentees)
     {
         if (prefill[MeetingFields.Roll] is not JsonArray roll)
             return;

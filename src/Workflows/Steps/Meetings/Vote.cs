@@ -296,8 +296,8 @@ internal static class VoteKind
                 (VoteSheetFields.MemberCard, new("Giơ tay, giơ thẻ", "Show of hands or cards"))
             ),
             VoteInputs.SharesMeeting,
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
         ],
     };
 

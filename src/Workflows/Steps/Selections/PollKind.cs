@@ -96,8 +96,8 @@ internal static class PollKind
                 "Để trống: hội nghị không có danh sách cố định",
                 "Leave empty for a conference with no fixed membership"
             ),
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
         ],
     };
 

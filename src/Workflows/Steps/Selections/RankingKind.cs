@@ -100,8 +100,8 @@ internal static class RankingKind
                 "Khi xếp hạng lại, người kế tiếp nhận chỗ của họ",
                 "If the ranking is repeated, their places go to the next candidates"
             ),
-            .. StepKind.Human,
-            StepKind.DrawnOutcomes,
+            .. StepKind.HumanInputs,
+            StepKind.OutcomesInput,
         ],
     };
 

@@ -8,7 +8,7 @@ namespace Procedures.Steps;
 internal static class SittingForm
 {
     /// <summary>The invitation and the result start with what the agenda says. Everybody is present until somebody is unticked.</summary>
-    public static JsonObject Start(Meeting meeting, StepContext context, JsonObject ofMeeting)
+    public static JsonObject Prefill(Meeting meeting, StepContext context, JsonObject ofMeeting)
     {
         var agenda = new Sitting(context.Case, meeting).AgendaForm;
         var invitation = context.Finished.LastOrDefault()?.Data ?? MeetingForm.EarlierInvitation(meeting, context);

@@ -47,7 +47,7 @@ internal static class AskSystemKind
         Inputs =
         [
             .. Sending.Inputs,
-            .. StepKind.Human.Where(input =>
+            .. StepKind.HumanInputs.Where(input =>
                 input.Name is "Who" or "Instructions" or "Basis" or "Fields" or "Deadline"
             ),
         ],

@@ -12,7 +12,7 @@ public sealed record ElectedMember(PersonId Member, string Name, int Votes, int 
 public sealed record HeldRound(Round Round, RoundCount Count, int Base, RoundResult? Result, string? Void = null);
 
 /// <summary>The stage of an election, which says what the meeting has to do next.</summary>
-[JsonConverter(typeof(Rules.NamesOnly<ElectionStage>))]
+[JsonConverter(typeof(Rules.EnumNameConverter<ElectionStage>))]
 public enum ElectionStage
 {
     /// <summary>A list has to be made.</summary>

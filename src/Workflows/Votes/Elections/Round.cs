@@ -4,7 +4,7 @@ using Procedures.Rules;
 namespace Procedures.Votes.Elections;
 
 /// <summary>The purpose of a round: the first vote, a vote for the seats that are left, or a vote between tied candidates.</summary>
-[JsonConverter(typeof(NamesOnly<RoundKind>))]
+[JsonConverter(typeof(EnumNameConverter<RoundKind>))]
 public enum RoundKind
 {
     [JsonStringEnumMemberName("first")]

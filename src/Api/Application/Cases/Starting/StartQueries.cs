@@ -25,7 +25,7 @@ public sealed class StartQueries(
     public IEnumerable<Definition> Startable(Viewer viewer)
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        return definitions.Published.Where(definition => Starters.PlacesOf(definition, context).Any());
+        return definitions.Published.Where(definition => StartPermissions.OrganisationsFor(definition, context).Any());
     }
 
     /// <summary>
@@ -50,7 +50,7 @@ public sealed class StartQueries(
             ];
             if (given.Member is not null && !isAboutMember && situations.Length == 0)
                 continue;
-            OrganisationId[] places = [.. Starters.PlacesOf(definition, context, only).Take(2)];
+            OrganisationId[] places = [.. StartPermissions.OrganisationsFor(definition, context, only).Take(2)];
             if (places.Length == 0)
                 continue;
             if (isAboutMember && !await HasEligibleMemberAsync(definition, given, only, context))
@@ -78,7 +78,10 @@ public sealed class StartQueries(
         if (definitions.Latest(procedure) is not { } definition)
             return null;
         var context = views.Context(viewer, language);
-        OrganisationId[] places = [.. Starters.PlacesOf(definition, context, await PlaceOfAsync(viewer, given))];
+        OrganisationId[] places =
+        [
+            .. StartPermissions.OrganisationsFor(definition, context, await PlaceOfAsync(viewer, given)),
+        ];
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct();
         var periods = PeriodsOf(definition, context.Today);
         var form = new StartForm(

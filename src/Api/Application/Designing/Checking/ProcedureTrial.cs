@@ -49,7 +49,11 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             .FirstOrDefault(opened => opened is not null);
         if (rehearsal is null)
             return [NotRehearsed];
-        var gaps = new PaperGaps(definition, office.Press.On(data.Overrides, office.Today), office.Press.Citations);
+        var gaps = new PaperGaps(
+            definition,
+            office.Catalogue.On(data.Overrides, office.Today),
+            office.Catalogue.Citations
+        );
         return from finding in rehearsal.Findings.Concat(gaps.In(rehearsal))
             let severity = finding.Kind == FindingKind.DeadEnd ? Severity.Error : Severity.Warning
             select procedure.File.At(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
@@ -67,7 +71,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         procedure.File.At(
             "$.customProperties.procedure.start",
             Severity.Warning,
-            "Nobody in the sample organisation can open a case, so no test run was made. [rehearsal]"
+            "Nobody in the sample organisation can open a case, so the workflow was not rehearsed. [rehearsal]"
         );
 
     private IEnumerable<FileProblem> Run(ScenarioFile file, ScenarioCase variant, string path)

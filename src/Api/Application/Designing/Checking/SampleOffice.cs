@@ -31,11 +31,11 @@ internal sealed class SampleOffice
             Shipped = shipped,
         };
         this.procedures = procedures;
-        Press = new(shipped);
+        Catalogue = new(shipped);
         Today = today;
     }
 
-    public TemplateCatalogue Press { get; }
+    public TemplateCatalogue Catalogue { get; }
     public DateOnly Today { get; }
 
     public PendingOverrides OverridesIn(Definition definition) => new(definition, data, Today);

@@ -23,7 +23,7 @@ public sealed class Rehearsals(
     private static readonly Refusal HasDeadEnd = new(
         "dead-end",
         "Chạy thử cho thấy hồ sơ sẽ bị tắc, nên chưa công bố được; bản nháp đã lưu.",
-        "A test run showed that a case would get stuck, so the draft was saved but not published."
+        "A rehearsal showed that a case would get stuck, so the draft was saved but not published."
     );
 
     /// <summary>The last draft of each procedure that had no dead end in a place. Publishing need not rehearse it there again.</summary>

@@ -37,13 +37,10 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, SimulatorQueries si
         "Kịch bản đi kèm hệ thống không sửa được. Đề nghị lưu với tên khác.",
         "Built-in scenarios cannot be changed. Save this one under a different name."
     );
-    private static readonly Refusal BadName = Refusal.At(
+    private static readonly Refusal BadName = Refusal.Invalid(
         "name",
-        "invalid",
-        new(
-            "Tên kịch bản dài tối đa 80 ký tự và không có dấu gạch chéo.",
-            "A scenario name can have up to 80 characters and cannot contain a slash."
-        )
+        "Tên kịch bản dài tối đa 80 ký tự và không có dấu gạch chéo.",
+        "A scenario name can have up to 80 characters and cannot contain a slash."
     );
 
     public async Task<ScenarioView[]> OfAsync(string procedure, CancellationToken cancel) =>

@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Designing.Simulator;
 internal sealed class SimulatedEmails(
     SimulatedProvince province,
     ReferenceData officeData,
-    MailAddresses addresses,
+    MailLinks addresses,
     Language language
 )
 {

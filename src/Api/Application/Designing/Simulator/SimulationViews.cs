@@ -5,7 +5,6 @@ using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Rules;
-using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -21,7 +20,7 @@ public sealed class SimulationViews(
     IReadOnlyDictionary<PersonId, string> userNames,
     Viewer administrator,
     Language language,
-    MailAddresses addresses,
+    MailLinks addresses,
     ReferenceData current,
     TemplateCatalogue catalogue
 )

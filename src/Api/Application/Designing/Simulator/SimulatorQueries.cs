@@ -15,7 +15,7 @@ public sealed class SimulatorQueries(
     Simulations simulations,
     DefinitionStore definitions,
     ReferenceDataCache referenceData,
-    MailAddresses addresses,
+    MailLinks addresses,
     TemplateCatalogue catalogue
 )
 {

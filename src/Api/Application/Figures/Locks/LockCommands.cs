@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Figures.Forms;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;

@@ -90,7 +90,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         ViewContext context
     )
     {
-        if (!IsOpenKind(kind, context.Today))
+        if (!IsUnrestrictedKind(kind, context.Today))
             return [];
         var books = await records.ReportsAsync(context.Viewer, query.Unit, query.Period, context.Language) ?? [];
         var period = context.Say(FigureQueries.PeriodOf(query.Period, context.Today).Name);
@@ -104,6 +104,6 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
             );
     }
 
-    internal bool IsOpenKind(string kind, DateOnly today) =>
+    internal bool IsUnrestrictedKind(string kind, DateOnly today) =>
         referenceData.Current.Rules.OfficeKind(kind, today) is { IsRestricted: false };
 }

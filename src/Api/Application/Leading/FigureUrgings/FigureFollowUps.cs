@@ -24,7 +24,7 @@ public sealed class FigureFollowUps(
         var context = views.Context(viewer, Language.Vietnamese);
         if (
             query.Figure?.Split('/') is [FigureFollowUpQuery.Records, var kind, ..]
-            && !choices.IsOpenKind(kind, context.Today)
+            && !choices.IsUnrestrictedKind(kind, context.Today)
         )
             return false;
         return LedUnit(query, context) is not null && Leadership.CommitteeOf(viewer, context.Organisations) is not null;

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Leading.Situations;
 /// <summary>Admissions against the plan up to today. In the first weeks of a year: how the last one ended.</summary>
 internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indicator(top)
 {
-    public override Text Duty => new("kết nạp", "admissions");
+    public override Text NameInSentence => new("kết nạp", "admissions");
 
     public override HeatColumnView Column =>
         new(

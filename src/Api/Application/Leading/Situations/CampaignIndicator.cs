@@ -18,7 +18,7 @@ internal sealed class CampaignIndicator(
     /// <summary>A cache key that changes whenever the campaign is counted again.</summary>
     public object CacheKey => below;
 
-    public override Text Duty => new("đợt công tác", "the campaign");
+    public override Text NameInSentence => new("đợt công tác", "the campaign");
 
     public override HeatColumnView Column =>
         new(

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Leading.Duties;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading.Situations;

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
@@ -68,7 +67,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
             result.Latest.Name,
             context.Organisation(place),
             result.Latest.Urging.Day,
-            Describe(result, figures.Count > 0 ? $"/units/{place}" : new LateFilter(place).Address),
+            Describe(result, figures.Count > 0 ? $"/units/{place}" : new OverdueFilter(place).Address),
             result.Latest.IsLate ? answer : null
         )
         {

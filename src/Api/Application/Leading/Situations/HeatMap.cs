@@ -75,7 +75,7 @@ internal sealed partial class HeatMap
             from indicator in indicators.Index()
             let count = units.Count(unit => unit.Cells[indicator.Index].Signal == Signal.Poor)
             where count > 0
-            let duty = indicator.Item.Duty
+            let duty = indicator.Item.NameInSentence
             select Context.Say($"{count} về {duty.Vi}", $"{count} on {duty.En}");
         var name = Context.Organisation(top.Unit).Name;
         var duties = string.Join(", ", byDuty);
@@ -144,7 +144,7 @@ internal sealed partial class HeatMap
             .Any();
         if (hasWeakFigure && Context.Leads(unit.Id))
             return Offer(new FigureFollowUpQuery(unit.Id.Value).Address);
-        var filter = new LateFilter(unit.Id) { WhereHeld = true };
+        var filter = new OverdueFilter(unit.Id) { WhereHeld = true };
         return Context.Actionable(top.Late.List(filter), filter).Any() ? Offer(filter.FollowUpAddress) : null;
 
         FollowUpView Offer(string address) => new(Context.Say("Đôn đốc", "Follow up"), address) { IsOffer = true };

@@ -21,7 +21,7 @@ internal abstract class Indicator(Overview top)
     public abstract HeatColumnView Column { get; }
 
     /// <summary>The indicator's name within a sentence.</summary>
-    public abstract Text Duty { get; }
+    public abstract Text NameInSentence { get; }
 
     protected Overview Top => top;
     protected ViewContext Context => top.Context;

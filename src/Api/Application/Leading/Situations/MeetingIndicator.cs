@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Leading.Situations;
 /// <summary>The cells that met in the latest month that is over, or in a later month with overdue meetings. A meeting that nobody entered counts as missed.</summary>
 internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicator(top)
 {
-    public override Text Duty => new("sinh hoạt chi bộ", "cell meetings");
+    public override Text NameInSentence => new("sinh hoạt chi bộ", "cell meetings");
 
     public override HeatColumnView Column =>
         new(

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Leading.Situations;
 internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnlyList<WeekFigures> monthEnds)
     : Indicator(top)
 {
-    public override Text Duty => new("việc quá hạn", "overdue tasks");
+    public override Text NameInSentence => new("việc quá hạn", "overdue tasks");
 
     public override HeatColumnView Column =>
         new(
@@ -30,7 +30,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
 
     public override Judgement Judge(OrganisationId unit)
     {
-        if (Top.Late.HeldIn(unit) is not { } overdue)
+        if (Top.Late.WaitingIn(unit) is not { } overdue)
             return new(use.AnyWithin(unit, Context.Today) ? Signal.Fine : Signal.NotInUse);
         var count = overdue.Items.Count;
         var signal = Thresholds.OfLate(count, overdue.Days, Context.CellsIn(unit));
@@ -53,7 +53,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
 
     protected override UnitProblem Describe(OrganisationId unit, Signal signal)
     {
-        var overdue = Top.Late.HeldIn(unit)!;
+        var overdue = Top.Late.WaitingIn(unit)!;
         var count = Number(overdue.Items.Count);
         return new(
             UnitFigure.Late,
@@ -62,7 +62,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
                 $"{count} việc quá hạn, lâu nhất {overdue.Days} ngày làm việc",
                 $"{Plural.Of(overdue.Items.Count, "task")} overdue by up to {Plural.Of(overdue.Days, "working day")}"
             ),
-            LateWords.CauseOf(overdue, Top.Late, Context),
+            OverdueWords.CauseOf(overdue, Top.Late, Context),
             Context.Say("Xem ai giữ", "View assignees"),
             overdue.Filter.Address
         );

@@ -27,7 +27,7 @@ internal sealed class Situation
             FollowUps
         );
 
-    public UrgingTally? UrgingTally => FollowUps.TallyOf(Top.Unit);
+    public UrgingTally? FollowUpTally => FollowUps.TallyOf(Top.Unit);
 
     private MeetingIndicator Meetings => new(Top, Duties.Use);
     private AdmissionIndicator Admissions => new(Top, Duties.Use);
@@ -51,5 +51,5 @@ internal sealed class Situation
         return [.. byWeight.OfType<NewsLine>().OrderByDescending(line => line.Signal)];
     }
 
-    public SituationView View(PersonId reader) => new(News(reader), UrgingTally, Heat.Weakest(), Heat.Tiles());
+    public SituationView View(PersonId reader) => new(News(reader), FollowUpTally, Heat.Weakest(), Heat.Tiles());
 }

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Mail.Gateway;
 internal sealed record GatewayAnswer(MailVerdict Verdict, string Words, TimeSpan? Pause = null);
 
 /// <summary>Posts one message, signed as Standard Webhooks says.</summary>
-public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresses addresses, TimeProvider time)
+public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks addresses, TimeProvider time)
     : IDisposable
 {
     internal static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);

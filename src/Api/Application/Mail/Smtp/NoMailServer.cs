@@ -10,7 +10,7 @@ internal sealed class NoMailServer : IMailTransport
 
     public IAsyncEnumerable<MailResult> SendAsync(IReadOnlyList<MailMessage> batch, CancellationToken cancellation)
     {
-        var fault = new SmtpFault(
+        var fault = new SmtpOutcome(
             MailVerdict.NotConfigured,
             MailStage.Connect,
             Code: 0,

@@ -38,7 +38,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     }
 
     /// <returns>Why the server cannot be reached, cannot be trusted or does not let us in; null when it does.</returns>
-    public async Task<SmtpFault?> OpenAsync(CancellationToken cancellation)
+    public async Task<SmtpOutcome?> OpenAsync(CancellationToken cancellation)
     {
         try
         {
@@ -103,7 +103,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         )
         {
             const string reason = "The server does not accept international addresses (SMTPUTF8).";
-            return [.. mail.To.Select(SmtpFault.Permanent(MailStage.Recipient, reason).For)];
+            return [.. mail.To.Select(SmtpOutcome.Permanent(MailStage.Recipient, reason).For)];
         }
         recipients = mail.To;
         results = new RecipientResult?[mail.To.Length];
@@ -148,7 +148,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     protected override void OnSenderNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
     {
         // after the sender is refused, the replies about the recipients do not matter
-        RecordResult(SmtpFault.Of(MailStage.Sender, response));
+        RecordResult(SmtpOutcome.Of(MailStage.Sender, response));
         base.OnSenderNotAccepted(message, mailbox, response);
     }
 
@@ -157,7 +157,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         MimeMessage message,
         MailboxAddress mailbox,
         SmtpResponse response
-    ) => RecordResult(SmtpFault.Of(MailStage.Recipient, response), mailbox.Address);
+    ) => RecordResult(SmtpOutcome.Of(MailStage.Recipient, response), mailbox.Address);
 
     void ITransferProgress.Report(long bytesTransferred) => MarkContentStarted();
 
@@ -174,11 +174,11 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
 
     private void SetTimeout(TimeSpan timeout) => Timeout = (int)timeout.TotalMilliseconds;
 
-    private SmtpFault? FaultOf(Exception fault, CancellationToken cancellation) =>
-        cancellation.IsCancellationRequested ? null : SmtpFault.Of(fault, stage, TimeSpan.FromMilliseconds(Timeout));
+    private SmtpOutcome? FaultOf(Exception fault, CancellationToken cancellation) =>
+        cancellation.IsCancellationRequested ? null : SmtpOutcome.Of(fault, stage, TimeSpan.FromMilliseconds(Timeout));
 
     /// <summary>Records the result for a recipient. Only the first result counts.</summary>
-    private void RecordResult(SmtpFault outcome, string? address = null)
+    private void RecordResult(SmtpOutcome outcome, string? address = null)
     {
         for (var i = 0; i < recipients.Length; i++)
             if (address is null || recipients[i].WireAddress == address)

@@ -22,7 +22,7 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
     )
     {
         SmtpSession? session = null;
-        SmtpFault? serverFault = null;
+        SmtpOutcome? serverFault = null;
         using var end = new CancellationTokenSource();
         await using var stop = cancellation.Register(() => end.CancelAfter(ShutdownGrace));
         await connections.WaitAsync(end.Token);

@@ -57,7 +57,7 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
+        if (!viewer.ManagesPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
         // a series starts with its first paper; an existing series is matched ignoring case, so it is not started twice
         if (
@@ -70,10 +70,10 @@ public sealed partial class PaperCommands(
         else if (!SeriesPattern().IsMatch(place.Series))
             return (
                 null,
-                Refusal.At(
+                Refusal.Invalid(
                     "series",
-                    "invalid",
-                    new("Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.", "Enter the series, such as CV/ĐU.")
+                    "Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.",
+                    "Enter the series, such as CV/ĐU."
                 )
             );
         return await WriteAsync(viewer, place, note.Numbers, idempotency, book => AddNoteAsync(book, place, note));
@@ -93,13 +93,10 @@ public sealed partial class PaperCommands(
             note.State == PaperStates.Outside
             && await book.BookOnAsync(book.Ledger.Book.Series, day) != book.Ledger.Book
         )
-            return Refusal.At(
+            return Refusal.Invalid(
                 "date",
-                "invalid",
-                new(
-                    $"Văn bản ngày {day.Print()} thuộc sổ khác của {place.Series}.",
-                    $"A paper dated {day.Print()} belongs in a different {place.Series} book."
-                )
+                $"Văn bản ngày {day.Print()} thuộc sổ khác của {place.Series}.",
+                $"A paper dated {day.Print()} belongs in a different {place.Series} book."
             );
         foreach (var number in numbers)
         {
@@ -129,7 +126,7 @@ public sealed partial class PaperCommands(
     }
 
     /// <summary>Reserves the next number for a future paper.</summary>
-    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> HoldAsync(
+    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> ReserveAsync(
         Viewer viewer,
         PaperPlace place,
         string? reason,
@@ -170,7 +167,7 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
+        if (!viewer.ManagesPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
         if (ValidateReason(reason) is { } invalid)
             return (null, invalid);
@@ -285,13 +282,10 @@ public sealed partial class PaperCommands(
             )
                 return Refusal.AlreadyDone;
             if (await book.FindByFullNumberAsync(by?.Trim() ?? "") is not { } other || other == row)
-                return Refusal.At(
+                return Refusal.Invalid(
                     "by",
-                    "invalid",
-                    new(
-                        "Đề nghị ghi đủ số, ký hiệu của văn bản bãi bỏ đã có trong sổ, ví dụ 31-QĐ/ĐU.",
-                        "Enter the full number of the revoking paper as it appears in the register, such as 31-QĐ/ĐU."
-                    )
+                    "Đề nghị ghi đủ số, ký hiệu của văn bản bãi bỏ đã có trong sổ, ví dụ 31-QĐ/ĐU.",
+                    "Enter the full number of the revoking paper as it appears in the register, such as 31-QĐ/ĐU."
                 );
             var revoked = PaperNumbers.InFull(row.Number, row.Series);
             var revoking = PaperNumbers.InFull(other.Number, other.Series);
@@ -358,7 +352,7 @@ public sealed partial class PaperCommands(
                     "A scan already exists here or in the case. A signed copy cannot be replaced."
                 );
             if (file is null || await files.FindAsync(viewer.ForReads(), file) is not { } scan)
-                return Refusal.At("file", "invalid", new("Đề nghị chọn tệp bản chụp.", "Choose the scanned file."));
+                return Refusal.Invalid("file", "Đề nghị chọn tệp bản chụp.", "Choose the scanned file.");
             book.Add([PaperLedgerStore.Attaching(row, scan.Id, book.Entry)]);
             book.Audit(PaperAuditActs.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);
             return null;
@@ -436,14 +430,14 @@ public sealed partial class PaperCommands(
         Func<PaperBookEdit, Task<Refusal?>> act
     )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
+        if (!viewer.ManagesPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
         // write the summary first, so that the refusal for a taken number can name the paper that has it
         if (number is not null)
             await summaries.WriteAsync(
                 place.Book is { } begins
                     ? new(place.Issuer, place.Series, begins)
-                    : await queries.OpenAsync(place.Issuer, place.Series),
+                    : await queries.CurrentBookAsync(place.Issuer, place.Series),
                 number
             );
         for (var tries = 1; ; tries++)

@@ -72,7 +72,7 @@ public sealed class PaperRegisterQueries(
             var series in stored.Count > 0 ? stored.Keys.Select(book => book.Series).Distinct() : DefinedSeries(issuer)
         )
         {
-            var open = await OpenAsync(issuer, series, cancel);
+            var open = await CurrentBookAsync(issuer, series, cancel);
             names.AddRange(
                 stored
                     .Keys.Where(book => book.Series == series)
@@ -131,7 +131,7 @@ public sealed class PaperRegisterQueries(
                 book.Series,
                 book.Begins,
                 NameOf(book, terms, language),
-                book == await OpenAsync(book.Issuer, book.Series, cancel)
+                book == await CurrentBookAsync(book.Issuer, book.Series, cancel)
             ),
             PaperNumbers.Written(ledger.Next, book.Series),
             [.. ledger.Gaps(viewer.Today).Select(gap => gap.ToString())],
@@ -243,19 +243,25 @@ public sealed class PaperRegisterQueries(
         if (query.Organisation is null && own.IsEmpty)
             return null;
         var issuer = query.Organisation is { } id ? new OrganisationId(id) : own[0];
-        if (!viewer.KeepsPapersOf(issuer, referenceData.Current.Directory))
+        if (!viewer.ManagesPapersOf(issuer, referenceData.Current.Directory))
             return null;
         if (query.Series is { Length: > 0 } series)
-            return query.Book is { } begins ? new(issuer, series, begins) : await OpenAsync(issuer, series, cancel);
+            return query.Book is { } begins
+                ? new(issuer, series, begins)
+                : await CurrentBookAsync(issuer, series, cancel);
         if (await BooksAsync(issuer, Language.Vietnamese, cancel) is [var first, ..])
             return new(issuer, first.Series, first.Begins);
         // an office whose procedures number no papers starts with the series for decisions
         var directory = referenceData.Current.Directory;
-        return await OpenAsync(issuer, PaperSeries.At("QĐ/ĐU", issuer, directory, viewer.Today), cancel);
+        return await CurrentBookAsync(issuer, PaperSeries.At("QĐ/ĐU", issuer, directory, viewer.Today), cancel);
     }
 
     /// <summary>Returns the book into which papers dated today go. Nothing is written.</summary>
-    public async Task<PaperBook> OpenAsync(OrganisationId issuer, string series, CancellationToken cancel = default) =>
+    public async Task<PaperBook> CurrentBookAsync(
+        OrganisationId issuer,
+        string series,
+        CancellationToken cancel = default
+    ) =>
         (
             await PaperBookStore.CurrentBookAsync(
                 queries => database.ReadAsync(cancel, queries),

@@ -10,9 +10,9 @@ namespace Procedures.Api.Application.Papers.Books;
 public static class PaperRights
 {
     /// <summary>Whether the viewer manages any register. If so, the page is in the menu.</summary>
-    public static bool KeepsPapers(this Viewer viewer) => viewer.Posts.Any(CanManagePapers);
+    public static bool ManagesPapers(this Viewer viewer) => viewer.Posts.Any(CanManagePapers);
 
-    public static bool KeepsPapersOf(this Viewer viewer, OrganisationId issuer, OrganisationDirectory directory)
+    public static bool ManagesPapersOf(this Viewer viewer, OrganisationId issuer, OrganisationDirectory directory)
     {
         if (directory.Find(issuer) is null)
             return false;

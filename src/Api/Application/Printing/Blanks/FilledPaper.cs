@@ -40,7 +40,7 @@ internal sealed class FilledPaper
 
     public string Html => string.Concat(segments.Select(segment => segment.Html));
 
-    public ImmutableArray<PaperSegment> Stretches => [.. segments];
+    public ImmutableArray<PaperSegment> Segments => [.. segments];
 
     /// <summary>In the order of the paper. Those that were filled or left blank are among them.</summary>
     public ImmutableArray<PaperBlank> Blanks => [.. blanks.Values];

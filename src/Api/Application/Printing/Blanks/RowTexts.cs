@@ -26,7 +26,7 @@ public static class RowTexts
     ) => all is null ? [] : AddOwn(line, all, TypedTexts.OfMeeting(all));
 
     /// <param name="owner">names the paper and whom it is about</param>
-    internal static PaperBlank Own(PaperBlank blank, WorkItemKey row, string owner) =>
+    internal static PaperBlank ForRow(PaperBlank blank, WorkItemKey row, string owner) =>
         blank with
         {
             Id = PrefixOf(row) + blank.Id,

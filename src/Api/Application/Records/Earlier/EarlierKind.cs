@@ -58,10 +58,10 @@ public sealed record EarlierKind(
             var day = first.Print();
             return (
                 null,
-                Refusal.At(
+                Refusal.Invalid(
                     end.Id,
-                    "invalid",
-                    new($"{end.Label.Vi}: không được trước {day}.", $"{end.Label.En}: cannot be before {day}.")
+                    $"{end.Label.Vi}: không được trước {day}.",
+                    $"{end.Label.En}: cannot be before {day}."
                 )
             );
         }

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Auditing;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;

@@ -24,10 +24,10 @@ public sealed class NationalDrafts(
     IDatabase database
 )
 {
-    private static readonly Refusal NumberOfOtherList = Refusal.At(
+    private static readonly Refusal NumberOfOtherList = Refusal.Invalid(
         "number",
-        "invalid",
-        new("Số này đã ghi trong sổ cho một danh sách khác.", "This number is already used for another list.")
+        "Số này đã ghi trong sổ cho một danh sách khác.",
+        "This number is already used for another list."
     );
 
     private static readonly Refusal IssuedHere = new(

@@ -68,11 +68,11 @@ public sealed class NationalFiles(
         return await files.ContentAsync(key, file.Report.Id) is not null;
     }
 
-    internal Call KeepingForSigner(NationalDraft draft, CheckedFile file) =>
+    internal Call StoringForSigner(NationalDraft draft, CheckedFile file) =>
         Adding(SignedFileStore.WaitingKey(draft.First.Work), draft, file.Report, file.Content);
 
     /// <param name="comparison">one of <see cref="TextComparisons"/></param>
-    internal Call KeepingAsOriginal(NationalDraft draft, CheckedFile file, string comparison)
+    internal Call StoringAsOriginal(NationalDraft draft, CheckedFile file, string comparison)
     {
         var paper = draft.First.Paper;
         var key = KeyOf(digests, paper.Issuer, paper.Code, paper.Number, paper.Date);

@@ -30,21 +30,26 @@ public sealed class NationalReturns(
         "There is no draft to compare with. Prepare the draft first."
     );
 
-    private static readonly Refusal NoFile = Refusal.At(
+    private static readonly Refusal NoFile = Refusal.Invalid(
         "file",
-        "invalid",
-        new("Đề nghị chọn tệp PDF đã ký số.", "Choose the signed PDF.")
+        "Đề nghị chọn tệp PDF đã ký số.",
+        "Choose the signed PDF."
     );
 
-    private static readonly Refusal NoDate = Refusal.At(
+    private static readonly Refusal NoDate = Refusal.Invalid(
         "date",
-        "invalid",
-        new("Đề nghị ghi ngày của văn bản.", "Enter the date of the paper.")
+        "Đề nghị ghi ngày của văn bản.",
+        "Enter the date of the paper."
     );
 
     /// <param name="upload">null: the file that came back before is meant</param>
     /// <returns>null if the paper is issued, or waits for its signer. A refused file is not kept</returns>
-    public async Task<Refusal?> TakeBackAsync(Viewer viewer, string item, TakeBackPaperRequest typed, Stream? upload)
+    public async Task<Refusal?> ReceiveSignedAsync(
+        Viewer viewer,
+        string item,
+        TakeBackPaperRequest typed,
+        Stream? upload
+    )
     {
         var (documents, pickRefusal) = await waiting.PickAsync(viewer, [item]);
         if (documents is not [var document])
@@ -115,7 +120,7 @@ public sealed class NationalReturns(
         await database.WriteAsync([
             .. await national.StoringAsync(viewer, draft, SigningStates.Waiting, decider, found),
             SignedFileStore.DroppingWaiting(request.Work),
-            files.KeepingForSigner(draft, file),
+            files.StoringForSigner(draft, file),
         ]);
         return null;
 
@@ -152,7 +157,7 @@ public sealed class NationalReturns(
         );
         var batch = new ManyCommands(
             [.. commands],
-            [SignedFileStore.DroppingWaiting(request.Work), files.KeepingAsOriginal(draft, file, comparison)]
+            [SignedFileStore.DroppingWaiting(request.Work), files.StoringAsOriginal(draft, file, comparison)]
         );
         return runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));
     }

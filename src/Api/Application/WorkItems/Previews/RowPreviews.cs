@@ -87,7 +87,10 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         {
             // the page has no box for the passages of another case
             Stretches = [new(paper.Printed.Html, Passage: null)],
-            Blanks = [.. paper.Blanks.Select(blank => isShared(blank) ? blank : RowTexts.Own(blank, row.Key, owner))],
+            Blanks =
+            [
+                .. paper.Blanks.Select(blank => isShared(blank) ? blank : RowTexts.ForRow(blank, row.Key, owner)),
+            ],
         };
     }
 

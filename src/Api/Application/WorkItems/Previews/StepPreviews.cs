@@ -117,7 +117,7 @@ public sealed class StepPreviews(
         {
             DeferredMissingSigns = new(() => PrintedLetters.MissingIn(content.Html)),
         };
-        return new(printed, content.Stretches) { Blanks = step.IsSketch ? [] : content.Blanks };
+        return new(printed, content.Segments) { Blanks = step.IsSketch ? [] : content.Blanks };
     }
 
     private async Task<List<PreviewedPaper>> PrintAsync(TriedStep step, ViewContext context)

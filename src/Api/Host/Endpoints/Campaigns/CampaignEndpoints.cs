@@ -241,7 +241,7 @@ internal static class CampaignEndpoints
     {
         if (!Guid.TryParse(id, out var caseId))
             return caller.Refuse(Refusals.NotFound);
-        var refusal = await commands.MoveAsync(
+        var refusal = await commands.MoveMilestoneAsync(
             caller.Viewer,
             new CaseId(caseId),
             step,
@@ -264,7 +264,9 @@ internal static class CampaignEndpoints
     {
         if (!Guid.TryParse(id, out var caseId))
             return caller.Refuse(Refusals.NotFound);
-        if (await commands.StopAsync(caller.Viewer, new CaseId(caseId), step, stop, caller.Aborted) is { } refusal)
+        if (
+            await commands.SetStoppedAsync(caller.Viewer, new CaseId(caseId), step, stop, caller.Aborted) is { } refusal
+        )
             return caller.Refuse(refusal);
         return await Board(id, step, null, null, null, null, null, null, null, caller, queries);
     }

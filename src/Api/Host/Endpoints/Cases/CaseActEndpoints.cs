@@ -87,7 +87,7 @@ internal static class CaseActEndpoints
 
     private static async Task<Answer> Comment([AsParameters] CaseTarget target, CommentRequest body) =>
         string.IsNullOrWhiteSpace(body.Text)
-            ? target.Caller.Refuse(Refusal.At("text", "invalid", new("Đề nghị nhập ý kiến.", "Enter a comment.")))
+            ? target.Caller.Refuse(Refusal.Invalid("text", "Đề nghị nhập ý kiến.", "Enter a comment."))
             : await target.DoAsync(
                 actor => new AddComment(body.Text.Trim()) { By = actor },
                 permissions => permissions.Comment

@@ -16,10 +16,10 @@ using Reply = Results<Ok<ImportView>, ProblemHttpResult>;
 /// <summary>Imports into the register over HTTP: upload, preview, answer, confirm, undo.</summary>
 internal static class ImportEndpoints
 {
-    private static readonly Refusal UnknownKind = Refusal.At(
+    private static readonly Refusal UnknownKind = Refusal.Invalid(
         "kind",
-        "invalid",
-        new("Loại danh sách là organisations hoặc members.", "The kind must be “organisations” or “members”.")
+        "Loại danh sách là organisations hoặc members.",
+        "The kind must be “organisations” or “members”."
     );
 
     public sealed record AnswersRequest(Dictionary<string, string>? Answers);

@@ -62,7 +62,7 @@ internal static class LeadingEndpoints
         int? holder,
         string? cursor,
         Caller caller,
-        LateQueries overdue
+        OverdueQueries overdue
     )
     {
         if (overdue.FilterFor(caller.Viewer, organisation) is not { } unitFilter)

@@ -69,7 +69,7 @@ internal static class OverdueTaskEndpoints
     private static async Task<Results<Ok<UrgingPreview>, ProblemHttpResult>> PreviewFollowUp(
         [AsParameters] LateWorkQuery query,
         Caller caller,
-        LateQueries overdue,
+        OverdueQueries overdue,
         FollowUpQueries followUps
     ) =>
         FilterOf(query, caller, overdue) is { } filter
@@ -80,7 +80,7 @@ internal static class OverdueTaskEndpoints
         [AsParameters] LateWorkQuery query,
         UrgeRequest body,
         Caller caller,
-        LateQueries overdue,
+        OverdueQueries overdue,
         FollowUpCommands commands
     )
     {
@@ -95,7 +95,7 @@ internal static class OverdueTaskEndpoints
     }
 
     private static async Task<Ok<Page<OwnUrging>>> ListOwn(Caller caller, FollowUpQueries followUps) =>
-        TypedResults.Ok(new Page<OwnUrging>(await followUps.OwnAsync(caller.Viewer, caller.Language), null));
+        TypedResults.Ok(new Page<OwnUrging>(await followUps.ReceivedAsync(caller.Viewer, caller.Language), null));
 
     /// <param name="day">the date of the follow-up</param>
     private static async Task<Reply> Answer(
@@ -108,8 +108,8 @@ internal static class OverdueTaskEndpoints
     private static async Task<Results<Ok<LateHandOverView>, ProblemHttpResult>> PreviewHandOver(
         [AsParameters] LateWorkQuery query,
         Caller caller,
-        LateQueries overdue,
-        LateHandOver handOver
+        OverdueQueries overdue,
+        OverdueReassignment handOver
     ) =>
         FilterOf(query, caller, overdue) is { } filter
         && await handOver.PreviewAsync(caller.Viewer, filter, caller.Language) is { } view
@@ -121,8 +121,8 @@ internal static class OverdueTaskEndpoints
         [AsParameters] LateWorkQuery query,
         HandOverLateWorkRequest body,
         Caller caller,
-        LateQueries overdue,
-        LateHandOver handOver,
+        OverdueQueries overdue,
+        OverdueReassignment handOver,
         PersonLookup people
     )
     {
@@ -132,7 +132,7 @@ internal static class OverdueTaskEndpoints
         return caller.NoContentOrRefuse(await handOver.ReassignAsync(caller.Viewer, filter, receiver, body.Reason));
     }
 
-    private static LateFilter? FilterOf(LateWorkQuery query, Caller caller, LateQueries overdue) =>
+    private static OverdueFilter? FilterOf(LateWorkQuery query, Caller caller, OverdueQueries overdue) =>
         overdue.FilterFor(caller.Viewer, query.Organisation) is { } unitFilter
             ? unitFilter with
             {

@@ -86,7 +86,7 @@ internal static class PaperRegisterEndpoints
         papers
             .MapPost("hold", async (HoldRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
-                    await commands.HoldAsync(
+                    await commands.ReserveAsync(
                         caller.Viewer,
                         Place(body.Organisation, body.Series, null),
                         body.Reason,

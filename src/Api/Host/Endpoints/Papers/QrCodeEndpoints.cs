@@ -12,7 +12,7 @@ internal static class QrCodeEndpoints
 {
     public static void MapQrCodes(this IEndpointRouteBuilder routes) =>
         routes
-            .MapGet($"{MailAddresses.PaperCodePath}/{{id}}/{{paper}}", Redirect)
+            .MapGet($"{MailLinks.PaperCodePath}/{{id}}/{{paper}}", Redirect)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
 
@@ -35,7 +35,7 @@ internal static class QrCodeEndpoints
             || await contents.WithCaseAsync(caller.Viewer, @case, caller.Language) is not var (view, content)
         )
             return TypedResults.NotFound();
-        if (await status.IsUnderSigningAsync(caller.Viewer, @case, paper))
+        if (await status.UsesDigitalSigningAsync(caller.Viewer, @case, paper))
             return TypedResults.LocalRedirect($"/cases/{view.Id}/papers/{paper}/status");
         if (await papers.FindAsync(caller.Viewer, @case, paper, caller.Language) is { Notices.Count: > 0 } printed)
             return TypedResults.LocalRedirect($"/cases/{view.Id}/papers/{printed.Paper.Id}");

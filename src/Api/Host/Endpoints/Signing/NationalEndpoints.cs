@@ -74,7 +74,7 @@ internal static class NationalEndpoints
         IssueQueries issued
     )
     {
-        var refusal = await returns.TakeBackAsync(caller.Viewer, id, new(number, date), caller.Http.Request.Body);
+        var refusal = await returns.ReceiveSignedAsync(caller.Viewer, id, new(number, date), caller.Http.Request.Body);
         return await RespondAsync(refusal, id, caller, queries, issued);
     }
 
@@ -91,7 +91,7 @@ internal static class NationalEndpoints
         IssueQueries issued
     )
     {
-        var refusal = await returns.TakeBackAsync(caller.Viewer, id, request, upload: null);
+        var refusal = await returns.ReceiveSignedAsync(caller.Viewer, id, request, upload: null);
         return await RespondAsync(refusal, id, caller, queries, issued);
     }
 

@@ -100,7 +100,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         ];
         // an outbox repeats a form with a new token, and perhaps without its private fields
         if (OutboxPosts.KeyOf(http) is { } key)
-            return forms.SendingOf([.. content, key], page: key, openedAt);
+            return forms.SubmissionOf([.. content, key], page: key, openedAt);
         foreach (
             var (name, values) in form.Where(field => field.Key != TokenField)
                 .OrderBy(field => field.Key, StringComparer.Ordinal)
@@ -111,7 +111,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         // The token is stored nowhere, so a stolen table cannot be used to test guesses of a password.
         if (HasPassword(form))
             content.Add(token);
-        return forms.SendingOf(content, token, openedAt);
+        return forms.SubmissionOf(content, token, openedAt);
     }
 
     private static async Task<string> HashOfAsync(IFormFile file)

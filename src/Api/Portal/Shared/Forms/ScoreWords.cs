@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Forms;
-using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 

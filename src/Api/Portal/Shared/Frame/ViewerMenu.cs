@@ -102,7 +102,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         if (canStartCases && context.Uses(_ => true))
             yield return MenuGroup.Of(NewCase);
 
-        var papers = OnlyIf(viewer.KeepsPapers(), Papers);
+        var papers = OnlyIf(viewer.ManagesPapers(), Papers);
         var campaigns = OnlyIf(context.Uses(LaunchesCampaign), Campaigns);
         yield return new("folder-open", new("Theo dõi", "Monitoring"), [Cases, .. campaigns, Deadlines, .. papers]);
         var meetings = OnlyIf(context.UsesFeed(FigureFeed.RegularMeetings), Meetings);

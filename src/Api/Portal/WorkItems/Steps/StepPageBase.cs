@@ -424,7 +424,7 @@ public abstract class StepPageBase : PortalPage
         var isComplete =
             completion is
             { Result: { IsDone: true, Answer: not { Outcome: null, ConfirmWorkItem: not null } }, Unrecorded: [] };
-        return isComplete && await Work.NextOwnAsync(Viewer, View!, Language) is { } next
+        return isComplete && await Work.NextTaskAsync(Viewer, View!, Language) is { } next
             ? $"/work-items/{next}?done=completed"
             : CasePageAfter(completion);
     }

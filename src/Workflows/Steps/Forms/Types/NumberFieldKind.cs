@@ -1,5 +1,3 @@
-using Procedures.Definitions;
-
 namespace Procedures.Steps;
 
 internal sealed class NumberFieldKind : FieldKind

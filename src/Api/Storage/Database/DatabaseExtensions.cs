@@ -1,7 +1,7 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>Shortcuts for running one statement, and for collecting its rows into a list or one value.</summary>
-internal static class RowLists
+internal static class DatabaseExtensions
 {
     /// <summary>For code that can read either inside a transaction or, as here, outside one.</summary>
     public static Func<Query[], Task> Reader(this IDatabase database, CancellationToken cancel = default) =>

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Cases;
 /// Decides which actions on the whole case a page offers to a viewer. The engine makes the final decision on each action. This class only
 /// hides the buttons that would always be refused.
 /// </summary>
-internal static class CaseActsViews
+internal static class CaseActionViews
 {
     /// <summary>
     /// Whether the viewer has a part in the case: as an administrator, with open work in it, or through a post that may start such a case
@@ -22,7 +22,7 @@ internal static class CaseActsViews
         && (
             context.Viewer.Administrator
             || HasWork(@case, context)
-            || Starters.IncludesViewer(@case, definition, context)
+            || StartPermissions.ViewerCouldHaveOpened(@case, definition, context)
         );
 
     public static bool HasWork(CaseState @case, ViewContext context) =>
@@ -64,7 +64,7 @@ internal static class CaseActsViews
             Scan =
                 !isSubject
                 && (mayManage || hasTask || @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)),
-            AskRepair = JointRepairs.MayAsk(@case, context.Viewer) && @case.Faults.Any(),
+            AskRepair = JointRepairs.MayPropose(@case, context.Viewer) && @case.Faults.Any(),
             Moves =
                 running && mayManage
                     ? [.. AvailableFor("move").Select(interrupt => Interrupt(interrupt, NoOptions, context))]

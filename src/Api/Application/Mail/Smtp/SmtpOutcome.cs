@@ -7,14 +7,14 @@ namespace Procedures.Api.Application.Mail.Smtp;
 
 /// <summary>The outcome of an SMTP exchange, with its original message. It is usually a fault.</summary>
 /// <param name="Code">the server's reply code; 0 when no reply was read</param>
-internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code, string Text)
+internal sealed record SmtpOutcome(MailVerdict Verdict, MailStage Stage, int Code, string Text)
 {
     public RecipientResult For(Mailbox recipient) => new(recipient.Address, Verdict, Stage, Code, Text);
 
-    public static SmtpFault Of(MailStage stage, SmtpResponse reply) => Of(stage, reply.StatusCode, reply.Response);
+    public static SmtpOutcome Of(MailStage stage, SmtpResponse reply) => Of(stage, reply.StatusCode, reply.Response);
 
     /// <summary>Returns null if the exception is our own fault, not one of the server or the network.</summary>
-    public static SmtpFault? Of(Exception fault, MailStage stage, TimeSpan timeout) =>
+    public static SmtpOutcome? Of(Exception fault, MailStage stage, TimeSpan timeout) =>
         fault switch
         {
             SmtpCommandException refused => Of(stage, refused.StatusCode, refused.Message),
@@ -52,11 +52,12 @@ internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code,
             _ => null,
         };
 
-    public static SmtpFault Permanent(MailStage stage, string text) => new(MailVerdict.Permanent, stage, Code: 0, text);
+    public static SmtpOutcome Permanent(MailStage stage, string text) =>
+        new(MailVerdict.Permanent, stage, Code: 0, text);
 
-    private static SmtpFault Temporary(MailStage stage, string text) =>
+    private static SmtpOutcome Temporary(MailStage stage, string text) =>
         new(MailVerdict.Temporary, stage, Code: 0, text);
 
-    private static SmtpFault Of(MailStage stage, SmtpStatusCode code, string text) =>
+    private static SmtpOutcome Of(MailStage stage, SmtpStatusCode code, string text) =>
         new((int)code is >= 500 and < 600 ? MailVerdict.Permanent : MailVerdict.Temporary, stage, (int)code, text);
 }

@@ -8,7 +8,7 @@ namespace Procedures.Checks;
 /// Finds what would reveal a restricted case: a reminder schedule or notice for somebody who has no work in the case, or cases that query each other
 /// although one is restricted. Nothing is revealed at run time, so that part of the workflow has no effect.
 /// </summary>
-internal sealed class LeavesCircle() : WarningCheck("leaves-circle")
+internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Reminders(drawing), .. Cases(drawing)];

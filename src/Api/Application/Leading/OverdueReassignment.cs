@@ -14,7 +14,7 @@ public sealed record LateHandOverView(
 );
 
 /// <summary>Lets a leader reassign one person's overdue tasks.</summary>
-public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner runner, ViewContexts views)
+public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, CaseRunner runner, ViewContexts views)
 {
     private static readonly Refusal NothingToHandOver = new(
         "nothing-to-hand-over",
@@ -23,7 +23,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
     );
 
     /// <summary>Null if the viewer can reassign none of this person's tasks.</summary>
-    public async Task<LateHandOverView?> PreviewAsync(Viewer viewer, LateFilter filter, Language language)
+    public async Task<LateHandOverView?> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
         var work = await late.CachedAsync(filter.Unit);
@@ -32,13 +32,13 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
         var receivers = await handOver.ReceiversAsync(viewer, [.. Colleagues(assigned, context)], language);
         return new(
             assigned.Assignee.Name,
-            [.. assigned.Items.Take(FollowUpQueries.MostItems).Select(item => LateQueries.Row(item, work, context))],
+            [.. assigned.Items.Take(FollowUpQueries.MaxTasks).Select(item => OverdueQueries.Row(item, work, context))],
             [.. receivers.OrderBy(receiver => (receiver.AwayUntil is not null, receiver.Items, receiver.Id))],
-            IsCut: assigned.Items.Count > FollowUpQueries.MostItems
+            IsCut: assigned.Items.Count > FollowUpQueries.MaxTasks
         );
     }
 
-    public async Task<Refusal?> ReassignAsync(Viewer viewer, LateFilter filter, PersonId? receiver, string? reason)
+    public async Task<Refusal?> ReassignAsync(Viewer viewer, OverdueFilter filter, PersonId? receiver, string? reason)
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if (AssignedTasksOf(await late.ReadAsync(filter.Unit, context.Today), filter, context) is not { } assigned)
@@ -47,7 +47,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
             return Refusal.At("to", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
 
         var workItems = assigned
-            .Items.Take(FollowUpQueries.MostItems)
+            .Items.Take(FollowUpQueries.MaxTasks)
             .SelectMany(item => item.Assignees, (item, assignee) => (item.Case, assignee.WorkItem));
         var commands =
             from work in workItems.Distinct()
@@ -61,7 +61,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
         return refusal;
     }
 
-    private static AssigneeTasks? AssignedTasksOf(OverdueTasks work, LateFilter filter, ViewContext context) =>
+    private static AssigneeTasks? AssignedTasksOf(OverdueTasks work, OverdueFilter filter, ViewContext context) =>
         filter.Holder is null
             ? null
             : AssigneeTasks.Of(context.Actionable(work.List(filter), filter)).SingleOrDefault();

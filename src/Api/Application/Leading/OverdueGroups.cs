@@ -24,35 +24,35 @@ public sealed record LateStepView(
 public sealed record LateGroupView(string Place, int Count, string Address, IReadOnlyList<LateStepView> Steps);
 
 /// <summary>Sums up a long list of overdue tasks by unit and step, the largest first.</summary>
-public sealed class LateGroups(LateQueries late, FollowUpStore followUps, ViewContexts views)
+public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, ViewContexts views)
 {
     private const int LongestPlainList = 10;
     private const int UnitsOnPage = 8;
     private const int MostSteps = 4;
 
     /// <summary>A short list needs no groups, and neither does one that is narrowed to one place, person or case.</summary>
-    public static bool ShouldGroup(LateFilter filter, int count) =>
+    public static bool ShouldGroup(OverdueFilter filter, int count) =>
         count > LongestPlainList && filter is { Holder: null, Case: null, Itself: false, HeldAbove: false };
 
-    /// <param name="filter">from <see cref="LateQueries.FilterFor"/></param>
+    /// <param name="filter">from <see cref="OverdueQueries.FilterFor"/></param>
     /// <param name="cursor">the number of units on earlier pages</param>
     public async Task<Page<LateGroupView>> PageAsync(
         Viewer viewer,
-        LateFilter filter,
+        OverdueFilter filter,
         string? cursor,
         Language language
     )
     {
         var context = views.Context(viewer, language);
         var work = await late.CachedAsync(filter.Unit);
-        var units = work.ByHoldingUnit(filter);
+        var units = work.ByResponsibleUnit(filter);
         var skipped = int.TryParse(cursor, out var number) ? Math.Clamp(number, 0, units.Length) : 0;
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
-        LateGroup[] shown = [.. units.Skip(skipped).Take(UnitsOnPage)];
+        OverdueGroup[] shown = [.. units.Skip(skipped).Take(UnitsOnPage)];
         var history = await followUps.OfAsync(shown.SelectMany(unit => unit.Items));
         return new([.. shown.Select(UnitView)], next);
 
-        LateGroupView UnitView(LateGroup unit) =>
+        LateGroupView UnitView(OverdueGroup unit) =>
             new(
                 unit.PlaceName(context),
                 unit.Items.Count,
@@ -60,12 +60,12 @@ public sealed class LateGroups(LateQueries late, FollowUpStore followUps, ViewCo
                 [.. work.BySteps(unit).Take(MostSteps).Select(StepView)]
             );
 
-        LateStepView StepView(LateGroup step) =>
+        LateStepView StepView(OverdueGroup step) =>
             new(
                 Procedure: context.Say(work.ProcedureName(step.Items[0])),
                 Count: step.Items.Count,
-                Oldest: LateQueries.Row(step.Items.MinBy(OverdueTasks.SortKeyOf)!, work, context),
-                Holders: LateWords.HoldersOf(step, context),
+                Oldest: OverdueQueries.Row(step.Items.MinBy(OverdueTasks.SortKeyOf)!, work, context),
+                Holders: OverdueWords.AssigneesOf(step, context),
                 Address: step.Filter.UngroupedAddress,
                 UrgeAddress: context.Actionable(step.Items, step.Filter).Any() ? step.Filter.FollowUpAddress : null
             )
@@ -75,7 +75,7 @@ public sealed class LateGroups(LateQueries late, FollowUpStore followUps, ViewCo
     }
 
     /// <param name="history">by case and deadline, the latest first</param>
-    private static string? FollowUpOf(LateGroup step, ILookup<(CaseId, int), Urging> history, ViewContext context)
+    private static string? FollowUpOf(OverdueGroup step, ILookup<(CaseId, int), Urging> history, ViewContext context)
     {
         Urging[] latest = [.. step.Items.SelectMany(item => history[(item.Case.Id, item.Deadline)].Take(1))];
         if (latest.Length == 0)

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Leading;
 namespace Procedures.Api.Application.Leading;
 
 /// <summary>A filter on overdue tasks. A number and the list behind it use the same filter.</summary>
-public sealed record LateFilter(OrganisationId Unit)
+public sealed record OverdueFilter(OrganisationId Unit)
 {
     /// <summary>Only the unit's own tasks, without those of lower units.</summary>
     public bool Itself { get; init; }

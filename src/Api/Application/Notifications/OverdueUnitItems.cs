@@ -5,12 +5,12 @@ using Procedures.Api.Storage.Mail;
 namespace Procedures.Api.Application.Notifications;
 
 /// <summary>The lines of a morning email about overdue work in the units below its reader.</summary>
-internal sealed class LateUnitItems(MorningItems morning)
+internal sealed class OverdueUnitItems(MorningItems morning)
 {
     public MailItem Of(MorningUnit unit)
     {
         var tasks = Say($"{unit.Late} việc", Plural.Of(unit.Late, "task"));
-        var list = new LateFilter(unit.Unit)
+        var list = new OverdueFilter(unit.Unit)
         {
             Itself = unit.Itself,
             WhereHeld = unit.WhereHeld,

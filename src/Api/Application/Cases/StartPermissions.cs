@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Cases;
 /// Finds the organisations where a viewer may start a procedure. This only decides what is offered; the engine makes
 /// the final decision. A "relation" is one of <see cref="Places"/>, such as the case's cell or its decider.
 /// </summary>
-internal static class Starters
+internal static class StartPermissions
 {
     private static readonly HashSet<PersonId> Nobody = [];
 
@@ -47,7 +47,7 @@ internal static class Starters
     /// Returns the cells where the viewer may open a case (organisations, for a case about an organisation). The result is computed lazily.
     /// </summary>
     /// <param name="only">checks this organisation only</param>
-    public static IEnumerable<OrganisationId> PlacesOf(
+    public static IEnumerable<OrganisationId> OrganisationsFor(
         Definition definition,
         ViewContext context,
         OrganisationId? only = null
@@ -119,7 +119,7 @@ internal static class Starters
             : OrganisationTypes.IsCell(type);
 
     /// <summary>Whether the viewer is among those who could have opened this case.</summary>
-    public static bool IncludesViewer(CaseState @case, Definition definition, ViewContext context) =>
+    public static bool ViewerCouldHaveOpened(CaseState @case, Definition definition, ViewContext context) =>
         definition.Start.Who.Any(who =>
         {
             var relation = who.Of ?? Places.Cell;

@@ -9,7 +9,7 @@ using Procedures.Api.Storage.Rules;
 namespace Procedures.Api.Application.Leading;
 
 /// <summary>Lists overdue tasks with their assignees, for a viewer who sees the unit.</summary>
-public sealed class LateQueries(
+public sealed class OverdueQueries(
     OverdueTaskStore store,
     FollowUpStore followUps,
     ProvinceSums sums,
@@ -21,14 +21,14 @@ public sealed class LateQueries(
     private const int PageSize = 50;
 
     /// <summary>A filter for the requested unit, by default the viewer's highest. Null if they may not see it.</summary>
-    public LateFilter? FilterFor(Viewer viewer, int? unit) =>
+    public OverdueFilter? FilterFor(Viewer viewer, int? unit) =>
         FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } seen ? new(seen) : null;
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
-    public async Task<int> CountAsync(LateFilter filter) => (await CachedAsync(filter.Unit)).Count(filter);
+    public async Task<int> CountAsync(OverdueFilter filter) => (await CachedAsync(filter.Unit)).Count(filter);
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
-    public async Task<LateListView> ListAsync(Viewer viewer, LateFilter filter, string? cursor, Language language)
+    public async Task<LateListView> ListAsync(Viewer viewer, OverdueFilter filter, string? cursor, Language language)
     {
         var context = views.Context(viewer, language);
         var late = await CachedAsync(filter.Unit);
@@ -52,7 +52,7 @@ public sealed class LateQueries(
 
         LateRowView WithActions(OverdueItem item)
         {
-            var ofCase = filter with { Case = item.Case.Id, Step = LateFilter.StepOf(item) };
+            var ofCase = filter with { Case = item.Case.Id, Step = OverdueFilter.StepOf(item) };
             var subordinates = context.Actionable([item], filter).SingleOrDefault()?.Assignees ?? [];
             return Row(item, late, context) with
             {
@@ -89,9 +89,9 @@ public sealed class LateQueries(
 
     internal void ClearCache() => sums.Forget<OverdueTasks>(referenceData.Current.Directory.Root);
 
-    internal async Task<LateHolderView[]> HoldersAsync(
+    internal async Task<LateHolderView[]> AssigneesAsync(
         IReadOnlyList<AssigneeTasks> assignees,
-        LateFilter filter,
+        OverdueFilter filter,
         OverdueTasks late,
         ViewContext context
     )

@@ -1,14 +1,13 @@
 using Procedures.Api.Application.Leading.Situations;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Leading;
 
 /// <summary>Describes where overdue tasks are stuck.</summary>
-internal static class LateWords
+internal static class OverdueWords
 {
     /// <summary>Names the step with the most overdue tasks, and its main assignee.</summary>
-    public static string CauseOf(LateGroup group, OverdueTasks late, ViewContext context)
+    public static string CauseOf(OverdueGroup group, OverdueTasks late, ViewContext context)
     {
         var largest = late.BySteps(group)[0].Items;
         var step = context.Say(late.StepName(largest[0]));
@@ -26,7 +25,7 @@ internal static class LateWords
     }
 
     /// <summary>Names the main assignee, or counts the assignees. Empty if there are none.</summary>
-    public static string HoldersOf(LateGroup group, ViewContext context)
+    public static string AssigneesOf(OverdueGroup group, ViewContext context)
     {
         var assignees = AssigneeTasks.Of(group.Items);
         if (assignees.Length == 0)
@@ -38,7 +37,7 @@ internal static class LateWords
 
     /// <summary>Names the person with the most tasks. Null if there is a tie.</summary>
     /// <param name="listed">the tasks in the linked list; the person's count covers all of them</param>
-    private static string? MainAssignee(AssigneeTasks[] assignees, LateGroup listed, ViewContext context)
+    private static string? MainAssignee(AssigneeTasks[] assignees, OverdueGroup listed, ViewContext context)
     {
         if (assignees is not [var largest, ..] || assignees.ElementAtOrDefault(1)?.Items.Count == largest.Items.Count)
             return null;

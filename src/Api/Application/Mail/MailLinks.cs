@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Mail;
 /// Builds the links in emails and papers (from Public:Url, or else the host's listening address) and the domain part of
 /// Message-IDs.
 /// </summary>
-public sealed class MailAddresses
+public sealed class MailLinks
 {
     /// <summary>The URL path in a paper's QR code.</summary>
     public const string PaperCodePath = "/q";
@@ -19,7 +19,7 @@ public sealed class MailAddresses
     private string? root;
 
     /// <param name="listening">returns an address on which the host listens, once it has started</param>
-    public MailAddresses(IConfiguration configuration, Func<string?> listening)
+    public MailLinks(IConfiguration configuration, Func<string?> listening)
     {
         findRoot = () =>
             (configuration["Public:Url"] is { Length: > 0 } url ? url : WithLocalhost(listening()))?.TrimEnd('/');
@@ -51,7 +51,7 @@ public sealed class MailAddresses
 
     public string OfCase(CaseId @case) => $"{Root}/cases/{@case}";
 
-    public string OfPaper(CaseId @case, string paper) => $"{Root}{MailAddresses.PaperCodePath}/{@case}/{paper}";
+    public string OfPaper(CaseId @case, string paper) => $"{Root}{MailLinks.PaperCodePath}/{@case}/{paper}";
 
     public string OfWorkItem(CaseId @case, int item) => $"{Root}/work-items/{@case}-{item}";
 

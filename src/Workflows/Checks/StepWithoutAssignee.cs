@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>A step that nobody handles, or a procedure that nobody may start.</summary>
-internal sealed class StepWithoutWho() : ErrorCheck("step-without-who")
+internal sealed class StepWithoutAssignee() : ErrorCheck("step-without-who")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {

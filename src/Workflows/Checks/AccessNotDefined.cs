@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds a restricted procedure that does not say who has access. Whoever once had work in a case would keep access to it for ever.</summary>
-internal sealed class WithoutCircle() : WarningCheck("without-circle")
+internal sealed class AccessNotDefined() : WarningCheck("without-circle")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
