@@ -15,7 +15,7 @@ export interface Bundled {
   readonly fault?: string;
 }
 
-/** The import of a workflow without a bundle does not say `awaitsApproval`. */
+/** The import of a workflow without a bundle returns no `awaitsApproval`. */
 export type Imported = Omit<Refined<'BundleImported', { awaitsApproval?: boolean }>, 'revision'>;
 
 export const bundleOf = (definition: Workflow): Promise<Json> => post(`${root}/export`, { definition });

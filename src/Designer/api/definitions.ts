@@ -46,21 +46,21 @@ export function toWorkflow(definition: JsonObject): Workflow {
 }
 
 export async function openDraft(definitionId: string, versionOptions = 'Latest'): Promise<Draft> {
-  const { body, tag } = await call<JsonObject>(
+  const { body, etag } = await call<JsonObject>(
     `${root}/by-definition-id/${encodeURIComponent(definitionId)}?versionOptions=${versionOptions}`,
   );
-  return { workflow: toWorkflow(body), revision: tag };
+  return { workflow: toWorkflow(body), revision: etag };
 }
 
 /** Saves the draft; the answer's revision guards the next save. */
 export async function saveDraft({ workflow, revision }: Draft, keepalive = false): Promise<Draft> {
-  const { body, tag } = await call<JsonObject>(root, {
+  const { body, etag } = await call<JsonObject>(root, {
     method: 'POST',
     body: { model: workflow, publish: false },
-    match: revision,
+    ifMatch: revision,
     keepalive,
   });
-  return { workflow: toWorkflow(objectOf(body['workflowDefinition'] ?? body)), revision: tag };
+  return { workflow: toWorkflow(objectOf(body['workflowDefinition'] ?? body)), revision: etag };
 }
 
 export async function listDefinitions(): Promise<readonly Summary[]> {
@@ -79,11 +79,11 @@ export const listPublished = async (): Promise<readonly Summary[]> =>
 
 export async function createDefinition(workflow: Workflow): Promise<Draft> {
   const { id: _, ...model } = workflow;
-  const { body, tag } = await call<JsonObject>(root, {
+  const { body, etag } = await call<JsonObject>(root, {
     method: 'POST',
     body: { model: { ...model, id: null }, publish: false },
   });
-  return { workflow: toWorkflow(objectOf(body['workflowDefinition'] ?? body)), revision: tag };
+  return { workflow: toWorkflow(objectOf(body['workflowDefinition'] ?? body)), revision: etag };
 }
 
 /** An import overwrites the draft of the procedure that the file names. Ask the user first. */
@@ -103,6 +103,6 @@ export async function stepKinds(): Promise<Kinds> {
 }
 
 export async function loadCatalogue(): Promise<Catalogue> {
-  const [kinds, known] = await Promise.all([stepKinds(), vocabulary()]);
-  return { kinds, vocabulary: known };
+  const [kinds, loadedVocabulary] = await Promise.all([stepKinds(), vocabulary()]);
+  return { kinds, vocabulary: loadedVocabulary };
 }

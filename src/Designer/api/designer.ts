@@ -28,8 +28,8 @@ export const postAssignees = (
   unit?: number,
   signal?: AbortSignal,
 ): Promise<Post> => get(`/api/designer/posts?${queryString({ role, of: place, matter, unit })}`, signal);
-export const findUnits = (q: string, signal?: AbortSignal): Promise<Schema<'PageOfUnitView'>> =>
-  get(`/api/designer/units?${queryString({ q })}`, signal);
+export const findUnits = (query: string, signal?: AbortSignal): Promise<Schema<'PageOfUnitView'>> =>
+  get(`/api/designer/units?${queryString({ q: query })}`, signal);
 /** Computes a deadline and its reminders with the working calendar. `request` is JSON text. */
 export const previewDeadline = (request: string): Promise<DeadlinePreview> =>
   post('/api/designer/deadline', JSON.parse(request));
@@ -58,11 +58,11 @@ export const stepTotals = (procedure: string): Promise<readonly StepTotal[]> =>
 export const serverChecks = async (definition: Workflow): Promise<readonly Problem[]> =>
   (await post<{ problems: readonly Problem[] }>('/api/designer/checks', { definition })).problems;
 
-const lock = (id: string) => `/api/designer/procedures/${encodeURIComponent(id)}/lock`;
+const lockUrl = (id: string) => `/api/designer/procedures/${encodeURIComponent(id)}/lock`;
 /** Takes or renews the editing lock, so that other editors get a warning. */
-export const takeLock = (id: string, takeOver: boolean): Promise<Schema<'LockView'>> => put(lock(id), { takeOver });
+export const takeLock = (id: string, takeOver: boolean): Promise<Schema<'LockView'>> => put(lockUrl(id), { takeOver });
 export const releaseLock = async (id: string): Promise<void> => {
-  await call(lock(id), { method: 'DELETE', keepalive: true });
+  await call(lockUrl(id), { method: 'DELETE', keepalive: true });
 };
 
 /** The procedures that need an order before use. A procedure without an order number is switched off. */

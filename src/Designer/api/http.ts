@@ -1,7 +1,10 @@
 import type { Json } from '../model/json';
 import { isObject, listOf, objectOf, stringOf, stringsOf } from '../model/json';
 
-/** Why a call failed. The user gets a message for every kind. */
+/**
+ * Why a call failed. `offline`: no connection, a timeout or a busy server, so a retry may help. `stale`: somebody
+ * else has saved the draft. `refused`: any other 4xx status. `broken`: a server error or an unreadable response.
+ */
 type FailureKind = 'offline' | 'signed-out' | 'no-right' | 'missing' | 'stale' | 'refused' | 'broken';
 
 export class ApiFailure extends Error {
@@ -17,21 +20,21 @@ export class ApiFailure extends Error {
 
 interface ApiResponse<T> {
   readonly body: T;
-  readonly tag: string | undefined;
+  readonly etag: string | undefined;
 }
 
-interface Call {
+interface RequestOptions {
   readonly method?: 'GET' | 'POST' | 'PUT' | 'DELETE';
   readonly body?: unknown;
-  readonly match?: string | undefined;
+  readonly ifMatch?: string | undefined;
   readonly signal?: AbortSignal;
   readonly keepalive?: boolean;
 }
 
-const meta = () => document.querySelector<HTMLMetaElement>('meta[name=csrf]');
+const csrfElement = () => document.querySelector<HTMLMetaElement>('meta[name=csrf]');
 
 /** Calls the host in the portal's session. A call that changes data carries the page's anti-forgery token. */
-export async function call<T>(address: string, options: Call = {}): Promise<ApiResponse<T>> {
+export async function call<T>(address: string, options: RequestOptions = {}): Promise<ApiResponse<T>> {
   const response = await send(address, options);
   if (response.ok) return read(response);
   const failure = await failureOf(response);
@@ -43,7 +46,7 @@ export async function call<T>(address: string, options: Call = {}): Promise<ApiR
 
 const read = async <T>(response: Response): Promise<ApiResponse<T>> => ({
   body: (response.status === 204 ? undefined : await json(response)) as T,
-  tag: response.headers.get('ETag') ?? undefined,
+  etag: response.headers.get('ETag') ?? undefined,
 });
 
 export const get = async <T>(address: string, signal?: AbortSignal): Promise<T> =>
@@ -56,11 +59,14 @@ export const remove = async (address: string): Promise<void> => {
   await call(address, { method: 'DELETE' });
 };
 
-async function send(address: string, { method = 'GET', body, match, signal, keepalive }: Call): Promise<Response> {
+async function send(
+  address: string,
+  { method = 'GET', body, ifMatch, signal, keepalive }: RequestOptions,
+): Promise<Response> {
   const headers = new Headers({ Accept: 'application/json', 'Accept-Language': document.documentElement.lang });
   if (body !== undefined) headers.set('Content-Type', 'application/json');
-  if (match !== undefined) headers.set('If-Match', match);
-  if (method !== 'GET') headers.set('RequestVerificationToken', meta()?.content ?? '');
+  if (ifMatch !== undefined) headers.set('If-Match', ifMatch);
+  if (method !== 'GET') headers.set('RequestVerificationToken', csrfElement()?.content ?? '');
   try {
     return await fetch(address, {
       method,
@@ -138,9 +144,9 @@ export async function renewToken(): Promise<boolean> {
       'text/html',
     );
     const token = page.querySelector<HTMLMetaElement>('meta[name=csrf]')?.content;
-    const tokenTag = meta();
-    if (!token || !tokenTag) return false;
-    tokenTag.content = token;
+    const tokenElement = csrfElement();
+    if (!token || !tokenElement) return false;
+    tokenElement.content = token;
     return true;
   } catch {
     return false;

@@ -3,7 +3,7 @@ import { get, post } from './http';
 import type { Refined, Schema } from './schemas';
 import type { Scenario } from './simulator';
 
-/** The running cases of one version that wait at one step. The step's id is null if they only wait for a day. */
+/** The running cases of one version that wait at one step. The step's id is null if they only wait for a date. */
 export type CaseGroup = Schema<'GroupView'>;
 export type Change = Schema<'ChangeView'>;
 /** `updates` lists what an update would change. If it is empty, only a person can rewrite the scenario. */

@@ -1,5 +1,5 @@
 import type { Concurrency, Exit } from './foreignSteps';
-import { chooses, isJoin, sideTimerOf } from './foreignSteps';
+import { takesOneFlow, isJoin, sideTimerOf } from './foreignSteps';
 
 type Flow = Exit & { readonly from: Element; readonly to: Element };
 
@@ -28,8 +28,8 @@ export function branchesOf(nodes: readonly Element[], flows: readonly Flow[]): B
     }
     return found;
   };
-  const mark = (branchFlows: Iterable<Flow>, as: Concurrency): void => {
-    for (const { to } of branchFlows) if (concurrency.get(to) !== 'independent') concurrency.set(to, as);
+  const mark = (branchFlows: Iterable<Flow>, kind: Concurrency): void => {
+    for (const { to } of branchFlows) if (concurrency.get(to) !== 'independent') concurrency.set(to, kind);
   };
 
   for (const node of nodes) {
@@ -59,7 +59,7 @@ export function branchesOf(nodes: readonly Element[], flows: readonly Flow[]): B
 /** The sets of flows that a node takes together. A flow from an event on its edge is an alternative to them. */
 function forksAt(node: Element, exits: readonly Flow[]): readonly (readonly Flow[])[] {
   const sources = new Set(exits.map((flow) => flow.boundary));
-  if (chooses(node, exits)) sources.delete(undefined);
+  if (takesOneFlow(node, exits)) sources.delete(undefined);
   return [...sources]
     .map((source) => exits.filter((flow) => flow.boundary === source))
     .filter((fork) => fork.length > 1);

@@ -24,20 +24,24 @@ export function convertProcess(process: Element, name: string, kinds: Kinds, now
   // our own steps come first, so that they keep their ids
   const foreign: ForeignNode[] = [];
   for (const node of nodes) {
-    const own = extensionOf(node.element, 'step');
-    if (own === undefined) foreign.push(node);
-    else conversion.addOwn(node.element, own as Activity);
+    const exportedStep = extensionOf(node.element, 'step');
+    if (exportedStep === undefined) foreign.push(node);
+    else conversion.addExported(node.element, exportedStep as Activity);
   }
   for (const node of foreign) conversion.addForeign(node);
   conversion.connect(flows);
 
   const id = idFor(name);
-  const frame = (extensionOf(process, 'definition') as Workflow | undefined) ?? emptyWorkflow(id, name, initialsOf(id));
-  const workflow = { ...frame, root: { ...frame.root, activities: conversion.steps, connections: conversion.lines } };
+  const baseWorkflow =
+    (extensionOf(process, 'definition') as Workflow | undefined) ?? emptyWorkflow(id, name, initialsOf(id));
+  const workflow = {
+    ...baseWorkflow,
+    root: { ...baseWorkflow.root, activities: conversion.steps, connections: conversion.lines },
+  };
   if (conversion.steps.length === nodes.length - foreign.length)
     return { workflow, convertedSteps: conversion.convertedSteps, remarks };
   return {
-    workflow: resultsFollow(() => workflow)(frame),
+    workflow: resultsFollow(() => workflow)(baseWorkflow),
     convertedSteps: conversion.convertedSteps,
     remarks: [
       ...remarks,
@@ -59,19 +63,20 @@ class Conversion {
     private readonly now: string,
   ) {}
 
-  addOwn(node: Element, own: Activity): void {
-    if (stringOf(own.id) === '' || stringOf(own.type) === '') throw new SyntaxError('A step lacks its id or type.');
+  addExported(node: Element, exportedStep: Activity): void {
+    if (stringOf(exportedStep.id) === '' || stringOf(exportedStep.type) === '')
+      throw new SyntaxError('A step lacks its id or type.');
     const name = attributeOf(node, 'name');
-    const isRenamed = name !== '' && name !== oneLine(labelOf(own).vi);
+    const isRenamed = name !== '' && name !== oneLine(labelOf(exportedStep).vi);
     const step = {
-      ...(isRenamed ? withValueAt(own, ['metadata', 'displayText'], name) : own),
-      id: this.freeId(own.id),
+      ...(isRenamed ? withValueAt(exportedStep, ['metadata', 'displayText'], name) : exportedStep),
+      id: this.freeId(exportedStep.id),
     };
     const ports = portsOf(step, this.kinds.get(step.type));
     const portOf = (flow: Flow): string => {
       if (timerOf(flow.boundary) !== undefined) return Overdue;
       const exported = objectOf(extensionOf(flow.element, 'line')?.['source']);
-      if (exported['activity'] === own.id) return stringOf(exported['port']) || DefaultPort;
+      if (exported['activity'] === exportedStep.id) return stringOf(exported['port']) || DefaultPort;
       return (ports.find((port) => port.label.vi === flow.name) ?? ports[0])?.id ?? DefaultPort;
     };
     this.steps.push(step);
@@ -121,8 +126,8 @@ class Conversion {
   }
 
   private add(mapping: StepMapping, exits: readonly Exit[], node?: Element): string {
-    const { type, own, originalBehaviour, open } = mapping;
-    const name = attributeOf(node, 'name') || localise(mapping.called ?? this.kinds.get(type)?.name ?? text(type));
+    const { type, properties, originalBehaviour, open } = mapping;
+    const name = attributeOf(node, 'name') || localise(mapping.defaultName ?? this.kinds.get(type)?.name ?? text(type));
     const id = this.freeId(idFor(name));
     const ports = Object.fromEntries(exits.map((exit) => [mapping.port(exit.id), { vi: exit.name }]));
     const metadata = type === 'Elsa.FlowFork' ? { displayText: name, ports } : { displayText: name };
@@ -134,7 +139,7 @@ class Conversion {
     const notes = noteTexts.flatMap((remark) =>
       remark ? { text: remark, author: t('Nhập từ BPMN', 'Import from BPMN'), at: this.now } : [],
     );
-    const step = withNotes({ id, type, version: 1, ...own, customProperties: {}, metadata }, notes);
+    const step = withNotes({ id, type, version: 1, ...properties, customProperties: {}, metadata }, notes);
     this.steps.push(step);
     this.convertedSteps.push(convertedStepOf(step, name, mapping));
     return id;

@@ -20,18 +20,18 @@ export type Concurrency = 'none' | 'awaited' | 'independent';
 export interface ForeignNode {
   readonly element: Element;
   readonly lane: string;
-  readonly entries: number;
+  readonly entryCount: number;
   readonly exits: readonly Exit[];
   readonly isFirstStart: boolean;
   readonly concurrency: Concurrency;
   readonly closesFork: boolean;
   /** The name of what comes before it. It names an end that has no name. */
-  readonly after: string;
+  readonly incomingName: string;
 }
 
-const plain = (type: string, own: StepMapping['own'] = {}, port = 'Done'): StepMapping => ({
+const simpleMapping = (type: string, properties: StepMapping['properties'] = {}, port = 'Done'): StepMapping => ({
   type,
-  own,
+  properties,
   port: () => port,
 });
 
@@ -47,11 +47,11 @@ const eventsOf = (exits: readonly Exit[]): readonly Element[] => [
 export const sideTimerOf = (exits: readonly Exit[]): Element | undefined =>
   eventsOf(exits).find((event) => timerOf(event) !== undefined && !interrupts(event));
 
-export const isJoin = (node: Element, entries: number, exits: number): boolean =>
-  node.localName === 'parallelGateway' ? entries > 1 : node.localName.endsWith('Gateway') && exits < 2;
+export const isJoin = (node: Element, entryCount: number, exits: number): boolean =>
+  node.localName === 'parallelGateway' ? entryCount > 1 : node.localName.endsWith('Gateway') && exits < 2;
 
 /** True if a case takes only one of the node's own flows. */
-export const chooses = (node: Element, exits: readonly Exit[]): boolean =>
+export const takesOneFlow = (node: Element, exits: readonly Exit[]): boolean =>
   node.localName.endsWith('Gateway')
     ? node.localName !== 'parallelGateway'
     : exits.some((exit) => exit.isConditional && exit.boundary === undefined);
@@ -70,7 +70,7 @@ export function nearestStep(node: ForeignNode): StepMapping {
   const tag = element.localName;
   if (node.isFirstStart) return start(element);
   if (tag === 'endEvent') return end(node);
-  if (isJoin(element, node.entries, exits.length)) return join(node);
+  if (isJoin(element, node.entryCount, exits.length)) return join(node);
   if (tag === 'parallelGateway') return fork(exits);
   if (tag === 'intermediateCatchEvent' && timerOf(element) !== undefined) return wait(element);
   if (tag === 'sendTask' && exits.length < 2) return notice(element);
@@ -83,7 +83,7 @@ function start(event: Element): StepMapping {
     'Trong tệp: bắt đầu theo một sự kiện. Ở đây có người mở hồ sơ.',
     'In the file, an event starts the process. Here, a user opens a case.',
   );
-  return hasTrigger ? { ...plain('Elsa.Start'), originalBehaviour } : plain('Elsa.Start');
+  return hasTrigger ? { ...simpleMapping('Elsa.Start'), originalBehaviour } : simpleMapping('Elsa.Start');
 }
 
 const Differences: Readonly<Record<Concurrency, readonly Text[]>> = {
@@ -107,18 +107,19 @@ const SendsNothing = text(
 );
 
 /** An end becomes a result of the case, unless that would cut off a branch that has its own end. */
-function end({ element, concurrency, after }: ForeignNode): StepMapping {
-  const called = after === '' ? {} : { called: text(`Kết thúc: ${after}`, `End: ${after}`) };
+function end({ element, concurrency, incomingName }: ForeignNode): StepMapping {
+  const defaultName =
+    incomingName === '' ? {} : { defaultName: text(`Kết thúc: ${incomingName}`, `End: ${incomingName}`) };
   const definitions = definitionsOf(element);
-  if (definitions.includes('terminateEventDefinition')) return { ...plain('Elsa.Finish'), ...called };
-  const step = { ...plain(concurrency === 'independent' ? 'Elsa.End' : 'Elsa.Finish'), ...called };
+  if (definitions.includes('terminateEventDefinition')) return { ...simpleMapping('Elsa.Finish'), ...defaultName };
+  const step = { ...simpleMapping(concurrency === 'independent' ? 'Elsa.End' : 'Elsa.Finish'), ...defaultName };
   const remarks = [...Differences[concurrency], ...(definitions.length > 0 ? [SendsNothing] : [])];
   return remarks.length === 0 ? step : { ...step, originalBehaviour: joinRemarks(remarks) };
 }
 
 function join({ element, closesFork }: ForeignNode): StepMapping {
   const tag = element.localName;
-  const step = plain('Elsa.FlowJoin', joinMode('WaitAllActive'));
+  const step = simpleMapping('Elsa.FlowJoin', joinMode('WaitAllActive'));
   const originalBehaviour = text(
     'Ở đây bước này chờ mọi nhánh còn đang chạy.',
     'Here, this step waits for all running branches.',
@@ -130,27 +131,34 @@ function join({ element, closesFork }: ForeignNode): StepMapping {
 
 export function fork(exits: readonly Exit[]): StepMapping {
   const ports = portsFor(exits);
-  return { type: 'Elsa.FlowFork', own: forkBranches([...ports.values()]), port: (flow) => ports.get(flow) ?? '' };
+  return {
+    type: 'Elsa.FlowFork',
+    properties: forkBranches([...ports.values()]),
+    port: (flow) => ports.get(flow) ?? '',
+  };
 }
 
 function wait(event: Element): StepMapping {
   const days = daysOf(event);
-  if (days !== undefined) return plain('Procedures.Wait', { until: { addDays: ['today', days] } }, 'due');
+  if (days !== undefined) return simpleMapping('Procedures.Wait', { until: { addDays: ['today', days] } }, 'due');
   return {
-    ...plain('Procedures.Wait', {}, 'due'),
+    ...simpleMapping('Procedures.Wait', {}, 'due'),
     open: text('Cần chọn chờ đến ngày nào.', 'Choose the date to wait until.'),
   };
 }
 
 const notice = (element: Element): StepMapping => ({
-  ...plain('Procedures.Notice', { to: [], mail: { subject: { vi: attributeOf(element, 'name') }, text: { vi: '' } } }),
+  ...simpleMapping('Procedures.Notice', {
+    to: [],
+    mail: { subject: { vi: attributeOf(element, 'name') }, text: { vi: '' } },
+  }),
   open: text('Cần chọn gửi cho ai và viết nội dung thư.', 'Choose the recipients and write the email.'),
 });
 
 /** Makes a task for a person. A timer on the node's edge becomes the deadline. Choices and other events become outcomes. */
 function task({ element, lane, exits }: ForeignNode): StepMapping {
   const sideTimer = sideTimerOf(exits);
-  const isChoice = chooses(element, exits);
+  const isChoice = takesOneFlow(element, exits);
   // all flows of one event share one outcome
   const firstOf = (exit: Exit): Exit =>
     (exit.boundary && exits.find((other) => other.boundary === exit.boundary)) ?? exit;
@@ -180,7 +188,11 @@ function task({ element, lane, exits }: ForeignNode): StepMapping {
   ].filter((remark) => remark !== undefined);
   return {
     type: 'Procedures.Task',
-    own: { who: [], outcomes, ...(days === undefined ? {} : { deadline: { lasts: { amount: days, unit: 'days' } } }) },
+    properties: {
+      who: [],
+      outcomes,
+      ...(days === undefined ? {} : { deadline: { lasts: { amount: days, unit: 'days' } } }),
+    },
     port: (flow) => ports.get(flow) ?? 'done',
     open: joinRemarks(remarks),
   };

@@ -41,12 +41,12 @@ export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): Con
       return t('Tệp BPMN này không có bước nào.', 'This BPMN file has no steps.');
     if (steps > MaxSteps) return tooManySteps(steps);
     const pools = descendantsOf(root, 'participant');
-    const poolOf = (of: Element): Element =>
-      pools.find((pool) => attributeOf(pool, 'processRef') === attributeOf(of, 'id')) ?? of;
+    const poolOf = (candidate: Element): Element =>
+      pools.find((pool) => attributeOf(pool, 'processRef') === attributeOf(candidate, 'id')) ?? candidate;
     const name = attributeOf(process, 'name') || attributeOf(poolOf(process), 'name') || fileName.replace(/\.\w+$/, '');
     const others = [...new Set([...pools, ...processes.map(poolOf)])].filter((pool) => pool !== poolOf(process));
-    const made = convertProcess(process, name, kinds, now);
-    return { ...made, remarks: [...others.map(droppedPool), ...droppedElements(root), ...made.remarks] };
+    const converted = convertProcess(process, name, kinds, now);
+    return { ...converted, remarks: [...others.map(droppedPool), ...droppedElements(root), ...converted.remarks] };
   } catch (fault) {
     if (fault instanceof SyntaxError) return damaged();
     throw fault;

@@ -20,13 +20,13 @@ const Sizes = {
   gateway: { width: 50, height: 50 },
   event: { width: 36, height: 36 },
 };
-const Column = 260;
-const Row = 190;
+const ColumnWidth = 260;
+const RowHeight = 190;
 /** From the top of a lane to the middle of its nodes. Names of gateways and events are above them. */
 const Middle = 110;
-const Track = 36;
-const Approach = 24;
-const Heading = 30;
+const TrackHeight = 36;
+const ApproachLength = 24;
+const HeadingWidth = 30;
 
 /**
  * Places nodes in horizontal lanes. Each node has a column of its own, and long flows run on tracks below the nodes
@@ -40,21 +40,21 @@ export class LaneLayout {
 
   constructor(nodes: readonly LaneNode[], flows: readonly LaneFlow[]) {
     this.nodes = new Map(nodes.map((node, column) => [node.id, { ...node, column }]));
-    const width = nodes.length * Column + Heading;
+    const width = nodes.length * ColumnWidth + HeadingWidth;
     let y = 0;
     for (const lane of new Set(nodes.map((node) => node.lane))) {
       const tracks = this.assignTracks(flows.filter((flow) => required(this.nodes, flow.from).lane === lane));
-      const height = Row + tracks * Track;
-      this.lanes.set(lane, { x: Heading, y, width, height });
+      const height = RowHeight + tracks * TrackHeight;
+      this.lanes.set(lane, { x: HeadingWidth, y, width, height });
       y += height;
     }
-    this.pool = { x: 0, y: 0, width: width + Heading, height: y };
+    this.pool = { x: 0, y: 0, width: width + HeadingWidth, height: y };
   }
 
   boxOf(id: string): Box {
     const node = required(this.nodes, id);
     const size = Sizes[node.shape];
-    const x = 2 * Heading + (node.column + 0.5) * Column - size.width / 2;
+    const x = 2 * HeadingWidth + (node.column + 0.5) * ColumnWidth - size.width / 2;
     return { x, y: required(this.lanes, node.lane).y + Middle - size.height / 2, ...size };
   }
 
@@ -72,15 +72,15 @@ export class LaneLayout {
     const to = this.boxOf(flow.to);
     const track = this.trackOfFlow.get(flow.id);
     if (track === undefined) return toNeighbour(from, to);
-    const y = required(this.lanes, required(this.nodes, flow.from).lane).y + Row + (track + 0.5) * Track;
-    const leaves = from.x + from.width / 2;
+    const y = required(this.lanes, required(this.nodes, flow.from).lane).y + RowHeight + (track + 0.5) * TrackHeight;
+    const exitX = from.x + from.width / 2;
     const down = [
-      { x: leaves, y: from.y + from.height },
-      { x: leaves, y },
+      { x: exitX, y: from.y + from.height },
+      { x: exitX, y },
     ];
     // every flow arrives from the left, so none is mistaken for one that leaves
     const arrival = { x: to.x, y: to.y + to.height / 2 };
-    const approachX = to.x - Approach;
+    const approachX = to.x - ApproachLength;
     return [...down, { x: approachX, y }, { x: approachX, y: arrival.y }, arrival];
   }
 
@@ -118,7 +118,7 @@ export class LaneLayout {
 function toNeighbour(from: Box, to: Box): readonly Point[] {
   const start = { x: from.x + from.width, y: from.y + from.height / 2 };
   const end = { x: to.x, y: to.y + to.height / 2 };
-  const between = from.x + (from.width + Column) / 2;
+  const between = from.x + (from.width + ColumnWidth) / 2;
   return start.y === end.y ? [start, end] : [start, { x: between, y: start.y }, { x: between, y: end.y }, end];
 }
 

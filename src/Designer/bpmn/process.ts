@@ -22,11 +22,11 @@ interface Graph {
 const NodeTag = /(task|gateway|event|subProcess|callActivity|transaction)$/i;
 
 /** Our returns and interrupts are stored in the steps and in the procedure, so their shapes are not imported. */
-const drawnIn = (process: Element): readonly Element[] =>
+const importableIn = (process: Element): readonly Element[] =>
   childrenOf(process).filter((child) => extensionOf(child, 'return') === undefined);
 
 export const nodesIn = (process: Element): readonly Element[] =>
-  drawnIn(process).filter((child) => NodeTag.test(child.localName) && child.localName !== 'boundaryEvent');
+  importableIn(process).filter((child) => NodeTag.test(child.localName) && child.localName !== 'boundaryEvent');
 
 /** What the report calls an element. An id means nothing to the reader. */
 export const nameOf = (element: Element | undefined): string =>
@@ -47,14 +47,14 @@ export function graphOf(process: Element): Graph {
   const nodes = elements.map((element) => ({
     element,
     lane: lanes.get(attributeOf(element, 'id')) ?? '',
-    entries: flows.filter((flow) => flow.to === element).length,
+    entryCount: flows.filter((flow) => flow.to === element).length,
     exits: flows.filter((flow) => flow.from === element),
     isFirstStart: element === start,
     concurrency: branches.concurrencyOf(element),
     closesFork: branches.closesFork(element),
-    after: incomingName(element, flows),
+    incomingName: incomingName(element, flows),
   }));
-  const idle = childrenOf(process)
+  const unconnectedEvents = childrenOf(process)
     .filter((child) => child.localName === 'boundaryEvent' && !flows.some((flow) => flow.boundary === child))
     .map(nameOf)
     .map((name) =>
@@ -63,7 +63,7 @@ export function graphOf(process: Element): Graph {
         `The event “${name}” is not connected and was not imported.`,
       ),
     );
-  return { nodes, flows, dropped: [...drawn.dropped, ...idle] };
+  return { nodes, flows, dropped: [...drawn.dropped, ...unconnectedEvents] };
 }
 
 function flowsIn(process: Element): Omit<Graph, 'nodes'> {
@@ -72,17 +72,17 @@ function flowsIn(process: Element): Omit<Graph, 'nodes'> {
   const nodeAt = (id: string): Element | undefined => (nodes.has(byId.get(id)) ? byId.get(id) : undefined);
   const flows: Flow[] = [];
   const dropped: Text[] = [];
-  for (const element of drawnIn(process).filter((child) => child.localName === 'sequenceFlow')) {
+  for (const element of importableIn(process).filter((child) => child.localName === 'sequenceFlow')) {
     const source = byId.get(attributeOf(element, 'sourceRef'));
     const boundary = source?.localName === 'boundaryEvent' ? source : undefined;
     const from = nodeAt(attributeOf(boundary, 'attachedToRef') || attributeOf(element, 'sourceRef'));
     const to = nodeAt(attributeOf(element, 'targetRef'));
     if (from === undefined || to === undefined) {
-      const at = nameOf(from ?? to);
+      const nodeName = nameOf(from ?? to);
       dropped.push(
         text(
-          `Không nhập đường nối thiếu một đầu ở “${at}”.`,
-          `A flow at “${at}” is connected at only one end and was not imported.`,
+          `Không nhập đường nối thiếu một đầu ở “${nodeName}”.`,
+          `A flow at “${nodeName}” is connected at only one end and was not imported.`,
         ),
       );
       continue;
@@ -107,9 +107,11 @@ function withLinksJoined(
 ): { readonly elements: readonly Element[]; readonly flows: readonly Flow[] } {
   let flows = drawn;
   const joined = new Set<Element>();
-  const replace = (event: Element, by: Element): void => {
+  const replace = (event: Element, replacement: Element): void => {
     joined.add(event);
-    flows = flows.filter((flow) => flow.from !== event).map((flow) => (flow.to === event ? { ...flow, to: by } : flow));
+    flows = flows
+      .filter((flow) => flow.from !== event)
+      .map((flow) => (flow.to === event ? { ...flow, to: replacement } : flow));
   };
   const sources = new Map(nodes.map((node) => [node, linkOf(node, 'intermediateThrowEvent')]));
   for (const target of nodes) {

@@ -210,13 +210,13 @@ const timerElement = (task: string, flows: readonly Flow[]): Element =>
   );
 
 function flowElement(flow: Flow): Element {
-  const made = element(
+  const created = element(
     'bpmn:sequenceFlow',
     { id: flow.id, name: flow.name, sourceRef: sourceOf(flow), targetRef: flow.to },
     flow.content,
   );
-  if (flow.isChoice) made.append(element('bpmn:conditionExpression', {}, oneLine(flow.name)));
-  return made;
+  if (flow.isChoice) created.append(element('bpmn:conditionExpression', {}, oneLine(flow.name)));
+  return created;
 }
 
 const shape = (id: string, box: Box, flags: Readonly<Record<string, boolean>> = {}): Element =>
@@ -227,10 +227,10 @@ const band = (id: string, box: Box): Element => shape(id, box, { isHorizontal: t
 const label = (box: Box): Element => element('bpmndi:BPMNLabel', {}, element('dc:Bounds', box));
 
 function nodeShape(node: FlowNode, box: Box): Element {
-  const made = shape(node.id, box, node.tag === 'exclusiveGateway' ? { isMarkerVisible: true } : {});
+  const created = shape(node.id, box, node.tag === 'exclusiveGateway' ? { isMarkerVisible: true } : {});
   if (node.shape !== 'task')
-    made.append(label({ x: box.x + box.width / 2 - 80, y: box.y - 50, width: 160, height: 44 }));
-  return made;
+    created.append(label({ x: box.x + box.width / 2 - 80, y: box.y - 50, width: 160, height: 44 }));
+  return created;
 }
 
 function edge(flow: Flow, layout: LaneLayout): Element {

@@ -15,17 +15,17 @@ type Attributes = Readonly<Record<string, string | number | boolean>>;
 /** Our extension elements. Each holds JSON in the procedure format. */
 type Extension = 'definition' | 'step' | 'line' | 'return';
 
-const owner = document.implementation.createDocument(null, null);
+const xmlDocument = document.implementation.createDocument(null, null);
 
 export function element(
   name: `${Prefix}:${string}`,
   attributes: Attributes = {},
   ...children: (Element | string)[]
 ): Element {
-  const made = owner.createElementNS(Namespaces[name.split(':')[0] as Prefix], name);
-  for (const [attribute, value] of Object.entries(attributes)) made.setAttribute(attribute, oneLine(`${value}`));
-  made.append(...children);
-  return made;
+  const created = xmlDocument.createElementNS(Namespaces[name.split(':')[0] as Prefix], name);
+  for (const [attribute, value] of Object.entries(attributes)) created.setAttribute(attribute, oneLine(`${value}`));
+  created.append(...children);
+  return created;
 }
 
 export const extension = (name: Extension, content: JsonObject): Element =>

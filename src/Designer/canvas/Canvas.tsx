@@ -72,15 +72,15 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
   const line = useSessionState((state) => state.line);
   const isLocked = useSessionState((state) => state.lockedBy) !== undefined;
   const [shown, show] = useState<Shown>({ kind: 'deadlines' });
-  const [pointed, point] = useState<readonly string[]>([]);
+  const [hovered, highlight] = useState<readonly string[]>([]);
   const [revealed, reveal] = useState<readonly string[]>([]);
 
   const tree = useMemo(() => pathTreeOf(workflow, catalogue.kinds), [workflow, catalogue]);
   const folding = useFolding(tree, [...selection, ...revealed]);
   const { isUnfolded, set: unfold } = folding;
   const diagram = useMemo(() => {
-    const drawn = shown.kind === 'details' ? detailCaption(workflow, catalogue) : deadlineCaption(catalogue);
-    const caption = shown.kind === 'times' ? timeCaption(shown.totals) : drawn;
+    const draftCaption = shown.kind === 'details' ? detailCaption(workflow, catalogue) : deadlineCaption(catalogue);
+    const caption = shown.kind === 'times' ? timeCaption(shown.totals) : draftCaption;
     const problemsOf = (step: string): readonly Chip[] => {
       const error = errorToFillIn(problemIndex, step);
       return error === undefined ? [] : [{ kind: 'problem', text: localise(error.text), field: error.path ?? 'name' }];
@@ -93,12 +93,12 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
       elementsOf(diagram, tree, problemIndex, {
         steps: selection,
         line,
-        highlighted: [...pointed, ...revealed],
+        highlighted: [...hovered, ...revealed],
         renaming,
       }),
-    [elementsOf, diagram, tree, problemIndex, selection, line, pointed, revealed, renaming],
+    [elementsOf, diagram, tree, problemIndex, selection, line, hovered, revealed, renaming],
   );
-  const actions = useMemo(() => ({ ...editor, unfold, point, reveal }), [editor, unfold]);
+  const actions = useMemo(() => ({ ...editor, unfold, highlight, reveal }), [editor, unfold]);
 
   useEffect(() => scrollToCard(selection.length === 1 ? selection[0] : undefined), [selection, hasInspector]);
   useEffect(() => scrollToCard(revealed[0]), [revealed]);

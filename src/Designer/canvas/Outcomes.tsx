@@ -68,8 +68,8 @@ export function ChipButton({ step, chip }: { readonly step: string; readonly chi
       aria-expanded={folds ? kind === 'fold' : undefined}
       onClick={press}
       onContextMenu={openMenu}
-      onMouseEnter={() => actions.point(targets)}
-      onMouseLeave={() => actions.point([])}
+      onMouseEnter={() => actions.highlight(targets)}
+      onMouseLeave={() => actions.highlight([])}
     >
       {chip.lines.join('\n')}
     </button>

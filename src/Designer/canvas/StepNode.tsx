@@ -22,9 +22,9 @@ export type StepNodeData = {
   readonly tooltip: string;
   /** Its own problems, and those of the steps that are folded under it. */
   readonly problems: readonly string[];
-  readonly worst: 'error' | 'warning' | undefined;
+  readonly worstSeverity: 'error' | 'warning' | undefined;
   readonly notes: number;
-  readonly isSecret: boolean;
+  readonly isRestricted: boolean;
   readonly isHighlighted: boolean;
   readonly hasToolbar: boolean;
   readonly isRenaming: boolean;
@@ -32,7 +32,7 @@ export type StepNodeData = {
 export type StepNodeType = Node<StepNodeData, 'step'>;
 
 /** Milliseconds. */
-const DoubleClick = 300;
+const DoubleClickDelay = 300;
 
 export const StepNode = memo(function StepNode({ id, data, selected }: NodeProps<StepNodeType>) {
   return <StepCard id={id} face={data} isSelected={selected} />;
@@ -63,7 +63,7 @@ const StepCard = memo(function StepCard({
     }
     session.select([id]);
     // the inspector must not slip under the second click of a double click
-    if (event.clientX > innerWidth - InspectorWidth) setTimeout(() => actions.showInspector(true), DoubleClick);
+    if (event.clientX > innerWidth - InspectorWidth) setTimeout(() => actions.showInspector(true), DoubleClickDelay);
     else actions.showInspector(true);
   };
   const openMenu = (event: MouseEvent): void => {
@@ -80,7 +80,7 @@ const StepCard = memo(function StepCard({
         data-side={card.isSide}
         data-selected={isSelected}
         data-highlighted={face.isHighlighted}
-        data-problem={face.worst}
+        data-problem={face.worstSeverity}
         title={face.tooltip}
         draggable
         onDragStart={(event) => event.dataTransfer.setData(StepMime, id)}
@@ -112,10 +112,10 @@ const StepCard = memo(function StepCard({
 });
 
 /** They sit on the upper edge, where they cover no word. */
-function Badges({ face: { card, problems, notes, isSecret } }: { readonly face: StepNodeData }) {
+function Badges({ face: { card, problems, notes, isRestricted } }: { readonly face: StepNodeData }) {
   return (
     <div className="card-badges">
-      {isSecret && (
+      {isRestricted && (
         <span title={t('Chỉ người cần biết mới được xem', 'Restricted')}>
           <Icon name="lock" size={11} />
         </span>

@@ -21,7 +21,7 @@ export interface EditorActions {
 interface CardActions extends EditorActions {
   readonly unfold: (step: string, isUnfolded: boolean) => void;
   /** Highlights steps while the pointer is on a chip. */
-  readonly point: (steps: readonly string[]) => void;
+  readonly highlight: (steps: readonly string[]) => void;
   /** Unfolds and highlights steps, and scrolls to the first. */
   readonly reveal: (steps: readonly string[]) => void;
 }

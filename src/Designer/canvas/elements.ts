@@ -21,12 +21,12 @@ type Elements = { readonly nodes: StepNodeType[]; readonly edges: LineType[] };
 
 /** Returns the previous object of a key while its content is the same. */
 function reusing<T>(): (key: string, value: T) => T {
-  const known = new Map<string, { readonly json: string; readonly value: T }>();
+  const cache = new Map<string, { readonly json: string; readonly value: T }>();
   return (key, value) => {
     const json = JSON.stringify(value);
-    const before = known.get(key);
+    const before = cache.get(key);
     if (before?.json === json) return before.value;
-    known.set(key, { json, value });
+    cache.set(key, { json, value });
     return value;
   };
 }
@@ -45,7 +45,7 @@ export function elementMaker(
     const shown = new Set(cards.map((card) => card.id));
     const cardFor = (id: string): string | undefined => (shown.has(id) ? id : tree.steps.get(id)?.owner);
     const problemsByCard = new Map<string | undefined, ProblemIndex['all']>();
-    for (const [step, problems] of problemIndex.of) {
+    for (const [step, problems] of problemIndex.byStep) {
       const card = cardFor(step ?? '');
       problemsByCard.set(card, [...(problemsByCard.get(card) ?? []), ...problems]);
     }
@@ -60,9 +60,9 @@ export function elementMaker(
         onward: arrows.find((arrow) => arrow.from === id && arrow.kind !== 'branch')?.exit,
         tooltip: tooltipOf(stepOf(id), catalogue),
         problems: problems.map((problem) => localise(problem.text)),
-        worst: worstOf(problems),
+        worstSeverity: worstOf(problems),
         notes: notesOf(activity).length,
-        isSecret: activity['class'] === 'C',
+        isRestricted: activity['class'] === 'C',
         isHighlighted: selection.highlighted.includes(id),
         hasToolbar: selected && selection.steps.length === 1 && selection.renaming !== id,
         isRenaming: selection.renaming === id,

@@ -32,7 +32,7 @@ export const idsInForm = check('ids-in-form', ({ steps }) =>
             ),
           ];
     }),
-    ...badIn(step.fields, 'fields').map(({ id, path }) =>
+    ...invalidFieldIds(step.fields, 'fields').map(({ id, path }) =>
       error(
         step.id,
         `${path}.id`,
@@ -43,14 +43,14 @@ export const idsInForm = check('ids-in-form', ({ steps }) =>
   ]),
 );
 
-const badIn = (
+const invalidFieldIds = (
   fields: readonly JsonObject[],
   path: string,
 ): readonly { readonly id: string; readonly path: string }[] =>
   fields.flatMap((field, index) => {
     const id = stringOf(field['id']);
     return [
-      ...badIn(objectsOf(field['fields']), `${path}[${index}].fields`),
+      ...invalidFieldIds(objectsOf(field['fields']), `${path}[${index}].fields`),
       ...(camel.test(id) ? [] : [{ id, path: `${path}[${index}]` }]),
     ];
   });

@@ -23,8 +23,9 @@ export function exitsOf(step: Activity, workflow: Workflow, kinds: Kinds): reado
   const returns = returnsOf(workflow, step, kinds).filter(({ to }) => exists(to));
   const lacksOptionalLine = !lines.some((line) => isOptional(kind, portOf(line)));
   return portsOf(step, kind).flatMap((port): readonly Exit[] => {
-    const drawn = lines.filter((line) => portOf(line) === port.id);
-    if (drawn.length > 0) return drawn.map((line) => ({ port, targets: [line.target.activity], line: lineId(line) }));
+    const linesOfPort = lines.filter((line) => portOf(line) === port.id);
+    if (linesOfPort.length > 0)
+      return linesOfPort.map((line) => ({ port, targets: [line.target.activity], line: lineId(line) }));
     const targets = returns.filter((back) => back.port === port.id).map((back) => back.to);
     if (targets.length > 0) return [{ port, targets }];
     if (returnsToItself(kind, port.id)) return [{ port, targets: [step.id] }];

@@ -10,12 +10,12 @@ export const LineHeight = 14;
 export const fontFamily = getComputedStyle(document.body).fontFamily;
 
 /** Relative to the size of the font. It serves where no canvas can measure. */
-const MeanLetter = 0.55;
+const AverageLetterWidth = 0.55;
 const ruler = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
 const widths = new Map<string, number>();
 
 export function widthOf(text: string, { size, weight }: Font): number {
-  if (ruler === null) return text.length * size * MeanLetter;
+  if (ruler === null) return text.length * size * AverageLetterWidth;
   const key = `${weight} ${size} ${text}`;
   let width = widths.get(key);
   if (width === undefined) {
@@ -26,7 +26,7 @@ export function widthOf(text: string, { size, weight }: Font): number {
   return width;
 }
 
-/** Breaks a text into lines that fit a width. With more than `mostLines`, the last one ends in an ellipsis. */
+/** Breaks a text into lines that fit a width. With more than `maxLines`, the last one ends in an ellipsis. */
 export function wrapped(text: string, font: Font, width: number, maxLines = Infinity): readonly string[] {
   const lines: string[] = [];
   let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');

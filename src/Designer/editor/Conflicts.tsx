@@ -20,7 +20,7 @@ import { LoadFailure } from './states';
 
 interface PendingMerge {
   readonly draft: Draft;
-  readonly seen: MergeBase | undefined;
+  readonly mergeBase: MergeBase | undefined;
   readonly mine: Workflow;
   readonly conflicts: readonly Conflict[];
 }
@@ -50,16 +50,16 @@ export function DraftMerger({
   const needed = stale || localDraft !== undefined;
 
   const join = useCallback(
-    ({ draft, seen, mine, conflicts }: PendingMerge, answer: (conflict: Conflict) => Side) => {
+    ({ draft, mergeBase, mine, conflicts }: PendingMerge, answer: (conflict: Conflict) => Side) => {
       const theirs = draft.workflow;
       saving.rebase(draft.revision, theirs);
-      const { workflow: chosen, renamed } = mergeDrafts(seen, mine, theirs, answer);
+      const { workflow: chosen, renamed } = mergeDrafts(mergeBase, mine, theirs, answer);
       // undo brings back the values that the user did not choose
       const after =
-        conflicts.length === 0 ? [chosen] : [mergeDrafts(seen, mine, theirs, () => 'theirs').workflow, chosen];
+        conflicts.length === 0 ? [chosen] : [mergeDrafts(mergeBase, mine, theirs, () => 'theirs').workflow, chosen];
       if (localDraft === undefined)
         session.join(
-          (snapshot) => mergeDrafts(seen, snapshot, theirs).workflow,
+          (snapshot) => mergeDrafts(mergeBase, snapshot, theirs).workflow,
           after,
           t('Đã gộp thay đổi của người khác', 'Merged another user’s changes'),
           renamed,
@@ -70,7 +70,7 @@ export function DraftMerger({
             snapshot,
             t('Đã lấy lại các thay đổi chưa gửi của lần trước', 'Restored your unsaved changes'),
           );
-      setTheirChanges(seen === undefined ? [] : differences(seen.stored, theirs, kinds));
+      setTheirChanges(mergeBase === undefined ? [] : differences(mergeBase.stored, theirs, kinds));
       setPending(undefined);
       void saving.flush();
       done();
@@ -84,13 +84,13 @@ export function DraftMerger({
     openDraft(id).then(
       (opened) => {
         if (isCancelled) return;
-        const [seen, mine] =
+        const [mergeBase, mine] =
           localDraft === undefined
             ? [saving.seen(), workflowOf(session.state())]
             : [localDraft.seen, localDraft.workflow];
         // each undo step is merged with this draft, so its unchanged parts must be the same objects
-        const draft = { ...opened, workflow: reuseEqualParts(seen?.stored, opened.workflow) as Workflow };
-        const next = { draft, seen, mine, conflicts: mergeDrafts(seen, mine, draft.workflow).conflicts };
+        const draft = { ...opened, workflow: reuseEqualParts(mergeBase?.stored, opened.workflow) as Workflow };
+        const next = { draft, mergeBase, mine, conflicts: mergeDrafts(mergeBase, mine, draft.workflow).conflicts };
         if (next.conflicts.length === 0) join(next, () => 'mine');
         else setPending(next);
       },

@@ -46,15 +46,15 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
 
   const hasStart = activitiesOf(workflow).some((step) => step.type === 'Elsa.Start');
   const newSteps = kindChoices(kinds).filter((choice) => !hasStart || choice.id !== 'Elsa.Start');
-  const drawnSteps = (isWanted: (type: string) => boolean): readonly Choice[] =>
+  const existingSteps = (isWanted: (type: string) => boolean): readonly Choice[] =>
     stepChoices({ workflow, kinds }, (type) => type !== 'Elsa.Start' && isWanted(type));
   /** A free outcome may also lead to a step that is already drawn. That is often an end, so the ends follow the common kinds. */
   const choicesAt = (at: Outlet | undefined): readonly Choice[] => {
     if (at === undefined || targetOf(workflow, at) !== undefined) return newSteps;
     const asTarget = (step: Choice): Choice => ({ ...step, label: t(`Đến: ${step.label}`, `Go to: ${step.label}`) });
     const common = newSteps.filter((kind) => kind.group === newSteps[0]?.group);
-    const ends = drawnSteps(isEnd).map(asTarget);
-    const others = drawnSteps((type) => !isEnd(type)).map(asTarget);
+    const ends = existingSteps(isEnd).map(asTarget);
+    const others = existingSteps((type) => !isEnd(type)).map(asTarget);
     return [...common, ...ends, ...newSteps.slice(common.length), ...others];
   };
   /** `picked` is the type of a new step, or the id of a drawn one. */
@@ -178,7 +178,7 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
           title={t('Nối đến bước', 'Connect to')}
           placeholder={t('Tên bước', 'Step name')}
           choices={[
-            ...drawnSteps(() => true),
+            ...existingSteps(() => true),
             ...newSteps.map((kind) => ({ ...kind, label: t(`Bước mới: ${kind.label}`, `New step: ${kind.label}`) })),
           ]}
           close={closeDialog}

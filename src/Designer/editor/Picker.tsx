@@ -26,8 +26,8 @@ export function Picker({
   choices,
   choose,
   close,
-  free,
-  stays = false,
+  customChoice,
+  staysOpen = false,
 }: {
   readonly title: string;
   readonly placeholder: string;
@@ -35,12 +35,12 @@ export function Picker({
   readonly choose: (id: string) => void;
   readonly close: () => void;
   /** Turns the typed text itself into a choice. */
-  readonly free?: (typed: string) => Choice | undefined;
+  readonly customChoice?: (typed: string) => Choice | undefined;
   /** The dialog stays open after a choice. */
-  readonly stays?: boolean;
+  readonly staysOpen?: boolean;
 }) {
   const [typed, setTyped] = useState('');
-  const [at, setAt] = useState(0);
+  const [activeIndex, setActiveIndex] = useState(0);
   const list = useId();
   const all = useMemo(
     () =>
@@ -57,11 +57,11 @@ export function Picker({
   const shown = useMemo(() => {
     const parts = foldAccents(typed).split(/\s+/).filter(Boolean);
     // exact matches come first, then matches in the name, then matches in the other words
-    const whole = parts.join(' ');
+    const query = parts.join(' ');
     const rank = ({ label, id }: { readonly label: string; readonly id: string }): number =>
-      whole !== '' && (label === whole || id === whole)
+      query !== '' && (label === query || id === query)
         ? 0
-        : label.includes(whole)
+        : label.includes(query)
           ? 1
           : parts.every((part) => label.includes(part))
             ? 2
@@ -71,16 +71,16 @@ export function Picker({
       .toSorted((a, b) => rank(a) - rank(b))
       .slice(0, MaxShown)
       .map(({ choice }) => choice);
-    const own = free?.(typed);
-    return own === undefined || found.some((choice) => choice.id === own.id) ? found : [...found, own];
-  }, [all, typed, free]);
-  const index = Math.min(at, shown.length - 1);
-  const take = (choice: Choice | undefined) => {
+    const custom = customChoice?.(typed);
+    return custom === undefined || found.some((choice) => choice.id === custom.id) ? found : [...found, custom];
+  }, [all, typed, customChoice]);
+  const index = Math.min(activeIndex, shown.length - 1);
+  const select = (choice: Choice | undefined) => {
     if (choice === undefined || choice.disabled === true) return;
     choose(choice.id);
-    if (stays) {
+    if (staysOpen) {
       setTyped('');
-      setAt(0);
+      setActiveIndex(0);
     }
   };
   return (
@@ -102,12 +102,12 @@ export function Picker({
             spellCheck={false}
             onChange={(event) => {
               setTyped(event.target.value);
-              setAt(0);
+              setActiveIndex(0);
             }}
             onKeyDown={(event) => {
-              if (event.key === 'ArrowDown') setAt((index + 1) % Math.max(shown.length, 1));
-              else if (event.key === 'ArrowUp') setAt((index - 1 + shown.length) % Math.max(shown.length, 1));
-              else if (event.key === 'Enter') take(shown[index]);
+              if (event.key === 'ArrowDown') setActiveIndex((index + 1) % Math.max(shown.length, 1));
+              else if (event.key === 'ArrowUp') setActiveIndex((index - 1 + shown.length) % Math.max(shown.length, 1));
+              else if (event.key === 'Enter') select(shown[index]);
               else return;
               event.preventDefault();
             }}
@@ -126,7 +126,7 @@ export function Picker({
               aria-disabled={choice.disabled === true}
               className={number === index ? 'at' : ''}
               ref={number === index ? (item) => item?.scrollIntoView({ block: 'nearest' }) : undefined}
-              onClick={() => take(choice)}
+              onClick={() => select(choice)}
             >
               {choice.icon !== undefined && <Icon name={choice.icon} />}
               <span className="picker-words">

@@ -13,7 +13,9 @@ export function announcementOf(step: string, workflow: Workflow, { kinds, vocabu
   if (activity === undefined) return '';
   const kind = kinds.get(activity.type);
   const targetOf = (port: Port): string => {
-    const line = connectionsOf(workflow).find((drawn) => drawn.source.activity === step && portOf(drawn) === port.id);
+    const line = connectionsOf(workflow).find(
+      (connection) => connection.source.activity === step && portOf(connection) === port.id,
+    );
     if (line !== undefined) return stepName(workflow, line.target.activity);
     return port.needsLine ? t('chưa nối', 'not connected') : t('quay về', 'goes back');
   };

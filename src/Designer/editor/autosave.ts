@@ -19,14 +19,14 @@ export interface LocalDraft {
   readonly workflow: Workflow;
   readonly revision: string | undefined;
   readonly at: string;
-  /** The draft on which the edits are based. */ readonly seen?: MergeBase | undefined;
+  /** The draft on which the edits are based: the base of a merge. */ readonly seen?: MergeBase | undefined;
 }
 
 interface LocalDraftStore {
   readonly read: () => LocalDraft | undefined;
   readonly write: (localDraft: LocalDraft) => void;
   /** Stores the draft on which the next edits are based. It is as large as the workflow, so it is stored only once for each save. */
-  readonly writeBase: (seen: MergeBase, revision: string | undefined) => void;
+  readonly writeBase: (mergeBase: MergeBase, revision: string | undefined) => void;
   readonly drop: () => void;
 }
 
@@ -59,7 +59,7 @@ export const localDraftStoreOf = (definitionId: string, storage: Storage = local
         : { ...localDraft, seen: from.seen };
     },
     write: (localDraft) => put(key, localDraft),
-    writeBase: (seen, revision) => put(baseKey, { seen, revision }),
+    writeBase: (mergeBase, revision) => put(baseKey, { seen: mergeBase, revision }),
     drop: () => {
       storage.removeItem(key);
       storage.removeItem(baseKey);
@@ -90,8 +90,9 @@ interface AutosaveOptions {
   readonly now?: () => Date;
 }
 
-const Pause = 700;
-const Retries = [2_000, 5_000, 10_000, 20_000];
+/** Milliseconds, like the retry delays. */
+const SaveDelay = 700;
+const RetryDelays = [2_000, 5_000, 10_000, 20_000];
 
 /** Saves the draft a moment after the last edit, one save at a time, each against the revision of the one before. */
 export function autosave({
@@ -104,7 +105,7 @@ export function autosave({
   now = () => new Date(),
 }: AutosaveOptions): Autosave {
   let revision = first;
-  let seen: MergeBase | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
+  let mergeBase: MergeBase | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
   let isBaseStored = false;
   let pending: Workflow | undefined;
   /** This draft was sent without an answer, so it may be saved. It is sent again before newer edits, and the host recognises it. */
@@ -115,7 +116,7 @@ export function autosave({
   let isBlocked = false;
 
   const storeLocally = (workflow: Workflow): void => {
-    if (!isBaseStored && seen !== undefined) localStore.writeBase(seen, revision);
+    if (!isBaseStored && mergeBase !== undefined) localStore.writeBase(mergeBase, revision);
     isBaseStored = true;
     localStore.write({ workflow, revision, at: now().toISOString() });
   };
@@ -137,7 +138,7 @@ export function autosave({
       unanswered = undefined;
       if (pending === workflow) pending = undefined;
       revision = draft.revision;
-      seen = { sent: workflow, stored: draft.workflow };
+      mergeBase = { sent: workflow, stored: draft.workflow };
       isBaseStored = false;
       saved(draft);
       if (pending === undefined) {
@@ -181,7 +182,7 @@ export function autosave({
     }
   };
 
-  const nextRetryDelay = (): number => Retries[Math.min(failures++, Retries.length - 1)] ?? 20_000;
+  const nextRetryDelay = (): number => RetryDelays[Math.min(failures++, RetryDelays.length - 1)] ?? 20_000;
 
   async function flush(): Promise<boolean> {
     clearTimeout(timer);
@@ -201,17 +202,17 @@ export function autosave({
       if (isBlocked) return;
       if (failures === 0) {
         onState({ kind: 'waiting' });
-        scheduleSave(Pause);
+        scheduleSave(SaveDelay);
       }
     },
     flush,
     rebase: (next, serverDraft) => {
       revision = next;
-      if (serverDraft !== undefined) seen = { sent: serverDraft, stored: serverDraft };
+      if (serverDraft !== undefined) mergeBase = { sent: serverDraft, stored: serverDraft };
       isBaseStored = isBlocked = false;
       failures = 0;
     },
-    seen: () => seen,
+    seen: () => mergeBase,
     stop: () => clearTimeout(timer),
   };
 }

@@ -9,17 +9,17 @@ export interface Command {
   readonly group: string;
   /** As written on the help sheet: "Ctrl+K", "A". */
   readonly keys?: string;
-  /** The key has no modifier, so it works only while the user is not typing. */
-  readonly bare?: boolean;
+  /** Text fields need this shortcut themselves, as with a letter or Ctrl+C. */
+  readonly skippedWhileTyping?: boolean;
   readonly run: () => void;
   readonly disabled?: boolean;
 }
 
-const named: Readonly<Record<string, string>> = { Delete: 'Del', ArrowUp: '↑', ArrowDown: '↓' };
+const keyLabels: Readonly<Record<string, string>> = { Delete: 'Del', ArrowUp: '↑', ArrowDown: '↓' };
 
 /** "Ctrl+Shift+Z" of a key press; the Command key of a Mac counts as Ctrl. */
 function keysOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'shiftKey' | 'altKey'>): string {
-  const key = named[event.key] ?? (event.key.length === 1 ? event.key.toUpperCase() : event.key);
+  const key = keyLabels[event.key] ?? (event.key.length === 1 ? event.key.toUpperCase() : event.key);
   const shift = event.shiftKey && (event.ctrlKey || event.metaKey || event.key.length > 1);
   return [event.ctrlKey || event.metaKey ? 'Ctrl' : '', event.altKey ? 'Alt' : '', shift ? 'Shift' : '', key]
     .filter(Boolean)
@@ -35,7 +35,7 @@ export const isTyping = (target: EventTarget | null): boolean =>
     target instanceof HTMLSelectElement ||
     (target instanceof HTMLInputElement && !['checkbox', 'radio', 'button'].includes(target.type)));
 
-/** Finds the command for a key press. While the user is typing, it skips the `bare` commands. */
+/** Finds the enabled command for a key press. */
 export function commandFor(
   commands: readonly Command[],
   event: Parameters<typeof keysOf>[0],
@@ -46,7 +46,7 @@ export function commandFor(
     (command) =>
       command.disabled !== true &&
       command.keys?.split(' ').includes(keys) === true &&
-      !(typing && command.bare === true),
+      !(typing && command.skippedWhileTyping === true),
   );
 }
 

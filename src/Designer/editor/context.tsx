@@ -15,7 +15,7 @@ export function useSession(): Session {
 
 export function useCatalogue(): Catalogue {
   const catalogue = useContext(CatalogueContext);
-  if (catalogue === undefined) throw new Error('no surroundings');
+  if (catalogue === undefined) throw new Error('no catalogue');
   return catalogue;
 }
 

@@ -21,7 +21,7 @@ import {
   connectKeepingMainPath,
   keepingMainPath,
   moveTo,
-  removeAndClose,
+  removeAndReconnect,
   spliceIn,
   targetOf,
   usualOutletOf,
@@ -117,7 +117,7 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
         const next = connectionsOf(currentWorkflow()).find((connection) => connection.target.activity === first)?.source
           .activity;
         session.edit(
-          removeAndClose(new Set(selection), kinds),
+          removeAndReconnect(new Set(selection), kinds),
           selection.length === 1 && first !== undefined
             ? t(`Đã xóa bước ${name(first)}`, `Deleted step ${name(first)}`)
             : t(`Đã xóa ${selection.length} bước`, `Deleted ${plural(selection.length, 'step')}`),

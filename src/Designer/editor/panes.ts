@@ -27,7 +27,7 @@ export function focusProblems(): boolean {
 }
 
 /** Cycles the focus through the diagram, the inspector and the problems. */
-export function focusNextPane(by: 1 | -1, step: string | undefined): void {
+export function focusNextPane(direction: 1 | -1, step: string | undefined): void {
   const panes = [findPane('.stage'), inspectorPane(), findPane('.problems')].filter((pane) => pane !== null);
   const next =
     panes[
@@ -35,7 +35,7 @@ export function focusNextPane(by: 1 | -1, step: string | undefined): void {
         panes.findIndex((pane) => pane.contains(document.activeElement)),
         0,
       ) +
-        by +
+        direction +
         panes.length) %
         panes.length
     ];

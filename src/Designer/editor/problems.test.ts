@@ -23,7 +23,7 @@ it('counts missing translations separately, and lists them only when English is 
     problemIndex.errors,
     problemIndex.warnings,
     problemIndex.untranslated,
-    problemIndex.of.get('a')?.length,
+    problemIndex.byStep.get('a')?.length,
   ]).toEqual([1, 1, 2, 2]);
   const asked = indexProblems(problems, true);
   expect(asked.all.map((problem) => problem.check)).toEqual([

@@ -3,7 +3,7 @@ import type { Problem } from '../api/designer';
 /** The problems, also grouped by step for the cards, the outline and the inspector. */
 export interface ProblemIndex {
   readonly all: readonly Problem[];
-  readonly of: ReadonlyMap<string | null, readonly Problem[]>;
+  readonly byStep: ReadonlyMap<string | null, readonly Problem[]>;
   readonly errors: number;
   readonly warnings: number;
   /** The number of texts without English. They are many and harmless, so they are listed only while English is shown. */
@@ -21,10 +21,10 @@ export function indexProblems(problems: readonly Problem[], english = false): Pr
     .filter((problem) => !isUnfinished || problem.check !== 'loop-without-exit')
     .filter((problem) => english || !isUntranslated(problem))
     .toSorted((a, b) => rankOf(a) - rankOf(b));
-  const of = new Map<string | null, Problem[]>();
-  for (const problem of all) of.set(problem.node, [...(of.get(problem.node) ?? []), problem]);
+  const byStep = new Map<string | null, Problem[]>();
+  for (const problem of all) byStep.set(problem.node, [...(byStep.get(problem.node) ?? []), problem]);
   const errors = all.filter((problem) => problem.severity === 'error').length;
-  return { all, of, errors, warnings: all.length - errors, untranslated: problems.filter(isUntranslated).length };
+  return { all, byStep, errors, warnings: all.length - errors, untranslated: problems.filter(isUntranslated).length };
 }
 
 export const worstOf = (problems: readonly Problem[]): 'error' | 'warning' | undefined =>
@@ -48,4 +48,4 @@ const needsFilling = ({ severity, check }: Problem): boolean =>
 
 /** The problem that a step's card spells out. */
 export const errorToFillIn = (problemIndex: ProblemIndex, step: string): Problem | undefined =>
-  problemIndex.of.get(step)?.find(needsFilling);
+  problemIndex.byStep.get(step)?.find(needsFilling);

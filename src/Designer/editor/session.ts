@@ -2,7 +2,7 @@ import type { Edit } from '../model/edits';
 import { renameStep, resultsFollow } from '../model/edits';
 import { procedureFollows } from '../model/follow';
 import type { History } from '../model/history';
-import { begin, edited, paused, redone, replaced, undone } from '../model/history';
+import { begin, edited, withUndoGroupEnded, redone, mapHistory, undone } from '../model/history';
 import type { Path } from '../model/json';
 import { deepEqual } from '../model/json';
 import type { Workflow } from '../model/workflow';
@@ -12,13 +12,13 @@ import type { SaveState } from './autosave';
 /** The state of one user's editor. */
 export interface State {
   readonly history: History<Workflow>;
-  /** The ids of the selected steps, in the order of choosing. The inspector shows a step only if it is chosen alone. */
+  /** The ids of the selected steps, in the order of choosing. The inspector shows a step only if exactly one is selected. */
   readonly selection: readonly string[];
   /** Counts the changes of the selection. Giving the selected step a new id is not such a change. */
   readonly selectionVersion: number;
   readonly line: string | undefined;
-  /** The field of a clicked problem, where the inspector opens. `turn` tells two clicks on the same problem apart. */
-  readonly focus: { readonly path: Path; readonly turn: number } | undefined;
+  /** The field of a clicked problem, where the inspector opens. `requestNumber` changes with each click. */
+  readonly focus: { readonly path: Path; readonly requestNumber: number } | undefined;
   readonly save: SaveState;
   /** Spoken by screen readers. */
   readonly announcement: string;
@@ -35,9 +35,9 @@ export interface Session {
   readonly amend: (workflow: Workflow) => void;
   readonly undo: () => void;
   readonly redo: () => void;
-  readonly pause: () => void;
+  readonly endUndoGroup: () => void;
   readonly select: (ids: readonly string[], focus?: Path) => void;
-  /** Gives a step a new id and updates all references to it. The step stays chosen. */
+  /** Gives a step a new id and updates all references to it. The step stays selected. */
   readonly rename: (from: string, to: string) => void;
   readonly selectLine: (line: string | undefined) => void;
   readonly announce: (announcement: string) => void;
@@ -49,7 +49,7 @@ export interface Session {
   readonly replace: (workflow: Workflow, announcement: string) => void;
   /**
    * Merges another person's changes into every undo step, so undo takes back only our own work. Then it adds each workflow of `after` as
-   * a step. A selected step stays chosen, even under a new id.
+   * a step. A selected step stays selected, even under a new id.
    */
   readonly join: (
     theirs: (workflow: Workflow) => Workflow,
@@ -91,13 +91,13 @@ export function sessionOf(
   const applyHistory = (
     history: History<Workflow>,
     announcement: string,
-    named: readonly string[] = state.selection,
+    wantedSelection: readonly string[] = state.selection,
   ): void => {
     if (history === state.history) return;
-    const changes = history.present !== state.history.present;
-    const selection = named.every((id) => activityOf(history.present, id) !== undefined)
-      ? named
-      : named.filter((id) => activityOf(history.present, id) !== undefined);
+    const hasChanged = history.present !== state.history.present;
+    const selection = wantedSelection.every((id) => activityOf(history.present, id) !== undefined)
+      ? wantedSelection
+      : wantedSelection.filter((id) => activityOf(history.present, id) !== undefined);
     const line =
       state.line !== undefined && connectionsOf(history.present).some((connection) => lineId(connection) === state.line)
         ? state.line
@@ -110,7 +110,7 @@ export function sessionOf(
       line,
       ...(announcement === '' ? {} : { announcement: forceAnnouncement(announcement) }),
     });
-    if (changes) changed(history.present);
+    if (hasChanged) changed(history.present);
   };
 
   return {
@@ -136,12 +136,12 @@ export function sessionOf(
     redo: () => {
       if (state.lockedBy === undefined) applyHistory(redone(state.history), messages.redone);
     },
-    pause: () => {
-      const history = paused(state.history);
+    endUndoGroup: () => {
+      const history = withUndoGroupEnded(state.history);
       if (history !== state.history) set({ history });
     },
     select: (ids, path) => {
-      const focus = path === undefined ? undefined : { path, turn: (state.focus?.turn ?? 0) + 1 };
+      const focus = path === undefined ? undefined : { path, requestNumber: (state.focus?.requestNumber ?? 0) + 1 };
       const unchanged =
         ids.length === state.selection.length && ids.every((id, index) => state.selection[index] === id);
       if (unchanged && focus === undefined && state.focus === undefined && state.line === undefined) return;
@@ -150,7 +150,7 @@ export function sessionOf(
         selectionVersion: unchanged ? state.selectionVersion : state.selectionVersion + 1,
         line: undefined,
         focus,
-        history: paused(state.history),
+        history: withUndoGroupEnded(state.history),
       });
     },
     rename: (from, to) => {
@@ -186,13 +186,13 @@ export function sessionOf(
         ...(isPublished === undefined ? {} : { isPublished }),
         ...(createdAt === undefined ? {} : { createdAt }),
       };
-      set({ history: replaced(state.history, (snapshot) => ({ ...snapshot, ...identity })) });
+      set({ history: mapHistory(state.history, (snapshot) => ({ ...snapshot, ...identity })) });
     },
     replace: (next, announcement) => applyHistory(edited(state.history, next), announcement),
     join: (theirs, after, announcement, renamed = new Map()) => {
       const joined = after.reduce(
         (history, next) => (deepEqual(next, history.present) ? history : edited(history, next)),
-        replaced(state.history, theirs),
+        mapHistory(state.history, theirs),
       );
       applyHistory(
         joined,

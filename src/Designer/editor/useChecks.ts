@@ -12,8 +12,8 @@ import { whenPointerUp } from './whenPointerUp';
 export function useChecks(): { readonly problemIndex: ProblemIndex; readonly isChecked: boolean } {
   const workflow = useWorkflow();
   const { kinds } = useCatalogue();
-  const [answer, setAnswer] = useState<{ readonly of: unknown; readonly problems: readonly Problem[] }>({
-    of: undefined,
+  const [answer, setAnswer] = useState<{ readonly workflow: unknown; readonly problems: readonly Problem[] }>({
+    workflow: undefined,
     problems: [],
   });
   useEffect(() => {
@@ -22,7 +22,7 @@ export function useChecks(): { readonly problemIndex: ProblemIndex; readonly isC
       serverChecks(workflow).then(
         (problems) =>
           whenPointerUp(() => {
-            if (!isCancelled) setAnswer({ of: workflow, problems });
+            if (!isCancelled) setAnswer({ workflow, problems });
           }),
         () => undefined,
       );
@@ -53,5 +53,5 @@ export function useChecks(): { readonly problemIndex: ProblemIndex; readonly isC
     const fromHost = answer.problems.filter((problem) => !isLocal(problem.check));
     return indexProblems([...local, ...fromHost], english);
   }, [local, answer.problems, english]);
-  return { problemIndex, isChecked: answer.of !== undefined };
+  return { problemIndex, isChecked: answer.workflow !== undefined };
 }

@@ -61,7 +61,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'plus',
       group: groupLabels.steps,
       keys: 'A',
-      bare: true,
+      skippedWhileTyping: true,
       run: () => setDialog({ kind: 'add' }),
       disabled: locked,
     },
@@ -102,7 +102,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'trash',
       group: groupLabels.steps,
       keys: 'Del',
-      bare: true,
+      skippedWhileTyping: true,
       run: () => {
         const { history, selection } = session.state();
         const dependents = line === undefined ? dependentsOf(history.present, selection) : [];
@@ -125,7 +125,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'link',
       group: groupLabels.connections,
       keys: 'C',
-      bare: true,
+      skippedWhileTyping: true,
       run: () => {
         const outlet = actions.selectedOutlet();
         if (outlet !== undefined) setDialog({ kind: 'target', ...outlet });
@@ -228,7 +228,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'copy',
       group: groupLabels.edit,
       keys: 'Ctrl+C',
-      bare: true,
+      skippedWhileTyping: true,
       run: () => void actions.copySelection(),
       disabled: selection.length === 0,
     },
@@ -238,7 +238,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'copy',
       group: groupLabels.edit,
       keys: 'Ctrl+X',
-      bare: true,
+      skippedWhileTyping: true,
       run: () => void actions.cutSelection(),
       disabled: locked || selection.length === 0,
     },
@@ -265,7 +265,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'check',
       group: groupLabels.edit,
       keys: 'Ctrl+A',
-      bare: true,
+      skippedWhileTyping: true,
       run: () => session.select(activitiesOf(session.state().history.present).map((step) => step.id)),
     },
     {
@@ -357,7 +357,7 @@ export function useCommands({ id, actions, saving, panes, rename }: CommandConte
       icon: 'keyboard',
       group: groupLabels.view,
       keys: '?',
-      bare: true,
+      skippedWhileTyping: true,
       run: () => setDialog({ kind: 'help' }),
     },
   ];

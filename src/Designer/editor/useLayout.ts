@@ -5,7 +5,7 @@ import { useSession, useSessionState, useCatalogue, useWorkflow } from './contex
 import { workflowOf } from './session';
 
 /** Milliseconds without an edit. */
-const Pause = 200;
+const LayoutDelay = 200;
 
 /** Renews the positions in the file after each change of its graph, until somebody moves a step in another tool. */
 export function useLayout(): void {
@@ -31,7 +31,7 @@ export function useLayout(): void {
       session.amend(arranged);
     };
     // if the layout fails, for example offline, the cards stay where the edit put them
-    const timer = setTimeout(() => void update().catch(console.warn), Pause);
+    const timer = setTimeout(() => void update().catch(console.warn), LayoutDelay);
     return () => clearTimeout(timer);
   }, [workflow, isEdited, opened, session, catalogue]);
 }

@@ -10,7 +10,7 @@ import { readInput, shortType } from './reading';
 interface AnswerComparison {
   readonly sourceStep: string;
   readonly value: string;
-  readonly isNot: boolean;
+  readonly isNegated: boolean;
 }
 
 /**
@@ -19,12 +19,14 @@ interface AnswerComparison {
  */
 interface Answers {
   /** Adds the outcomes that later steps ask for. */
-  readonly given: (activity: JsonObject, mapping: StepMapping) => StepMapping;
+  readonly withOutcomes: (activity: JsonObject, mapping: StepMapping) => StepMapping;
   /** Turns scripts into conditions, once the steps have their ids. Returns undefined if the scripts do more than compare answers. */
-  readonly asked: (
+  readonly withConditions: (
     activity: JsonObject,
     mapping: StepMapping,
-  ) => { readonly mapping: StepMapping; readonly own: (ids: ReadonlyMap<string, string>) => JsonObject } | undefined;
+  ) =>
+    | { readonly mapping: StepMapping; readonly properties: (ids: ReadonlyMap<string, string>) => JsonObject }
+    | undefined;
 }
 
 const ComparisonScript =
@@ -56,22 +58,29 @@ export function answersIn(file: Workflow): Answers {
     const sourceStep = stepsByVariable.get(first ?? second ?? third ?? '');
     return sourceStep === undefined || kebab(value) === ''
       ? undefined
-      : { sourceStep, value, isNot: sign?.startsWith('!') === true };
+      : { sourceStep, value, isNegated: sign?.startsWith('!') === true };
   };
   const scripts = (activity: JsonObject): readonly string[] => [
     readInput(activity, 'condition')?.words ?? '',
     ...objectsOf(activity['cases']).map((branch) => stringOf(objectOf(branch['condition'])['value'])),
   ];
   const values = new Map<string, readonly string[]>();
-  for (const asked of all.flatMap(scripts).map(read))
-    if (asked !== undefined)
-      values.set(asked.sourceStep, [...new Set([...(values.get(asked.sourceStep) ?? []), asked.value])]);
+  for (const comparison of all.flatMap(scripts).map(read))
+    if (comparison !== undefined)
+      values.set(comparison.sourceStep, [...new Set([...(values.get(comparison.sourceStep) ?? []), comparison.value])]);
 
-  const condition = ({ sourceStep, value, isNot }: AnswerComparison, ids: ReadonlyMap<string, string>): JsonObject => ({
+  const condition = (
+    { sourceStep, value, isNegated }: AnswerComparison,
+    ids: ReadonlyMap<string, string>,
+  ): JsonObject => ({
     type: 'Condition',
-    value: { field: `${ids.get(sourceStep) ?? sourceStep}.outcome`, op: isNot ? 'is-not' : 'is', value: kebab(value) },
+    value: {
+      field: `${ids.get(sourceStep) ?? sourceStep}.outcome`,
+      op: isNegated ? 'is-not' : 'is',
+      value: kebab(value),
+    },
   });
-  const followed = (mapping: StepMapping, script: string): StepMapping => {
+  const markConverted = (mapping: StepMapping, script: string): StepMapping => {
     const { open: _, ...others } = mapping;
     return {
       ...others,
@@ -83,13 +92,13 @@ export function answersIn(file: Workflow): Answers {
   };
 
   return {
-    given: (activity, mapping) => {
-      const own = values.get(stringOf(activity['id'])) ?? [];
-      if (own.length === 0 || mapping.type !== 'Procedures.Task' || mapping.own['outcomes'] !== undefined)
+    withOutcomes: (activity, mapping) => {
+      const found = values.get(stringOf(activity['id'])) ?? [];
+      if (found.length === 0 || mapping.type !== 'Procedures.Task' || mapping.properties['outcomes'] !== undefined)
         return mapping;
-      const [only = ''] = own;
+      const [only = ''] = found;
       const other =
-        own.length > 1
+        found.length > 1
           ? []
           : [
               {
@@ -99,21 +108,21 @@ export function answersIn(file: Workflow): Answers {
             ];
       return {
         ...mapping,
-        own: {
-          ...mapping.own,
-          outcomes: [...own.map((value) => ({ id: kebab(value), ...outcomeLabel(value) })), ...other],
+        properties: {
+          ...mapping.properties,
+          outcomes: [...found.map((value) => ({ id: kebab(value), ...outcomeLabel(value) })), ...other],
         },
       };
     },
-    asked: (activity, mapping) => {
+    withConditions: (activity, mapping) => {
       if (mapping.type === 'Elsa.FlowDecision') {
         const script = readInput(activity, 'condition');
         const found = script?.isScript === true ? read(script.words) : undefined;
         return found === undefined || script === undefined
           ? undefined
           : {
-              mapping: followed(mapping, script.words),
-              own: (ids) => ({ condition: { typeName: 'Boolean', expression: condition(found, ids) } }),
+              mapping: markConverted(mapping, script.words),
+              properties: (ids) => ({ condition: { typeName: 'Boolean', expression: condition(found, ids) } }),
             };
       }
       const cases = objectsOf(activity['cases']);
@@ -125,8 +134,8 @@ export function answersIn(file: Workflow): Answers {
       )
         return undefined;
       return {
-        mapping: followed(mapping, scripts(activity).filter(Boolean).join('; ')),
-        own: (ids) => ({
+        mapping: markConverted(mapping, scripts(activity).filter(Boolean).join('; ')),
+        properties: (ids) => ({
           cases: cases.map((switchCase, index) => ({
             label: stringOf(switchCase['label']),
             condition: condition(found[index] as AnswerComparison, ids),
@@ -141,6 +150,6 @@ export function answersIn(file: Workflow): Answers {
 function activitiesIn(value: Json | undefined): readonly JsonObject[] {
   if (isList(value)) return value.flatMap(activitiesIn);
   if (!isObject(value)) return [];
-  const own = typeof value['type'] === 'string' && typeof value['id'] === 'string' ? [value] : [];
-  return [...own, ...Object.values(value).flatMap(activitiesIn)];
+  const found = typeof value['type'] === 'string' && typeof value['id'] === 'string' ? [value] : [];
+  return [...found, ...Object.values(value).flatMap(activitiesIn)];
 }

@@ -11,6 +11,7 @@ export interface Exit {
   readonly step: string;
   readonly port: string;
 }
+/** A connection from `port` of the source `step` to the step `to`. */
 export interface Line extends Exit {
   readonly to: string;
 }
@@ -29,13 +30,13 @@ export interface Piece {
   /** The ports that have no line yet. */
   readonly exits: readonly Exit[];
   /** Gives our ports for one of Elsa's port names. */
-  readonly leave: (port: string) => readonly Exit[];
+  readonly exitsFor: (port: string) => readonly Exit[];
   readonly columns: number;
   readonly rows: number;
 }
 
 /** Gives a step of the file its name, id and place among the new ones. */
-type Make = (activity: JsonObject, mapping: StepMapping) => Activity;
+type CreateStep = (activity: JsonObject, mapping: StepMapping) => Activity;
 
 /** A flowchart with the pieces of its steps, by their ids in the file. */
 interface Chart {
@@ -45,7 +46,15 @@ interface Chart {
   readonly exits: readonly Exit[];
 }
 
-const nothing: Piece = { first: undefined, steps: [], lines: [], exits: [], leave: () => [], columns: 0, rows: 0 };
+const emptyPiece: Piece = {
+  first: undefined,
+  steps: [],
+  lines: [],
+  exits: [],
+  exitsFor: () => [],
+  columns: 0,
+  rows: 0,
+};
 const containers = new Set(['If', 'Switch', 'While', 'For', 'ForEach', 'ParallelForEach', 'Fork', 'Parallel']);
 const activityIn = (value: JsonObject[string]): JsonObject | undefined =>
   isObject(value) && typeof value['type'] === 'string' ? value : undefined;
@@ -53,13 +62,13 @@ const activityIn = (value: JsonObject[string]): JsonObject | undefined =>
 /** Draws whatever Elsa nests (sequences, branches, loops) as steps of one flowchart. */
 export function createFlattener(
   kinds: Kinds,
-  make: Make,
+  createStep: CreateStep,
 ): {
   readonly chart: (flowchart: JsonObject, isRoot: boolean) => Chart;
   readonly chain: (activities: readonly JsonObject[], isRoot: boolean) => Piece;
 } {
   const leaf = (activity: JsonObject, mapping: StepMapping): Piece => {
-    const step = make(activity, mapping);
+    const step = createStep(activity, mapping);
     const ports = portsOf(step, kinds.get(step.type));
     const exits = ports.filter((port) => port.needsLine).map((port): Exit => ({ step: step.id, port: port.id }));
     return {
@@ -69,7 +78,7 @@ export function createFlattener(
       exits,
       columns: 1,
       rows: 1,
-      leave: (port) =>
+      exitsFor: (port) =>
         ports.some((ownPort) => ownPort.id === mapping.port(port))
           ? [{ step: step.id, port: mapping.port(port) }]
           : exits,
@@ -128,31 +137,36 @@ export function createFlattener(
             ];
     const mapping = mapContainer(activity, kinds);
     const ports = links.map((link) => link.port);
-    const own = make(activity, forks ? { ...mapping, own: forkBranches(ports) } : mapping);
-    const steps: Placed[] = [{ activity: own, column: 0, row: 0 }];
+    const branchingStep = createStep(activity, forks ? { ...mapping, properties: forkBranches(ports) } : mapping);
+    const steps: Placed[] = [{ activity: branchingStep, column: 0, row: 0 }];
     const lines: Line[] = [];
-    const exits: Exit[] = loops ? [{ step: own.id, port: 'False' }] : [];
-    const open = new Set<string>();
+    const exits: Exit[] = loops ? [{ step: branchingStep.id, port: 'False' }] : [];
+    const emptyBranches = new Set<string>();
     let [column, rows] = [0, 1];
     for (const { port, inner } of links) {
-      const drawn = inner === undefined ? nothing : piece(inner, ['Done']);
-      if (drawn.first === undefined) {
-        open.add(port);
-        exits.push({ step: own.id, port });
+      const branchPiece = inner === undefined ? emptyPiece : piece(inner, ['Done']);
+      if (branchPiece.first === undefined) {
+        emptyBranches.add(port);
+        exits.push({ step: branchingStep.id, port });
         continue;
       }
-      steps.push(...drawn.steps.map((step) => ({ ...step, column: step.column + column, row: step.row + 1 })));
-      lines.push({ step: own.id, port, to: drawn.first }, ...drawn.lines);
-      if (loops) lines.push(...drawn.exits.map((exit) => ({ ...exit, to: own.id })));
-      else exits.push(...drawn.exits);
-      column += drawn.columns;
-      rows = Math.max(rows, drawn.rows + 1);
+      steps.push(...branchPiece.steps.map((step) => ({ ...step, column: step.column + column, row: step.row + 1 })));
+      lines.push({ step: branchingStep.id, port, to: branchPiece.first }, ...branchPiece.lines);
+      if (loops) lines.push(...branchPiece.exits.map((exit) => ({ ...exit, to: branchingStep.id })));
+      else exits.push(...branchPiece.exits);
+      column += branchPiece.columns;
+      rows = Math.max(rows, branchPiece.rows + 1);
     }
     if (forks && exits.length > 1) {
-      const any = stringOf(activity['joinMode']) === 'WaitAny' || readInput(activity, 'joinMode')?.words === 'WaitAny';
-      const join = make(
+      const waitsForAny =
+        stringOf(activity['joinMode']) === 'WaitAny' || readInput(activity, 'joinMode')?.words === 'WaitAny';
+      const join = createStep(
         { type: 'Elsa.FlowJoin' },
-        { type: 'Elsa.FlowJoin', own: joinMode(any ? 'WaitAny' : 'WaitAllActive'), port: (port) => port },
+        {
+          type: 'Elsa.FlowJoin',
+          properties: joinMode(waitsForAny ? 'WaitAny' : 'WaitAllActive'),
+          port: (port) => port,
+        },
       );
       steps.push({ activity: join, column: 0, row: rows });
       lines.push(...exits.map((exit) => ({ ...exit, to: join.id })));
@@ -161,11 +175,11 @@ export function createFlattener(
     }
     // Elsa's older files draw lines from the cases themselves
     return {
-      first: own.id,
+      first: branchingStep.id,
       steps,
       lines,
       exits,
-      leave: (port) => (open.has(port) ? [{ step: own.id, port }] : exits),
+      exitsFor: (port) => (emptyBranches.has(port) ? [{ step: branchingStep.id, port }] : exits),
       columns: Math.max(1, column),
       rows,
     };
@@ -191,7 +205,9 @@ export function createFlattener(
     );
     const between = links.flatMap((link): readonly Line[] => {
       const to = pieces.get(link.to)?.first;
-      return to === undefined ? [] : (pieces.get(link.from)?.leave(link.port) ?? []).map((exit) => ({ ...exit, to }));
+      return to === undefined
+        ? []
+        : (pieces.get(link.from)?.exitsFor(link.port) ?? []).map((exit) => ({ ...exit, to }));
     });
     const taken = new Set(between.map((line) => `${line.step}:${line.port}`));
     return {
@@ -220,7 +236,7 @@ function stacked(pieces: readonly Piece[], { lines, first, exits }: Omit<Chart, 
     steps,
     lines,
     exits,
-    leave: () => exits,
+    exitsFor: () => exits,
     columns: Math.max(0, ...pieces.map((part) => part.columns)),
     rows: row,
   };

@@ -11,7 +11,7 @@ import { localise } from '../words/locale';
 import { answersIn } from './answers';
 import type { Exit, Line, Piece, Placed } from './flatten';
 import { createFlattener } from './flatten';
-import type { Added } from './forksAndJoins';
+import type { AddedGateway } from './forksAndJoins';
 import { addForksAndJoins } from './forksAndJoins';
 import { ColumnWidth, computePositions, RowHeight, runsAcross } from './positions';
 import { readConnections, shortType, toCurrentFormat, withoutScripts } from './reading';
@@ -31,9 +31,9 @@ export const isForeign = (workflow: Workflow): boolean => !isObject(objectOf(wor
 
 /** Prepares a file for import. In a workflow of ours, it converts only the steps that were added with Elsa's tools and cannot run here. */
 export const convertFile = (file: Workflow, kinds: Kinds, at: string): ConversionResult =>
-  isForeign(file) ? fromElsa(file, kinds, at) : withSteps(file, kinds, at);
+  isForeign(file) ? fromElsa(file, kinds, at) : convertUnsupportedSteps(file, kinds, at);
 
-function withSteps(file: Workflow, kinds: Kinds, at: string): ConversionResult {
+function convertUnsupportedSteps(file: Workflow, kinds: Kinds, at: string): ConversionResult {
   const convertedSteps: ConvertedStep[] = [];
   const ports = new Map<string, StepMapping['port']>();
   const activities = activitiesOf(file).map((activity) => {
@@ -72,14 +72,14 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
   const [ids, names] = [new Set<string>(), new Set<string>()];
 
   const answers = answersIn(normalised);
-  const followed = new Map<string, (ids: ReadonlyMap<string, string>) => JsonObject>();
+  const conditionsByStep = new Map<string, (ids: ReadonlyMap<string, string>) => JsonObject>();
   const newIds = new Map<string, string>();
-  const make = (activity: JsonObject, first: StepMapping): Activity => {
-    const asked = answers.asked(activity, first);
-    const mapping = answers.given(activity, asked?.mapping ?? first);
+  const createStep = (activity: JsonObject, first: StepMapping): Activity => {
+    const conversion = answers.withConditions(activity, first);
+    const mapping = answers.withOutcomes(activity, conversion?.mapping ?? first);
     const name = nameFor(activity, mapping, kinds);
-    const given = stringOf(activity['id']);
-    const id = uniqueId(isReadableId(given) ? given : kebab(name) || 'buoc', ids);
+    const originalId = stringOf(activity['id']);
+    const id = uniqueId(isReadableId(originalId) ? originalId : kebab(name) || 'buoc', ids);
     ids.add(id);
     const called = uniqueId(
       /^[A-Za-z]\w*$/.test(stringOf(activity['name'])) && !hasGeneratedName(activity)
@@ -88,21 +88,25 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
       names,
     );
     names.add(called);
-    newIds.set(given, id);
-    if (asked !== undefined) followed.set(id, asked.own);
+    newIds.set(originalId, id);
+    if (conversion !== undefined) conditionsByStep.set(id, conversion.properties);
     const step = stepFrom(activity, mapping, { id, called, name, at });
-    if (given !== '') convertedSteps.push(convertedStepOf(step, name, mapping));
+    if (originalId !== '') convertedSteps.push(convertedStepOf(step, name, mapping));
     return step;
   };
 
-  const { chart, chain } = createFlattener(kinds, make);
-  const drawn = root.type === 'Elsa.Sequence' ? ofChain(chain(objectsOf(root.activities), true)) : chart(root, true);
-  const here = laidOut(root, drawn.pieces).map((step): Activity => ({ ...step, ...followed.get(step.id)?.(newIds) }));
+  const { chart, chain } = createFlattener(kinds, createStep);
+  const flattened =
+    root.type === 'Elsa.Sequence' ? ofChain(chain(objectsOf(root.activities), true)) : chart(root, true);
+  const placedSteps = laidOut(root, flattened.pieces).map((step): Activity => ({
+    ...step,
+    ...conditionsByStep.get(step.id)?.(newIds),
+  }));
   const added: Text[] = [];
-  const between = (type: string, label: Text, own: JsonObject = {}): Activity =>
-    make({ metadata: { displayText: localise(label) } }, { type, own, port: (port) => port });
+  const createControlStep = (type: string, label: Text, properties: JsonObject = {}): Activity =>
+    createStep({ metadata: { displayText: localise(label) } }, { type, properties, port: (port) => port });
   const types = new Map(
-    [...drawn.pieces.values()]
+    [...flattened.pieces.values()]
       .flatMap((piece) => piece.steps)
       .map(({ activity }): [string, string] => [activity.id, activity.type]),
   );
@@ -110,24 +114,28 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
     new Set(
       objectsOf(root.activities)
         .filter((step) => objectOf(step['customProperties'])['mergeMode'] === mode)
-        .map((step) => drawn.pieces.get(stringOf(step['id']))?.first ?? ''),
+        .map((step) => flattened.pieces.get(stringOf(step['id']))?.first ?? ''),
     );
   const runsForEachBranch = merging('Cascade');
   const takesFirstBranch = merging('Race');
   const flow = addForksAndJoins(
-    drawn.lines,
+    flattened.lines,
     types,
     (kind, step, exits) => {
       if (kind === 'join') {
         added.push(text('thêm bước gộp ở chỗ các nhánh song song gặp nhau', 'a join where parallel branches meet'));
         return takesFirstBranch.has(step)
-          ? between('Elsa.FlowJoin', text('Nhánh đến trước', 'The first branch'), joinMode('WaitAny'))
-          : between('Elsa.FlowJoin', text('Chờ các nhánh', 'Wait for the branches'), joinMode('WaitAllActive'));
+          ? createControlStep('Elsa.FlowJoin', text('Nhánh đến trước', 'The first branch'), joinMode('WaitAny'))
+          : createControlStep(
+              'Elsa.FlowJoin',
+              text('Chờ các nhánh', 'Wait for the branches'),
+              joinMode('WaitAllActive'),
+            );
       }
       added.push(
         text('thêm bước tách ở chỗ một lối dẫn đến nhiều bước', 'a fork where one outcome led to several steps'),
       );
-      const fork = between('Elsa.FlowFork', text('Làm song song', 'In parallel'), forkBranches(exits));
+      const fork = createControlStep('Elsa.FlowFork', text('Làm song song', 'In parallel'), forkBranches(exits));
       const labels = Object.fromEntries(
         exits.map((exit) => [exit, { vi: convertedSteps.find((converted) => converted.step === exit)?.name ?? exit }]),
       );
@@ -136,23 +144,28 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
     (step) => !runsForEachBranch.has(step),
   );
 
-  const builder = new FlowchartBuilder([...here], [...flow.lines]);
+  const builder = new FlowchartBuilder([...placedSteps], [...flow.lines]);
   for (const addition of flow.added) builder.between(addition);
-  if (drawn.first !== undefined && types.get(drawn.first) !== 'Elsa.Start') {
-    builder.begin(between('Elsa.Start', text('Bắt đầu', 'Start')), drawn.first);
+  if (flattened.first !== undefined && types.get(flattened.first) !== 'Elsa.Start') {
+    builder.begin(createControlStep('Elsa.Start', text('Bắt đầu', 'Start')), flattened.first);
     added.push(text('thêm chỗ bắt đầu', 'a start'));
   }
-  if (drawn.exits.length > 0) {
+  if (flattened.exits.length > 0) {
     const parallel = builder.steps.some((step) => step.type === 'Elsa.FlowFork');
     builder.end(
-      parallel ? between('Elsa.End', text('Hết việc', 'Done')) : between('Elsa.Finish', text('Kết thúc', 'End')),
-      drawn.exits,
+      parallel
+        ? createControlStep('Elsa.End', text('Hết việc', 'Done'))
+        : createControlStep('Elsa.Finish', text('Kết thúc', 'End')),
+      flattened.exits,
     );
     added.push(text('thêm chỗ kết thúc', 'an end'));
   }
-  const values = ['variables', 'inputs', 'outputs'].reduce((sum, list) => sum + listOf(normalised[list]).length, 0);
+  const variableCount = ['variables', 'inputs', 'outputs'].reduce(
+    (sum, list) => sum + listOf(normalised[list]).length,
+    0,
+  );
   return {
-    workflow: resultsFollow(() => builder.on(normalised))(normalised),
+    workflow: resultsFollow(() => builder.writeInto(normalised))(normalised),
     convertedSteps,
     remarks: [
       ...(added.length === 0
@@ -163,12 +176,12 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
               `Added: ${[...new Set(added.map((addition) => addition.en ?? ''))].join('; ')}.`,
             ),
           ]),
-      ...(values === 0
+      ...(variableCount === 0
         ? []
         : [
             text(
-              `Tệp có ${values} biến. Ở đây thông tin của hồ sơ nằm ở biểu mẫu của từng bước, nên cần đặt các trường vào biểu mẫu.`,
-              `The file has ${plural(values, 'variable')}. Here, case data is entered in forms, so add the fields you need to the steps.`,
+              `Tệp có ${variableCount} biến. Ở đây thông tin của hồ sơ nằm ở biểu mẫu của từng bước, nên cần đặt các trường vào biểu mẫu.`,
+              `The file has ${plural(variableCount, 'variable')}. Here, case data is entered in forms, so add the fields you need to the steps.`,
             ),
           ]),
     ],
@@ -202,19 +215,25 @@ const ofChain = (piece: Piece) => ({
 
 /** Gives the steps their positions. A workflow without any positions gets them when it is saved. */
 function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): readonly Activity[] {
-  const of = new Map(objectsOf(root.activities).map((step) => [stringOf(step['id']), step as unknown as Activity]));
+  const originalById = new Map(
+    objectsOf(root.activities).map((step) => [stringOf(step['id']), step as unknown as Activity]),
+  );
   const all = [...pieces];
-  const known = all.some(([id]) => 'x' in objectOf(valueAt(of.get(id), ['metadata', 'designer', 'position'])));
-  if (!known) return all.flatMap(([, piece]) => piece.steps.map(({ activity }) => activity));
-  const where = (id: string): Point => {
-    const step = of.get(id);
+  const hasPositions = all.some(
+    ([id]) => 'x' in objectOf(valueAt(originalById.get(id), ['metadata', 'designer', 'position'])),
+  );
+  if (!hasPositions) return all.flatMap(([, piece]) => piece.steps.map(({ activity }) => activity));
+  const originalPosition = (id: string): Point => {
+    const step = originalById.get(id);
     return step === undefined ? { x: 0, y: 0 } : positionOf(step);
   };
   const across = runsAcross(
-    readConnections(root as JsonObject).map((exit) => [where(exit.from), where(exit.to)] as const),
+    readConnections(root as JsonObject).map(
+      (exit) => [originalPosition(exit.from), originalPosition(exit.to)] as const,
+    ),
   );
   const places = computePositions(
-    all.map(([id, piece]) => ({ at: where(id), columns: piece.columns, rows: Math.max(1, piece.rows) })),
+    all.map(([id, piece]) => ({ at: originalPosition(id), columns: piece.columns, rows: Math.max(1, piece.rows) })),
     across,
   );
   return all.flatMap(([, piece], index) => piece.steps.map((step) => at(step, places[index] ?? { x: 0, y: 0 })));
@@ -235,7 +254,7 @@ class FlowchartBuilder {
     private lines: Line[],
   ) {}
 
-  between({ activity, after, before }: Added): void {
+  between({ activity, after, before }: AddedGateway): void {
     const neighbour = this.steps.find((step) => step.id === (after ?? before));
     if (neighbour === undefined) return;
     const { x, y } = positionOf(neighbour);
@@ -273,7 +292,7 @@ class FlowchartBuilder {
   }
 
   /** Writes the workflow into the file, with the start at the origin. */
-  on(file: Workflow): Workflow {
+  writeInto(file: Workflow): Workflow {
     const start = this.steps.find((step) => step.type === 'Elsa.Start');
     const from = start === undefined ? { x: 0, y: 0 } : positionOf(start);
     const activities = this.steps.map((step) => {

@@ -34,7 +34,7 @@ export function computePositions(spots: readonly Spot[], across: boolean): reado
     .filter(({ x, y }) => x < ColumnWidth && y < RowHeight && x + y > 0);
   const stretchFactor = (size: number, gaps: readonly number[]): number =>
     Math.min(MaxSpread, Math.max(1, ...gaps.map((gap) => size / gap)));
-  const [wide, high] = [
+  const [scaleX, scaleY] = [
     stretchFactor(
       ColumnWidth,
       pairs.filter(({ x, y }) => x / ColumnWidth > y / RowHeight).map(({ x }) => x),
@@ -45,11 +45,11 @@ export function computePositions(spots: readonly Spot[], across: boolean): reado
     ),
   ];
   // the steps that were nested in a step take the rows under it
-  const below = (y: number): number =>
+  const nestedHeightAbove = (y: number): number =>
     spots.reduce((sum, spot, index) => ((turned[index]?.y ?? 0) < y ? sum + (spot.rows - 1) * RowHeight : sum), 0);
   const taken: Point[] = [];
   return turned.map(({ x, y }) => {
-    const place = { x: Math.round(x * wide), y: Math.round(y * high + below(y)) };
+    const place = { x: Math.round(x * scaleX), y: Math.round(y * scaleY + nestedHeightAbove(y)) };
     while (
       taken.some((other) => Math.abs(other.x - place.x) < StepSize.width && Math.abs(other.y - place.y) < RowHeight / 2)
     )

@@ -124,8 +124,8 @@ export function withoutScripts(activity: JsonObject): {
     }
     return Object.fromEntries(
       Object.entries(value).flatMap(([name, inner]) => {
-        const kept = inner === undefined ? undefined : clean(inner);
-        return kept === undefined ? [] : [[name, kept]];
+        const cleanedValue = inner === undefined ? undefined : clean(inner);
+        return cleanedValue === undefined ? [] : [[name, cleanedValue]];
       }),
     );
   };

@@ -9,8 +9,8 @@ it('makes a task of a UserTask, with its title and an outcome for each action', 
 
   const task = mapActivity(activity, activity.type, ['Approve'], shippedKinds);
 
-  expect(task).toMatchObject({ type: 'Procedures.Task', called: { vi: 'Duyệt đơn' } });
-  expect(task.own['outcomes']).toEqual([
+  expect(task).toMatchObject({ type: 'Procedures.Task', defaultName: { vi: 'Duyệt đơn' } });
+  expect(task.properties['outcomes']).toEqual([
     { id: 'approve', vi: 'Đồng ý' },
     { id: 'tu-choi', vi: 'Từ chối' },
   ]);

@@ -10,7 +10,7 @@ import { readInput, readItems, readStrings, shortType, withoutScripts } from './
 export interface StepMapping {
   readonly type: string;
   /** The properties of the new step, apart from its name and position. */
-  readonly own: JsonObject;
+  readonly properties: JsonObject;
   /** Gives our port for one of Elsa's ports. */
   readonly port: (port: string) => string;
   /** What the original step did. It is absent if the step runs here unchanged. */
@@ -20,7 +20,7 @@ export interface StepMapping {
   /** The original was a technical step. Here the case only passes through. */
   readonly idle?: true;
   /** The name for a step that has none. */
-  readonly called?: Text;
+  readonly defaultName?: Text;
 }
 
 export const joinMode = (mode: 'WaitAny' | 'WaitAllActive'): JsonObject => ({
@@ -31,13 +31,13 @@ export const forkBranches = (ports: readonly string[]): JsonObject => ({
   branches: { typeName: null, expression: { type: 'Object', value: JSON.stringify(ports) } },
 });
 
-const same = (port: string): string => port;
-const always = (port: string) => (): string => port;
-const brief = (content: string): string => {
+const samePort = (port: string): string => port;
+const fixedPort = (port: string) => (): string => port;
+const truncated = (content: string): string => {
   const line = content.replace(/\s+/g, ' ').trim();
   return line.length > 300 ? `${line.slice(0, 300)}…` : line;
 };
-const quoted = (content: string): string => (content === '' ? '' : ` “${brief(content)}”`);
+const quoted = (content: string): string => (content === '' ? '' : ` “${truncated(content)}”`);
 
 /** Turns an email or message into plain text: it removes HTML tags, and leaves a gap for each inserted value. */
 export const toPlainText = (content: string): string =>
@@ -63,7 +63,7 @@ function task(
     'Cần chọn ai làm bước này, hoặc xóa bước nếu không cần.',
     'Choose an assignee, or delete the step if it is not needed.',
   ),
-  labelOf: (port: string) => string = same,
+  labelOf: (port: string) => string = samePort,
 ): StepMapping {
   const several = ports.some((port) => port !== 'Done');
   const id = (port: string): string => kebab(port) || 'khac';
@@ -71,8 +71,8 @@ function task(
     type: 'Procedures.Task',
     originalBehaviour,
     open,
-    port: several ? id : always('done'),
-    own: {
+    port: several ? id : fixedPort('done'),
+    properties: {
       who: [],
       ...(several
         ? {
@@ -89,8 +89,8 @@ function task(
 function mail(originalBehaviour: Text, subject: string, body: string, rewrite: boolean): StepMapping {
   return {
     type: 'Procedures.Notice',
-    own: { to: [], mail: { subject: { vi: subject }, text: { vi: body } } },
-    port: always('Done'),
+    properties: { to: [], mail: { subject: { vi: subject }, text: { vi: body } } },
+    port: fixedPort('Done'),
     originalBehaviour,
     open: rewrite
       ? text('Cần chọn gửi cho ai và viết lại nội dung thư.', 'Choose the recipients and rewrite the email.')
@@ -99,19 +99,19 @@ function mail(originalBehaviour: Text, subject: string, body: string, rewrite: b
 }
 
 /** Replaces a technical step. Here nothing happens, and the case goes on. */
-const noOp = (originalBehaviour: Text, called: Text): StepMapping => ({
+const noOp = (originalBehaviour: Text, defaultName: Text): StepMapping => ({
   type: 'Procedures.RegisterChange',
-  own: { effects: [] },
-  port: always('Done'),
+  properties: { effects: [] },
+  port: fixedPort('Done'),
   originalBehaviour,
-  called,
+  defaultName,
   idle: true,
 });
 
 const ending = (originalBehaviour: Text, result: string): StepMapping => ({
   type: 'Elsa.Finish',
-  own: result === '' ? {} : { result },
-  port: same,
+  properties: result === '' ? {} : { result },
+  port: samePort,
   originalBehaviour,
 });
 
@@ -119,8 +119,8 @@ function wait(activity: JsonObject): StepMapping {
   const value = readInput(activity, 'timeSpan', 'duration', 'interval', 'dateTime', 'cronExpression');
   const until = (term: JsonObject | string, originalBehaviour: Text): StepMapping => ({
     type: 'Procedures.Wait',
-    own: { until: term },
-    port: always('due'),
+    properties: { until: term },
+    port: fixedPort('due'),
     originalBehaviour,
   });
   const day = value?.words.match(/^\d{4}-\d{2}-\d{2}/)?.[0];
@@ -133,8 +133,8 @@ function wait(activity: JsonObject): StepMapping {
   if (length === undefined)
     return {
       type: 'Procedures.Wait',
-      own: {},
-      port: always('due'),
+      properties: {},
+      port: fixedPort('due'),
       originalBehaviour: text(
         `Trong tệp: chờ theo${quoted(value?.words ?? '')}.`,
         `In the file: waits according to${quoted(value?.words ?? '')}.`,
@@ -176,10 +176,10 @@ function userTask(activity: JsonObject, ports: readonly string[]): StepMapping {
   const open = text('Cần chọn ai làm bước này.', 'Choose an assignee.');
   const labelOf = (port: string): string => actions.find((action) => action.key === port)?.label || port;
   const title = readInput(activity, 'title');
-  const called = title === undefined || title.isScript ? {} : { called: text(title.words) };
+  const defaultName = title === undefined || title.isScript ? {} : { defaultName: text(title.words) };
   // a single line leaves after any action, so the actions decide nothing
   const outcomes = ports.every((port) => port === 'Done') ? ports : [...keys, ...ports];
-  return { ...task(originalBehaviour, outcomes, open, labelOf), ...called };
+  return { ...task(originalBehaviour, outcomes, open, labelOf), ...defaultName };
 }
 
 type Converter = (activity: JsonObject, ports: readonly string[]) => StepMapping;
@@ -190,24 +190,24 @@ const script = (content: string): Text =>
   );
 const capital = (content: string): string => content.charAt(0).toUpperCase() + content.slice(1);
 const asTask =
-  (what: string, en: string, ...names: readonly string[]): Converter =>
+  (vi: string, en: string, ...names: readonly string[]): Converter =>
   (activity, ports) => {
     const found = quoted(readInput(activity, ...names)?.words ?? '');
     return {
-      ...task(text(`Trong tệp: ${what}${found}.`, `In the file: ${en}${found}.`), ports),
-      called: text(capital(what), capital(en)),
+      ...task(text(`Trong tệp: ${vi}${found}.`, `In the file: ${en}${found}.`), ports),
+      defaultName: text(capital(vi), capital(en)),
     };
   };
 const asNoOp =
-  (what: string, en: string, ...names: readonly string[]): Converter =>
+  (vi: string, en: string, ...names: readonly string[]): Converter =>
   (activity) => {
     const found = quoted(readInput(activity, ...names)?.words ?? '');
     return noOp(
       text(
-        `Trong tệp: máy ${what}${found}. Ở đây hồ sơ đi qua, không làm gì; xóa bước cũng được.`,
+        `Trong tệp: máy ${vi}${found}. Ở đây hồ sơ đi qua, không làm gì; xóa bước cũng được.`,
         `In the file: the system ${en}${found}. Here, the step does nothing and can be deleted.`,
       ),
-      text(capital(what), capital(en)),
+      text(capital(vi), capital(en)),
     );
   };
 
@@ -219,18 +219,18 @@ const converters: Readonly<Record<string, Converter>> = {
       readInput(activity, 'body'),
       readStrings(activity, 'to').join(', '),
     ];
-    const gaps = [subject, body].some((part) => part?.isScript === true);
+    const hasScripts = [subject, body].some((part) => part?.isScript === true);
     // a script has no text to keep, but a template with placeholders does
-    const kept = (part: typeof subject): string =>
+    const plainTextOf = (part: typeof subject): string =>
       part === undefined || (part.isScript && !/\{[{%]/.test(part.words)) ? '' : toPlainText(part.words);
     return mail(
       text(
         `Trong tệp: gửi thư tới địa chỉ ${to || 'tính bằng mã'}. Ở đây thư gửi cho chức danh.`,
         `In the file: sends an email to ${to || 'an address computed by a script'}. Here, emails are addressed to posts.`,
       ),
-      kept(subject),
-      kept(body),
-      gaps,
+      plainTextOf(subject),
+      plainTextOf(body),
+      hasScripts,
     );
   },
   WriteLine: (activity) => {
@@ -338,8 +338,9 @@ export function mapActivity(activity: JsonObject, type: string, ports: readonly 
   const kind = kinds.get(type);
   if (kind === undefined) {
     // a workflow that is used as a step carries its id
-    const known = converters[activity['workflowDefinitionId'] === undefined ? shortType(activity) : 'ExecuteWorkflow'];
-    return known === undefined
+    const converter =
+      converters[activity['workflowDefinitionId'] === undefined ? shortType(activity) : 'ExecuteWorkflow'];
+    return converter === undefined
       ? task(
           text(
             `Trong tệp: loại bước${quoted(stringOf(activity['type']))} không có ở đây.`,
@@ -347,7 +348,7 @@ export function mapActivity(activity: JsonObject, type: string, ports: readonly 
           ),
           ports,
         )
-      : known(activity, ports);
+      : converter(activity, ports);
   }
   const { activity: clean, scripts } = withoutScripts(
     Object.fromEntries(Object.entries(activity).filter(([name]) => !structuralProperties.has(name))),
@@ -355,23 +356,23 @@ export function mapActivity(activity: JsonObject, type: string, ports: readonly 
   // an input without an expression, and an output, hold nothing
   const isEmpty = (value: JsonObject[string]): boolean =>
     value === null || value === undefined || (isObject(value) && 'typeName' in value && !('expression' in value));
-  const own = Object.fromEntries(Object.entries(clean).filter(([, value]) => !isEmpty(value)));
+  const properties = Object.fromEntries(Object.entries(clean).filter(([, value]) => !isEmpty(value)));
   const cases =
-    own['cases'] === undefined
+    properties['cases'] === undefined
       ? {}
       : {
-          cases: listOf(own['cases']).map((switchCase) => {
+          cases: listOf(properties['cases']).map((switchCase) => {
             const { activity: _, ...item } = objectOf(switchCase);
             return item;
           }),
         };
   // a join without a mode takes the first branch in Elsa, and would wait for all here
-  const mode = type === 'Elsa.FlowJoin' && own['mode'] === undefined ? joinMode('WaitAny') : {};
-  const missing = type === 'Elsa.FlowDecision' && own['condition'] === undefined;
+  const mode = type === 'Elsa.FlowJoin' && properties['mode'] === undefined ? joinMode('WaitAny') : {};
+  const missing = type === 'Elsa.FlowDecision' && properties['condition'] === undefined;
   return {
     type,
-    own: { ...own, ...cases, ...mode },
-    port: same,
+    properties: { ...properties, ...cases, ...mode },
+    port: samePort,
     ...(scripts.length > 0 ? { originalBehaviour: script(scripts.join('; ')) } : {}),
     ...(scripts.length > 0 || missing
       ? {
@@ -408,8 +409,8 @@ export function mapTrigger(activity: JsonObject): StepMapping {
   })();
   return {
     type: 'Elsa.Start',
-    own: {},
-    port: always('Done'),
+    properties: {},
+    port: fixedPort('Done'),
     originalBehaviour: text(
       `${originalBehaviour.vi} Ở đây có người mở hồ sơ, hoặc hồ sơ mở theo kỳ.`,
       `${originalBehaviour.en ?? ''} Here, a user opens a case, or cases open on a schedule.`,
@@ -417,7 +418,7 @@ export function mapTrigger(activity: JsonObject): StepMapping {
   };
 }
 
-const inside = (vi: string, en: string): Text => text(`Trong tệp ${vi}`, `In the file ${en}`);
+const inFileRemark = (vi: string, en: string): Text => text(`Trong tệp ${vi}`, `In the file ${en}`);
 
 /** Converts a step that contains other steps. These are drawn separately, each branch on its own. */
 export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
@@ -425,7 +426,7 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
   switch (shortType(activity)) {
     case 'Switch':
     case 'FlowSwitch': {
-      const made = mapActivity(
+      const mapping = mapActivity(
         {
           ...bare,
           cases: activity['cases'] ?? [],
@@ -436,22 +437,22 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
         kinds,
       );
       return {
-        ...made,
+        ...mapping,
         originalBehaviour:
-          made.originalBehaviour ??
-          inside(
+          mapping.originalBehaviour ??
+          inFileRemark(
             'các bước nằm bên trong từng trường hợp; ở đây mỗi trường hợp là một lối đi.',
             'the steps are nested in each case; here, each case is a separate path.',
           ),
       };
     }
     case 'If': {
-      const made = mapActivity(bare, 'Elsa.FlowDecision', [], kinds);
+      const mapping = mapActivity(bare, 'Elsa.FlowDecision', [], kinds);
       return {
-        ...made,
+        ...mapping,
         originalBehaviour:
-          made.originalBehaviour ??
-          inside(
+          mapping.originalBehaviour ??
+          inFileRemark(
             'các bước nằm bên trong hai nhánh; ở đây là hai lối đi.',
             'the steps are nested in two branches; here, they are two separate paths.',
           ),
@@ -461,9 +462,9 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
     case 'Parallel':
       return {
         type: 'Elsa.FlowFork',
-        own: {},
-        port: same,
-        originalBehaviour: inside(
+        properties: {},
+        port: samePort,
+        originalBehaviour: inFileRemark(
           'các nhánh song song nằm bên trong bước này; ở đây được vẽ ra.',
           'the branches are nested in this step; here, they are shown in the diagram.',
         ),
@@ -472,9 +473,9 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
       const rows = quoted(readInput(activity, 'items', 'condition')?.words ?? '');
       return {
         type: 'Elsa.FlowDecision',
-        own: mapActivity(bare, 'Elsa.FlowDecision', [], kinds).own,
-        port: same,
-        originalBehaviour: inside(
+        properties: mapActivity(bare, 'Elsa.FlowDecision', [], kinds).properties,
+        port: samePort,
+        originalBehaviour: inFileRemark(
           `các bước bên trong được lặp lại theo${rows || ' một danh sách'}. Ở đây hồ sơ quay lại cho đến khi điều kiện không còn đúng.`,
           `the nested steps repeat for${rows || ' a list'}. Here, the case loops until the condition is no longer met.`,
         ),

@@ -48,7 +48,7 @@ export function stepFrom(
     type: mapping.type,
     version: 1,
     ...(activity['en'] === undefined ? {} : { en: objectOf(activity['en']) }),
-    ...mapping.own,
+    ...mapping.properties,
     customProperties: {},
     metadata: {
       ...objectOf(activity['metadata']),
@@ -71,7 +71,7 @@ export function nameFor(activity: JsonObject, mapping: StepMapping, kinds: Kinds
   if (shown !== '') return shown.trim();
   const ownText = readInput(activity, 'taskName', 'text', 'eventName', 'subject');
   return ownText === undefined || ownText.isScript || ownText.words.length > 60
-    ? localise(mapping.called ?? kinds.get(mapping.type)?.name ?? { vi: mapping.type })
+    ? localise(mapping.defaultName ?? kinds.get(mapping.type)?.name ?? { vi: mapping.type })
     : ownText.words;
 }
 

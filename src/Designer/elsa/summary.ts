@@ -36,9 +36,9 @@ const titles: readonly (readonly [ConvertedStep['how'], (count: number) => strin
 /** Sums up what became of the steps of a file. The open decisions come first. */
 export const summaryOf = (convertedSteps: readonly ConvertedStep[], kinds: Kinds): readonly Part[] =>
   titles.flatMap(([how, title]) => {
-    const own = convertedSteps.filter((converted) => converted.how === how);
+    const steps = convertedSteps.filter((converted) => converted.how === how);
     const groups = new Map<string, StepGroup>();
-    for (const converted of own) {
+    for (const converted of steps) {
       const kindName =
         how === 'same' || how === 'idle' ? '' : localise(kinds.get(converted.type)?.name ?? { vi: converted.type });
       const remark = how === 'nearest' ? converted.originalBehaviour : converted.open;
@@ -46,5 +46,5 @@ export const summaryOf = (convertedSteps: readonly ConvertedStep[], kinds: Kinds
       const group = groups.get(`${kindName}|${open}`);
       groups.set(`${kindName}|${open}`, { kindName, open, names: [...(group?.names ?? []), converted.name] });
     }
-    return own.length === 0 ? [] : [{ how, title: title(own.length), groups: [...groups.values()] }];
+    return steps.length === 0 ? [] : [{ how, title: title(steps.length), groups: [...groups.values()] }];
   });

@@ -123,12 +123,12 @@ export type IconName = keyof typeof svgFiles;
 
 /** An icon by the name that Lucide gives it: "clipboard-pen". */
 export const iconNamed = (name: string): IconName => {
-  const own = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  return own in svgFiles ? (own as IconName) : 'circleHelp';
+  const camelName = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  return camelName in svgFiles ? (camelName as IconName) : 'circleHelp';
 };
 
 /** The content of each SVG file. React parses it again whenever it gets a new object, so each is made once. */
-const inner = Object.fromEntries(
+const svgContents = Object.fromEntries(
   Object.entries(svgFiles).map(([name, svg]) => [
     name,
     { __html: svg.slice(svg.indexOf('>', svg.indexOf('<svg')) + 1, svg.lastIndexOf('</svg>')) },
@@ -149,6 +149,6 @@ export const Icon = ({ name, size = 18 }: { readonly name: IconName; readonly si
     strokeLinejoin="round"
     aria-hidden
     focusable={false}
-    dangerouslySetInnerHTML={inner[name]}
+    dangerouslySetInnerHTML={svgContents[name]}
   />
 );

@@ -22,7 +22,7 @@ import { PathField } from './pickers';
 import { More } from './Section';
 import { organisationOptions } from './suggestions';
 
-/** Edits posts and places. It shows who holds them today in one unit, which is chosen once for the whole page. */
+/** Edits posts and places. It shows who holds them today in one unit, which is chosen once for all rows of this list. */
 export function AssigneeEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const { vocabulary } = useInspector();
   const [unit, setUnit] = useState<Unit>();
@@ -58,24 +58,24 @@ export const AssigneesField = ({ label, edits }: Omit<Control, 'help'>) => (
 export function OptionalAssigneeEditor({
   edits,
   name,
-  alone,
+  unattendedLabel,
 }: {
   readonly edits: Edits;
   readonly name: string;
-  readonly alone: string;
+  readonly unattendedLabel: string;
 }) {
-  const isAlone = edits.value === undefined;
+  const isUnattended = edits.value === undefined;
   return (
     <>
       <CheckField
-        label={alone}
+        label={unattendedLabel}
         edits={{
-          value: isAlone,
+          value: isUnattended,
           path: `${edits.path}.none`,
           change: (next) => edits.change(next === true ? undefined : []),
         }}
       />
-      {!isAlone && (
+      {!isUnattended && (
         <AssigneeEditor
           edits={{ ...edits, change: (next, undoGroup) => edits.change(next ?? [], undoGroup) }}
           name={name}
@@ -103,7 +103,7 @@ function AssigneeSettings({
   const mayNotifyEverybody =
     inspector.step !== undefined && activityOf(inspector.workflow, inspector.step)?.type === 'Procedures.Notice';
   const orElse = objectOf(who['orElse']);
-  const owner: Edits<JsonObject> = {
+  const fallback: Edits<JsonObject> = {
     value: orElse,
     path: `${edits.path}.orElse`,
     change: (next, undoGroup) => edits.change({ ...who, orElse: next ?? {} }, undoGroup),
@@ -168,8 +168,8 @@ function AssigneeSettings({
           <p className="hint">
             {t('Khi người đó không có tài khoản, việc chuyển cho:', 'If they have no account, assign the task to:')}
           </p>
-          <SelectField label={t('Chức danh', 'Post')} edits={at(owner, 'role')} options={vocabulary.roles} />
-          <SelectField label={t('Ở', 'Level')} edits={at(owner, 'of')} options={vocabulary.places} />
+          <SelectField label={t('Chức danh', 'Post')} edits={at(fallback, 'role')} options={vocabulary.roles} />
+          <SelectField label={t('Ở', 'Level')} edits={at(fallback, 'of')} options={vocabulary.places} />
         </>
       ) : (
         <>
@@ -219,19 +219,19 @@ export function PostAssignees({
   readonly setUnit: (unit: Unit | undefined) => void;
 }) {
   const matter = matterOf(useInspector().workflow);
-  const [post, setPost] = useState<Post | 'away'>();
+  const [post, setPost] = useState<Post | 'failed'>();
   useEffect(() => {
     if (role === '' || place === '') return;
     const request = new AbortController();
-    const show = (found: Post | 'away') =>
+    const show = (found: Post | 'failed') =>
       whenPointerUp(() => {
         if (!request.signal.aborted) setPost(found);
       });
-    postAssignees(role, place, matter, unit?.id, request.signal).then(show, () => show('away'));
+    postAssignees(role, place, matter, unit?.id, request.signal).then(show, () => show('failed'));
     return () => request.abort();
   }, [role, place, matter, unit]);
   if (role === '' || place === '' || post === undefined) return null;
-  if (post === 'away')
+  if (post === 'failed')
     return (
       <p className="hint">{t('Chưa xem được ai đang giữ chức danh này.', 'Could not load the people in this post.')}</p>
     );

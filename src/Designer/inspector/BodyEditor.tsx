@@ -18,9 +18,13 @@ export function BodyEditor({ edits, label, others }: Control & { readonly others
     if (isVote && body !== undefined) changeStep((vote) => withBody(vote, body), 'body');
     else edits.change(body);
   };
-  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change };
-  const isNamed = own.value?.['rows'] !== undefined;
-  const kind = isNamed ? 'rows' : typeof edits.value === 'string' ? edits.value : stringOf(own.value?.['kind']);
+  const bodyEdits: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change };
+  const isFromList = bodyEdits.value?.['rows'] !== undefined;
+  const kind = isFromList
+    ? 'rows'
+    : typeof edits.value === 'string'
+      ? edits.value
+      : stringOf(bodyEdits.value?.['kind']);
   const byTable = kind === 'proposer' || kind === 'decider';
   const options = [
     ...vocabulary.bodies,
@@ -40,7 +44,7 @@ export function BodyEditor({ edits, label, others }: Control & { readonly others
     if (next === 'proposer' || next === 'decider') return next;
     if (next === 'rows') return { rows: '' };
     if (next.startsWith('cell-')) return { kind: next, of: 'cell' };
-    const place = own.value?.['of'] ?? 'cell';
+    const place = bodyEdits.value?.['of'] ?? 'cell';
     return { kind: next, of: place === 'cell' ? 'grassroots' : place };
   };
   return (
@@ -54,9 +58,9 @@ export function BodyEditor({ edits, label, others }: Control & { readonly others
         }}
         options={options}
       />
-      {isNamed && <PathField label={t('Danh sách', 'List')} edits={at(own, 'rows')} />}
-      {!isNamed && !byTable && kind !== '' && (
-        <SelectField label={t('Ở', 'Level')} edits={at(own, 'of')} options={vocabulary.places} />
+      {isFromList && <PathField label={t('Danh sách', 'List')} edits={at(bodyEdits, 'rows')} />}
+      {!isFromList && !byTable && kind !== '' && (
+        <SelectField label={t('Ở', 'Level')} edits={at(bodyEdits, 'of')} options={vocabulary.places} />
       )}
     </>
   );

@@ -13,7 +13,7 @@ import { DateOrder } from './DateOrder';
 import type { Control } from './fields';
 import { Field } from './fields';
 import { addAbove } from './keyboard';
-import { Literal, Several } from './Literal';
+import { Literal, LiteralList } from './Literal';
 import { PathButton } from './pickers';
 import { Term } from './TermEditor';
 import { InRow, WithOptions } from './Within';
@@ -246,7 +246,7 @@ function Row({
   const inRow = rowFieldsOf(paths, list ?? '');
   const columns = inRow.length > 0 ? inRow : undefined;
   const field = condition['field'];
-  const known =
+  const fieldInfo =
     typeof field === 'string'
       ? (paths.get(field) ?? (list === undefined ? undefined : paths.get(`${list}.${field}`)))
       : undefined;
@@ -275,7 +275,7 @@ function Row({
                 : [before]
             : isList(before)
               ? (before[0] ?? '')
-              : (before ?? (fieldType(known?.type).value === 'boolean' ? true : '')),
+              : (before ?? (fieldType(fieldInfo?.type).value === 'boolean' ? true : '')),
       });
   };
   const operators =
@@ -284,8 +284,8 @@ function Row({
       : Object.entries(operatorLabels).map(([id, [vi, en]]) => ({ id, label: { vi, en } }));
   const options = optionsAt(field, { paths, vocabulary });
   const hasNoOrder =
-    ['boolean', 'registerId', 'file', 'longText'].includes(fieldType(known?.type).value) ||
-    (known?.options.length ?? 0) > 0;
+    ['boolean', 'registerId', 'file', 'longText'].includes(fieldType(fieldInfo?.type).value) ||
+    (fieldInfo?.options.length ?? 0) > 0;
   const fitting = operators.filter(({ id }) => id === op || !(hasNoOrder && ordering.includes(id)));
   // a length is rarely compared with one exact number
   const setField = (next: Json = '', undoGroup?: string) =>
@@ -335,14 +335,14 @@ function Row({
               rows={columns}
             />
           ) : op === 'in' || op === 'not-in' ? (
-            <Several label={t('Giá trị', 'Value')} edits={put('value')} options={options} />
+            <LiteralList label={t('Giá trị', 'Value')} edits={put('value')} options={options} />
           ) : (
             <WithOptions options={options}>
               <Literal
                 label={t('Giá trị', 'Value')}
                 edits={put('value')}
-                type={isLength(field) ? 'number' : known?.type}
-                options={known?.options ?? []}
+                type={isLength(field) ? 'number' : fieldInfo?.type}
+                options={fieldInfo?.options ?? []}
               />
             </WithOptions>
           )}

@@ -91,7 +91,7 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
 /** Edits an existing deadline: how it is set, and everything except its length. */
 function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly value: JsonObject }) {
   const { locked, fields, vocabulary } = useInspector();
-  const own: Edits<JsonObject> = { value, path: edits.path, change: edits.change };
+  const deadlineEdits: Edits<JsonObject> = { value, path: edits.path, change: edits.change };
   const mode = modeOf(value);
   return (
     <>
@@ -132,40 +132,52 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
         </div>
       </div>
       {mode === 'rule' && (
-        <RuleField label={t('Thời gian', 'Duration')} edits={at(own, 'rule')} kinds={['duration', 'deadline']} />
+        <RuleField
+          label={t('Thời gian', 'Duration')}
+          edits={at(deadlineEdits, 'rule')}
+          kinds={['duration', 'deadline']}
+        />
       )}
       {mode === 'due' ? (
-        <TermField type="date" label={t('Ngày đến hạn', 'Due date')} edits={at(own, 'due')} allowEmpty={false} />
+        <TermField
+          type="date"
+          label={t('Ngày đến hạn', 'Due date')}
+          edits={at(deadlineEdits, 'due')}
+          allowEmpty={false}
+        />
       ) : (
         <TermField
           type="date"
           label={t('Tính từ', 'Counted from')}
           help={t('Để trống: từ ngày bước mở.', 'Leave empty to count from the start of the step.')}
           edits={{
-            ...at(own, 'from'),
-            change: (next, undoGroup) => own.change({ ...value, from: next ?? null }, undoGroup),
+            ...at(deadlineEdits, 'from'),
+            change: (next, undoGroup) => deadlineEdits.change({ ...value, from: next ?? null }, undoGroup),
           }}
         />
       )}
-      <ScheduleEditor edits={own} />
+      <ScheduleEditor edits={deadlineEdits} />
       <ExampleDates deadline={value} />
       <More
         title={t('Thêm cho thời hạn này', 'More deadline settings')}
         settings={[isList(value['lasts']), value['when'], value['statutory'], value['breachReason']]}
       >
-        {mode === 'lasts' && <OtherLengths edits={at(own, 'lasts')} />}
-        {mode !== 'due' && <OtherStarts own={own} />}
+        {mode === 'lasts' && <OtherLengths edits={at(deadlineEdits, 'lasts')} />}
+        {mode !== 'due' && <OtherStarts deadlineEdits={deadlineEdits} />}
         <CheckField
           label={t('Thời hạn pháp định', 'Statutory')}
           help={t(
             'Vẫn tính khi yêu cầu bổ sung; quá hạn phải ghi lý do.',
             'Keeps running while more papers are requested. A reason is required if it is missed.',
           )}
-          edits={{ ...at(own, 'statutory'), change: (next) => edits.change({ ...value, statutory: next === true }) }}
+          edits={{
+            ...at(deadlineEdits, 'statutory'),
+            change: (next) => edits.change({ ...value, statutory: next === true }),
+          }}
         />
         <SelectField
           label={t('Trường ghi lý do quá hạn', 'Field for the overdue reason')}
-          edits={at(own, 'breachReason')}
+          edits={at(deadlineEdits, 'breachReason')}
           options={fieldsOfType(fields, (type) => isLongText(type) || isShortText(type))}
           empty={t('Không đòi lý do', 'No reason required')}
         />
@@ -175,13 +187,13 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
 }
 
 /** Edits the days from which the deadline is counted in special cases. */
-function OtherStarts({ own }: { readonly own: Edits<JsonObject> }) {
+function OtherStarts({ deadlineEdits }: { readonly deadlineEdits: Edits<JsonObject> }) {
   const { paths, vocabulary } = useInspector();
   return (
     <div className="f">
       <span className="label">{t('Tính từ ngày khác trong trường hợp', 'Conditional start dates')}</span>
       <ListEditor
-        {...asList(at(own, 'when'))}
+        {...asList(at(deadlineEdits, 'when'))}
         name={t('Các trường hợp', 'Conditions')}
         summary={(alternative) => describeCondition(alternative['when'], { paths, vocabulary })}
         initial={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}

@@ -13,27 +13,27 @@ import { fieldsOfType, optionOf } from './suggestions';
 export function DocumentEditor({ edits }: { readonly edits: Edits }) {
   const inspector = useInspector();
   const { fields, vocabulary } = inspector;
-  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
-  const rows = stringOf(own.value?.['rows']);
-  const inRows =
+  const paper: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
+  const rows = stringOf(paper.value?.['rows']);
+  const columnOptions =
     rows === '' ? undefined : objectsOf(fields.find((field) => field['id'] === rows)?.['fields']).map(optionOf);
   return (
     <>
-      <WordingEditor paper={own} />
-      <TextPair label={t('Tên văn bản', 'Paper name')} edits={own} />
+      <WordingEditor paper={paper} />
+      <TextPair label={t('Tên văn bản', 'Paper name')} edits={paper} />
       <TextField
         label={t('Mẫu số', 'Code')}
         help={t('Nếu có, ví dụ 9-KNĐ', 'If it has one, such as 9-KNĐ')}
-        edits={at(own, 'code')}
+        edits={at(paper, 'code')}
       />
       <TextField
         label={t('Ký hiệu', 'Series')}
         help={t('Ví dụ QĐ/ĐU', 'For example QĐ/ĐU')}
-        edits={at(own, 'series')}
+        edits={at(paper, 'series')}
       />
       <SelectField
         label={t('Nơi ban hành', 'Issued by')}
-        edits={at(own, 'issuer')}
+        edits={at(paper, 'issuer')}
         options={[
           { id: 'handler', label: { vi: 'Tổ chức của người ban hành', en: "The issuer's own organisation" } },
           ...vocabulary.places.filter((place) => place.id !== 'handler'),
@@ -41,29 +41,29 @@ export function DocumentEditor({ edits }: { readonly edits: Edits }) {
       />
       <SelectField
         label={t('Mỗi dòng một văn bản', 'One paper for each row')}
-        edits={at(own, 'rows')}
+        edits={at(paper, 'rows')}
         options={fieldsOfType(fields, (type) => type === 'repeat')}
         empty={t('Không, một văn bản', 'No, one paper')}
       />
       <SelectField
         label={t('Số lấy từ trường', 'Number field')}
-        edits={at(own, 'numberField')}
-        options={inRows ?? fieldsOfType(fields, (type) => isShortText(type) || isNumber(type))}
+        edits={at(paper, 'numberField')}
+        options={columnOptions ?? fieldsOfType(fields, (type) => isShortText(type) || isNumber(type))}
         empty={t('Số kế tiếp trong sổ', 'Next number in the register')}
       />
       <SelectField
         label={t('Ngày lấy từ trường', 'Date field')}
-        edits={at(own, 'dateField')}
-        options={inRows ?? fieldsOfType(fields, isDate)}
+        edits={at(paper, 'dateField')}
+        options={columnOptions ?? fieldsOfType(fields, isDate)}
         empty={t('Ngày nhập', 'Date of entry')}
       />
-      <Printed edits={own} />
+      <PrintSettings edits={paper} />
     </>
   );
 }
 
 /** How a paper is printed: its template, who signs by order, what it cites. */
-export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
+export function PrintSettings({ edits }: { readonly edits: Edits<JsonObject> }) {
   const { vocabulary } = useInspector();
   return (
     <>

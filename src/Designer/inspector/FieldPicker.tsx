@@ -14,10 +14,11 @@ export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof P
   const { workflow } = useInspector();
   const names = distinctNames(choices.map(({ id, label, group = '' }) => ({ path: id, label, group })));
   // what the author has put on the forms comes before the many built-in values
-  const drawn = new Set(
+  const formFieldIds = new Set(
     activitiesOf(workflow).flatMap((step) => objectsOf(step['fields']).map((field) => field['id'])),
   );
-  const rank = ({ id, group }: Choice): number => (group === undefined || drawn.has(id.split('.').at(-1)) ? 0 : 1);
+  const rank = ({ id, group }: Choice): number =>
+    group === undefined || formFieldIds.has(id.split('.').at(-1)) ? 0 : 1;
   const named = choices
     .toSorted((first, second) => rank(first) - rank(second))
     .map((choice) => {

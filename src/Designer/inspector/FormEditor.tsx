@@ -78,15 +78,15 @@ const shortcuts = [
 export function FormEditor({
   edits,
   name,
-  inside = false,
+  isColumnList = false,
 }: {
   readonly edits: Edits;
   readonly name: string;
-  readonly inside?: boolean;
+  readonly isColumnList?: boolean;
 }) {
   const { vocabulary, paths } = useInspector();
   const value = objectsOf(edits.value);
-  const types = vocabulary.fieldTypes.filter((type) => !inside || type.id !== 'repeat');
+  const types = vocabulary.fieldTypes.filter((type) => !isColumnList || type.id !== 'repeat');
   return (
     <ListEditor
       {...asList(edits)}
@@ -108,15 +108,15 @@ export function FormEditor({
         vi: '',
         required: true,
       })}
-      shortcuts={inside ? [] : shortcuts}
-      addLabel={inside ? t('Thêm cột', 'Add a column') : t('Thêm trường', 'Add a field')}
+      shortcuts={isColumnList ? [] : shortcuts}
+      addLabel={isColumnList ? t('Thêm cột', 'Add a column') : t('Thêm trường', 'Add a field')}
       body={(item, field) => (
         <FieldSettings
           edits={item}
           field={field}
           types={types}
           taken={new Set(value.filter((sibling) => sibling !== field).map((sibling) => stringOf(sibling['id'])))}
-          {...(inside ? { columns: value } : {})}
+          {...(isColumnList ? { columns: value } : {})}
         />
       )}
     />
@@ -175,7 +175,7 @@ function FieldSettings({
       at(edits, 'example').change(count === undefined ? undefined : { rows: count }, undoGroup),
   };
   const named = withDerivedId(edits, { workflow, placeholder: 'truong', taken, toId: camel });
-  const choice = traits.options === 'drawn';
+  const hasOptionList = traits.options === 'listed';
   const [lower, upper] = isNumber(type)
     ? [t('Không nhỏ hơn', 'Not less than'), t('Không lớn hơn', 'Not more than')]
     : [t('Không trước', 'Not before'), t('Không sau', 'Not after')];
@@ -188,8 +188,8 @@ function FieldSettings({
       <TextPair label={t('Tên trường', 'Label')} edits={named} />
       <SelectField label={t('Kiểu', 'Type')} edits={{ ...at(edits, 'type'), change: retype }} options={types} />
       <CheckField label={t('Bắt buộc', 'Required')} edits={at(edits, 'required')} />
-      {choice && <QuickOptions edits={at(edits, 'options')} />}
-      {choice && <Options edits={at(edits, 'options')} />}
+      {hasOptionList && <QuickOptions edits={at(edits, 'options')} />}
+      {hasOptionList && <Options edits={at(edits, 'options')} />}
       {traits.options !== 'none' && (
         <SelectField
           label={t('Lấy danh sách từ', 'Source of choices')}
@@ -197,7 +197,7 @@ function FieldSettings({
           options={[
             ...optionSources,
             ...rowSources,
-            ...(choice ? [...columnSources, ...caseSources, ...ruleSources] : []),
+            ...(hasOptionList ? [...columnSources, ...caseSources, ...ruleSources] : []),
           ]}
           empty={t('Không', 'None')}
         />
@@ -229,7 +229,7 @@ function FieldSettings({
         <div className="f">
           <span className="label">{t('Các cột của nhóm lặp', 'Group columns')}</span>
           <InRow of={id}>
-            <FormEditor edits={at(edits, 'fields')} name={t('Các cột', 'Columns')} inside />
+            <FormEditor edits={at(edits, 'fields')} name={t('Các cột', 'Columns')} isColumnList />
           </InRow>
         </div>
       )}
@@ -326,7 +326,7 @@ function QuickOptions({ edits }: { readonly edits: Edits }) {
   const { locked } = useInspector();
   const [typed, setTyped] = useState<string>();
   if (locked || (typed === undefined && listOf(edits.value).length > 0)) return null;
-  const take = (lines: string) => {
+  const applyLines = (lines: string) => {
     setTyped(lines);
     const taken = new Set<string>();
     const options = lines
@@ -343,7 +343,7 @@ function QuickOptions({ edits }: { readonly edits: Edits }) {
   return (
     <AreaField
       label={t('Các lựa chọn, mỗi dòng một lựa chọn', 'Choices (one per line)')}
-      edits={{ value: typed ?? '', path: `${edits.path}.typed`, change: (next) => take(stringOf(next)) }}
+      edits={{ value: typed ?? '', path: `${edits.path}.typed`, change: (next) => applyLines(stringOf(next)) }}
     />
   );
 }

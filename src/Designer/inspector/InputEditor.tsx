@@ -37,13 +37,13 @@ export const isBilingualText = (input: Input): boolean => input.property === 'ne
 
 /** The options, plus the posts and bodies that the office has added. The proposer and the decider of the competence table are left out. */
 const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
-  input.known === undefined
+  input.vocabularyList === undefined
     ? input.options
     : [
         ...input.options,
-        ...(vocabulary[input.known] ?? []).filter(
-          (known) =>
-            !['proposer', 'decider'].includes(known.id) && input.options.every((option) => option.id !== known.id),
+        ...(vocabulary[input.vocabularyList] ?? []).filter(
+          (added) =>
+            !['proposer', 'decider'].includes(added.id) && input.options.every((option) => option.id !== added.id),
         ),
       ];
 
@@ -58,11 +58,11 @@ interface InputEditorProps {
 
 export function InputEditor(props: InputEditorProps) {
   const isTableColumn = /^table\.columns\[\d+\]\.(of|typed)$/.test(props.edits.path);
-  const asks = isTableColumn ? 'subCase' : props.input.asks;
-  return asks === undefined ? (
+  const scope = isTableColumn ? 'subCase' : props.input.scope;
+  return scope === undefined ? (
     <EditorOf {...props} />
   ) : (
-    <SubjectScope of={asks}>
+    <SubjectScope of={scope}>
       <EditorOf {...props} />
     </SubjectScope>
   );
@@ -75,13 +75,13 @@ function EditorOf({ input, kind, edits }: InputEditorProps) {
   const label = localise(input.label);
   const help = helpOf(input) || undefined;
   const human = kind?.isHuman === true;
-  const draw = (inner: Input, own: Edits) => <InputEditor input={inner} kind={kind} edits={own} />;
+  const renderInput = (inner: Input, innerEdits: Edits) => <InputEditor input={inner} kind={kind} edits={innerEdits} />;
   switch (input.editor) {
     case 'who':
       return kind?.unattended === undefined || edits.path !== 'who' ? (
         <AssigneeEditor edits={edits} name={label} />
       ) : (
-        <OptionalAssigneeEditor edits={edits} name={label} alone={localise(kind.unattended)} />
+        <OptionalAssigneeEditor edits={edits} name={label} unattendedLabel={localise(kind.unattended)} />
       );
     case 'form':
       return <FormEditor edits={edits} name={label} />;
@@ -130,12 +130,12 @@ function EditorOf({ input, kind, edits }: InputEditorProps) {
     case 'mail':
       return <MailEditor edits={edits} />;
     case 'list':
-      return <ObjectsEditor edits={edits} input={input} name={label} draw={draw} />;
+      return <ObjectsEditor edits={edits} input={input} name={label} renderInput={renderInput} />;
     case 'object':
       return (
         <>
           {help !== undefined && <small className="help">{help}</small>}
-          <ObjectEditor edits={edits} input={input} draw={draw} />
+          <ObjectEditor edits={edits} input={input} renderInput={renderInput} />
         </>
       );
     case 'words':
@@ -210,7 +210,7 @@ function EditorOf({ input, kind, edits }: InputEditorProps) {
       );
     // for another procedure, the user may choose several steps or their outcomes
     case 'step':
-      return input.asks === undefined ? (
+      return input.scope === undefined ? (
         <StepField label={label} help={help} edits={edits} itself />
       ) : (
         <StepField

@@ -70,7 +70,7 @@ export function Inspector({
   const { found: relatedWorkflows, isLoading } = usePublishedWorkflows(
     objectsOf(related).map((relation) => stringOf(relation['procedure'])),
   );
-  const ofRelated = useMemo(
+  const pathsOfRelatedCases = useMemo(
     () => objectsOf(related).flatMap((relation) => relatedPaths(relation, relatedWorkflows, { kinds, vocabulary })),
     [related, relatedWorkflows, kinds, vocabulary],
   );
@@ -81,16 +81,16 @@ export function Inspector({
       step: activity?.id,
       kinds,
       vocabulary,
-      paths: withPaths(pathsFor(workflow, vocabulary, kinds, activity?.id), ofRelated),
+      paths: withPaths(pathsFor(workflow, vocabulary, kinds, activity?.id), pathsOfRelatedCases),
       fields: objectsOf(activity?.['fields']),
       english,
       locked,
-      problems: problemIndex.of.get(activity?.id ?? null) ?? [],
+      problems: problemIndex.byStep.get(activity?.id ?? null) ?? [],
       changeStep: (change, undoGroup) => {
         if (activity !== undefined) session.edit(withActivity(activity.id, change), '', undoGroup);
       },
     }),
-    [workflow, activity, kinds, vocabulary, english, locked, problemIndex, session, ofRelated],
+    [workflow, activity, kinds, vocabulary, english, locked, problemIndex, session, pathsOfRelatedCases],
   );
 
   return (
@@ -100,7 +100,7 @@ export function Inspector({
         ref={panel}
         aria-busy={isLoading}
         aria-label={t('Thuộc tính', 'Properties')}
-        onBlur={() => session.pause()}
+        onBlur={() => session.endUndoGroup()}
         onKeyDown={onKeyDown}
       >
         <div className="inspector-top">
@@ -145,7 +145,7 @@ export function Inspector({
 /** Opens the sections that hide the field of a path, and focuses the field. */
 function goTo(panel: HTMLElement | null, path: Path): void {
   if (panel === null) return;
-  const tryNow = (left: number): void => {
+  const tryFocus = (attemptsLeft: number): void => {
     for (let length = path.length; length > 0; length--) {
       const owner = panel.querySelector<HTMLElement>(`[data-path="${CSS.escape(formatPath(path.slice(0, length)))}"]`);
       if (owner === null) continue;
@@ -158,9 +158,9 @@ function goTo(panel: HTMLElement | null, path: Path): void {
       const closed = owner.matches('li')
         ? owner.querySelector<HTMLElement>(':scope > .item-head > .item-open[aria-expanded=false]')
         : null;
-      if (closed !== null && left > 0) {
+      if (closed !== null && attemptsLeft > 0) {
         closed.click();
-        requestAnimationFrame(() => tryNow(left - 1));
+        requestAnimationFrame(() => tryFocus(attemptsLeft - 1));
         return;
       }
       const control = owner.matches('input, select, textarea, button')
@@ -174,6 +174,6 @@ function goTo(panel: HTMLElement | null, path: Path): void {
     }
   };
   // focus at once if the field is already there, so a user who types after Enter loses no letter
-  if (panel.querySelector(`[data-path="${CSS.escape(formatPath(path))}"]`) !== null) tryNow(path.length);
-  else requestAnimationFrame(() => tryNow(path.length));
+  if (panel.querySelector(`[data-path="${CSS.escape(formatPath(path))}"]`) !== null) tryFocus(path.length);
+  else requestAnimationFrame(() => tryFocus(path.length));
 }

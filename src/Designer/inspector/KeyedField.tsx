@@ -75,7 +75,7 @@ export function KeyedField({
               title={label}
               placeholder={t('Tìm theo tên', 'Search by name')}
               choices={offered.map((key) => ({ id: key, label: nameOf(key) }))}
-              free={asTyped}
+              customChoice={asTyped}
               close={() => setPicking(false)}
               choose={add}
             />

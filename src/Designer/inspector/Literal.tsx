@@ -55,7 +55,7 @@ export function Literal({
       </select>
     );
   }
-  if (isList(value) && !value.some(isObject)) return <Several label={label} edits={edits} options={suggested} />;
+  if (isList(value) && !value.some(isObject)) return <LiteralList label={label} edits={edits} options={suggested} />;
   const shape = shapeOf(type, value);
   switch (shape) {
     case 'boolean':
@@ -128,7 +128,7 @@ export function Literal({
 /** Converts typed text to a number if it is one. */
 const literalOf = (typed: string): Json => (/^-?\d+([.,]\d+)?$/.test(typed) ? Number(typed.replace(',', '.')) : typed);
 
-export function Several({ label, edits, options }: Control & { readonly options: readonly Option[] }) {
+export function LiteralList({ label, edits, options }: Control & { readonly options: readonly Option[] }) {
   const inspector = useInspector();
   const { locked } = inspector;
   // a comma that was just typed stays, although nothing follows it yet

@@ -37,7 +37,7 @@ export function NamedInput({
   const [typed, setTyped] = useState<string>();
   const [isFocused, setFocused] = useState(false);
   const names = namesOf(options);
-  const take = (text: string) => {
+  const onType = (text: string) => {
     setTyped(text);
     change([...names].find(([, name]) => name === text)?.[0] ?? text);
   };
@@ -54,7 +54,7 @@ export function NamedInput({
         list={names.size > 0 ? list : undefined}
         readOnly={locked}
         value={typed === value ? typed : (names.get(value) ?? value)}
-        onChange={(event) => take(event.target.value)}
+        onChange={(event) => onType(event.target.value)}
         onFocus={() => setFocused(true)}
         onBlur={leave}
       />

@@ -12,16 +12,16 @@ import { TextField, TextPair } from './fields';
 import { ListEditor } from './ListEditor';
 
 /** Renders the editor of one property. The properties of an object use the same editors as the inputs of a step. */
-type Draw = (input: Input, edits: Edits) => ReactNode;
+type RenderInput = (input: Input, edits: Edits) => ReactNode;
 
 interface ObjectProps {
   readonly edits: Edits;
   readonly input: Input;
-  readonly draw: Draw;
+  readonly renderInput: RenderInput;
 }
 
 /** These editors show no label, because their section shows it. */
-const unnamed: ReadonlySet<Input['editor']> = new Set([
+const unlabelledEditors: ReadonlySet<Input['editor']> = new Set([
   'who',
   'form',
   'dossier',
@@ -36,32 +36,40 @@ const unnamed: ReadonlySet<Input['editor']> = new Set([
 ]);
 
 /** Edits one property of an object. A nested list or object needs a label here, because a row has no sections. */
-function Part({ field, edits, draw }: { readonly field: Input; readonly edits: Edits; readonly draw: Draw }) {
-  if (!unnamed.has(field.editor)) return <div>{draw(field, edits)}</div>;
+function Part({
+  field,
+  edits,
+  renderInput,
+}: {
+  readonly field: Input;
+  readonly edits: Edits;
+  readonly renderInput: RenderInput;
+}) {
+  if (!unlabelledEditors.has(field.editor)) return <div>{renderInput(field, edits)}</div>;
   const help = field.editor === 'list' || field.editor === 'object' ? '' : helpOf(field);
   return (
     <div className="f" role="group" aria-label={localise(field.label)}>
       <span className="label">{localise(field.label)}</span>
       {help !== '' && <small className="help">{help}</small>}
-      {draw(field, edits)}
+      {renderInput(field, edits)}
     </div>
   );
 }
 
 /** Edits an object whose properties the kind describes. An empty object is removed. */
-export function ObjectEditor({ edits, input, draw }: ObjectProps) {
-  const own = asObject(edits);
+export function ObjectEditor({ edits, input, renderInput }: ObjectProps) {
+  const innerEdits = asObject(edits);
   return (
     <>
       {input.fields.map((field) => (
-        <Part key={field.property} field={field} edits={at(own, field.property)} draw={draw} />
+        <Part key={field.property} field={field} edits={at(innerEdits, field.property)} renderInput={renderInput} />
       ))}
     </>
   );
 }
 
 /** Edits a list of such objects. The id of a named item follows its name until something refers to it. */
-export function ObjectsEditor({ edits, input, name, draw }: ObjectProps & { readonly name: string }) {
+export function ObjectsEditor({ edits, input, name, renderInput }: ObjectProps & { readonly name: string }) {
   const { workflow, vocabulary } = useInspector();
   const value = objectsOf(edits.value);
   const taken = (item?: JsonObject): ReadonlySet<string> =>
@@ -84,7 +92,7 @@ export function ObjectsEditor({ edits, input, name, draw }: ObjectProps & { read
         <>
           {input.isNamed && <TextPair label={t('Tên', 'Label')} edits={named(item, before)} />}
           {input.fields.map((field) => (
-            <Part key={field.property} field={field} edits={at(item, field.property)} draw={draw} />
+            <Part key={field.property} field={field} edits={at(item, field.property)} renderInput={renderInput} />
           ))}
           {input.isNamed && (
             <TextField

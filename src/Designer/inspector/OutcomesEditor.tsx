@@ -36,15 +36,15 @@ export function OutcomesEditor({
   const { workflow, step } = useInspector();
   const activity = step === undefined ? undefined : activityOf(workflow, step);
   const value = activity === undefined ? objectsOf(edits.value) : outcomesOf(activity, kind);
-  const drawn = objectsOf(edits.value);
+  const storedOutcomes = objectsOf(edits.value);
   const ids = new Set(value.map((outcome) => stringOf(outcome['id'])));
   // a fixed outcome is stored only if it adds something to what its kind defines
-  const keep = (next: readonly JsonObject[]): readonly JsonObject[] =>
+  const outcomesToStore = (next: readonly JsonObject[]): readonly JsonObject[] =>
     kind.drawsOutcomes
       ? next
       : next.filter(
           (outcome) =>
-            drawn.some((stored) => stored['id'] === outcome['id']) ||
+            storedOutcomes.some((stored) => stored['id'] === outcome['id']) ||
             Object.keys(outcome).some((name) => !['id', 'vi', 'en'].includes(name)) ||
             (['vi', 'en'] as const).some(
               (language) =>
@@ -64,7 +64,9 @@ export function OutcomesEditor({
       )}
       <ListEditor
         value={value}
-        change={(next, undoGroup) => edits.change(keep(next).length === 0 ? undefined : keep(next), undoGroup)}
+        change={(next, undoGroup) =>
+          edits.change(outcomesToStore(next).length === 0 ? undefined : outcomesToStore(next), undoGroup)
+        }
         path={edits.path}
         name={name}
         fixed={!kind.drawsOutcomes}

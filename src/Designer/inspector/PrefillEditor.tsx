@@ -13,7 +13,7 @@ import { InRow } from './Within';
 /** Fills fields with values of this case. They belong to the first form of the named procedure, or else to the step's own form. */
 export function PrefillEditor({ label, help, edits }: Control) {
   const inspector = useInspector();
-  const { workflow, step, kinds, fields: own } = inspector;
+  const { workflow, step, kinds, fields: stepFields } = inspector;
   const parent = valueAt(
     step === undefined ? procedureOf(workflow) : activityOf(workflow, step),
     pathOf(edits.path).slice(0, -1),
@@ -22,7 +22,7 @@ export function PrefillEditor({ label, help, edits }: Control) {
   const rows = stringOf(valueAt(parent, ['for', 'rows']));
   const { found, isLoading } = usePublishedWorkflows(procedure === '' ? [] : [procedure]);
   const opened = found[0];
-  const fields = procedure === '' ? own : opened === undefined ? [] : firstFormOf(opened, kinds);
+  const fields = procedure === '' ? stepFields : opened === undefined ? [] : firstFormOf(opened, kinds);
   return (
     <>
       {isLoading && <Loading />}

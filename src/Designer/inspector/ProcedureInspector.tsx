@@ -48,7 +48,7 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
         undoGroup === undefined ? undefined : `procedure.${undoGroup}`,
       ),
   };
-  const top = (property: 'name' | 'description') => ({
+  const workflowText = (property: 'name' | 'description') => ({
     property,
     value: { vi: workflow[property] ?? '', en: textIn(procedure, property).en },
     change: ({ vi, en = '' }: Text, undoGroup: string) =>
@@ -71,8 +71,8 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
         <small>{t('Bấm vào một bước để xem thuộc tính của bước.', 'Click a step to see its properties.')}</small>
       </p>
       <GeneralProblems />
-      <SplitText label={t('Tên quy trình', 'Procedure name')} {...top('name')} />
-      <SplitText label={t('Mô tả', 'Description')} control={AreaField} {...top('description')} />
+      <SplitText label={t('Tên quy trình', 'Procedure name')} {...workflowText('name')} />
+      <SplitText label={t('Mô tả', 'Description')} control={AreaField} {...workflowText('description')} />
       <TextField
         label={t('Ký hiệu hồ sơ', 'Case number prefix')}
         help={t('Đứng trước số hồ sơ: KN 2026/0147.', 'Appears before the number: KN 2026/0147.')}

@@ -7,7 +7,7 @@ import { at, useInspector } from './context';
 import { RuleField } from './pickers';
 import { fieldsOfType } from './suggestions';
 
-const typed = [
+const entryModes = [
   { id: 'criteria', label: { vi: 'Từng tiêu chí', en: 'Per criterion' } },
   { id: 'groups', label: { vi: 'Từng nhóm tiêu chí', en: 'Per group of criteria' } },
   { id: 'total', label: { vi: 'Một tổng điểm', en: 'Total only' } },
@@ -31,7 +31,7 @@ export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
     <>
       <RuleField label={t('Tiêu chí', 'Criteria')} edits={at(edits, 'criteria')} kinds={['criteria']} />
       <div className="pair">
-        <SelectField label={t('Nhập', 'Score entry')} edits={at(edits, 'by')} options={typed} />
+        <SelectField label={t('Nhập', 'Score entry')} edits={at(edits, 'by')} options={entryModes} />
         <SelectField label={t('Ai chấm', 'Scored by')} edits={at(edits, 'column')} options={columns} />
       </div>
       <ManyField

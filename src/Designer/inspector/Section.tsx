@@ -21,16 +21,16 @@ export function Section({
   title,
   summary = '',
   path,
-  of,
+  properties,
   whileOpen = false,
   startsOpen = false,
   children,
 }: {
   readonly title: string;
   readonly summary?: string;
-  /** The path of its property. A section with several properties names them in `of` instead. */
+  /** The path of its property. A section with several properties names them in `properties` instead. */
   readonly path?: string;
-  readonly of?: readonly string[];
+  readonly properties?: readonly string[];
   /** Renders the content only while the section is open. Use it for content that is slow to render. */
   readonly whileOpen?: boolean;
   readonly startsOpen?: boolean;
@@ -39,23 +39,27 @@ export function Section({
   const inspector = useInspector();
   const { problems } = inspector;
   const [open, setOpen] = useState(startsOpen);
-  const own = (of ?? (path === undefined ? [] : [path])).flatMap((property) => problemsAt(problems, property));
+  const matchingProblems = (properties ?? (path === undefined ? [] : [path])).flatMap((property) =>
+    problemsAt(problems, property),
+  );
   return (
     <details className="section" open={open} onToggle={(event) => setOpen(event.currentTarget.open)} data-path={path}>
       <summary>
         <Icon name="chevronRight" size={16} />
         <span className="section-title">{title}</span>
         {summary !== '' && <span className="section-summary">{summary}</span>}
-        {own.length > 0 && (
-          <span className={`item-bad ${own.some((problem) => problem.severity === 'error') ? '' : 'soft-bad'}`}>
+        {matchingProblems.length > 0 && (
+          <span
+            className={`item-bad ${matchingProblems.some((problem) => problem.severity === 'error') ? '' : 'soft-bad'}`}
+          >
             <Icon name="triangleAlert" size={15} />
-            <span className="unseen">{formatCount(own.length, 'điểm cần xem', 'problem')}</span>
+            <span className="unseen">{formatCount(matchingProblems.length, 'điểm cần xem', 'problem')}</span>
           </span>
         )}
       </summary>
       <div className="section-body">
         {path !== undefined &&
-          own
+          matchingProblems
             .filter((problem) => problem.path === path)
             .map((problem, index) => (
               <p key={index} className={problem.severity === 'error' ? 'error' : 'caution'}>

@@ -48,10 +48,10 @@ const plainEditors: ReadonlySet<Input['editor']> = new Set([
 ]);
 const isPlain = (input: Input): boolean => plainEditors.has(input.editor) || isBilingualText(input);
 
-const ofVotes = ['body', 'meeting', 'elects', 'seats', 'grades', 'names', 'places', 'points', 'threshold'];
-const ofMessages = ['document', 'opens', 'for', 'answerBy', 'connection', 'sends'];
+const voteProperties = ['body', 'meeting', 'elects', 'seats', 'grades', 'names', 'places', 'points', 'threshold'];
+const messageProperties = ['document', 'opens', 'for', 'answerBy', 'connection', 'sends'];
 /** The main properties of a step that people handle, in their order. */
-const mainProperties = ['who', ...ofVotes, ...ofMessages, 'fields', 'deadline', 'outcomes'];
+const mainProperties = ['who', ...voteProperties, ...messageProperties, 'fields', 'deadline', 'outcomes'];
 
 function mainInputsOf(kind: StepKind | undefined): readonly Input[] {
   if (kind === undefined) return [];
@@ -61,7 +61,7 @@ function mainInputsOf(kind: StepKind | undefined): readonly Input[] {
 
 const isSet = (value: Json | undefined): boolean => (isList(value) ? value.length > 0 : Boolean(value));
 
-/** The name and the main properties of a step. One line holds all others, and names those in use. */
+/** The name and the main properties of a step. The others are in a collapsed section, whose summary names those in use. */
 export function StepInspector({
   activity,
   kind,
@@ -101,14 +101,14 @@ export function StepInspector({
   const sectionOf = (input: Input) => {
     const summary = summaryOf(input, activity, kind, inspector);
     const isEmpty = summary === '' && !isSet(activity[input.property]);
-    const isWholePoint = kind?.isHuman === false && input.editor !== 'who';
+    const isAutomaticAction = kind?.isHuman === false && input.editor !== 'who';
     return (
       <Section
         key={input.property}
         title={localise(input.label)}
         summary={summary}
         path={input.property}
-        startsOpen={main.includes(input) && (isEmpty || isWholePoint)}
+        startsOpen={main.includes(input) && (isEmpty || isAutomaticAction)}
       >
         {editorOf(input)}
       </Section>
@@ -116,11 +116,11 @@ export function StepInspector({
   };
   // the official's page opens with the first edit of the form, unless the user has closed it or it has no room
   const [showsPage, setShowsPage] = useState<boolean>();
-  const focused = ({ target }: FocusEvent): void => {
+  const onFocus = ({ target }: FocusEvent): void => {
     if (target.closest('li[data-path^=fields]') !== null && innerWidth > 1000) setShowsPage(showsPage ?? true);
   };
   return (
-    <div className="inspector-body" onFocus={focused}>
+    <div className="inspector-body" onFocus={onFocus}>
       {showsPage === true && <OfficialPage close={() => setShowsPage(false)} />}
       <p className="kind-line">
         <Icon name={iconOf(kind)} size={16} />
@@ -154,9 +154,9 @@ export function StepInspector({
       <Section
         title={t('Thiết lập khác', 'More settings')}
         summary={inUse(others)}
-        of={others.map((input) => input.property)}
+        properties={others.map((input) => input.property)}
       >
-        <Section title={t('Chung', 'General')} summary={inUse(plain)} of={plain.map((input) => input.property)}>
+        <Section title={t('Chung', 'General')} summary={inUse(plain)} properties={plain.map((input) => input.property)}>
           {plain.map(editorOf)}
           <StepId activity={activity} />
         </Section>
@@ -310,7 +310,7 @@ function summaryOf(
         .map((effect) => describeEffect(effect, vocabulary))
         .join('; ');
     case 'condition':
-      return input.asks === undefined
+      return input.scope === undefined
         ? describeCondition(value, { paths, vocabulary })
         : value === undefined
           ? ''
@@ -324,7 +324,7 @@ function summaryOf(
     case 'term':
       return value === undefined
         ? ''
-        : input.asks === undefined
+        : input.scope === undefined
           ? describeTerm(value, { paths, vocabulary })
           : t('đã đặt', 'set');
     case 'document':

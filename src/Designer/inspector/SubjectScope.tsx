@@ -22,15 +22,15 @@ export function SubjectScope({ of, children }: { readonly of: InputScope; readon
       ? []
       : proceduresOf(activity, inspector.kinds.get(activity.type)?.inputs ?? []),
   );
-  const theirs = useMemo(
+  const scoped = useMemo(
     () =>
       of === 'subCase'
-        ? ofSubCase(inspector, opened)
-        : { ...inspector, paths: withOwn(ofScope(inspector.paths), inspector.paths) },
+        ? subCaseScope(inspector, opened)
+        : { ...inspector, paths: withCasePaths(subjectPaths(inspector.paths), inspector.paths) },
     [of, inspector, opened],
   );
   return (
-    <InspectorContext value={theirs}>
+    <InspectorContext value={scoped}>
       {children}
       {isLoading && <Loading />}
     </InspectorContext>
@@ -40,13 +40,13 @@ export function SubjectScope({ of, children }: { readonly of: InputScope; readon
 const inScope = t('Từng đơn vị, đảng viên', 'Each unit or member');
 const subCase = t('Hồ sơ con', 'Sub-case');
 
-const ofScope = (paths: Paths): readonly KnownPath[] =>
+const subjectPaths = (paths: Paths): readonly KnownPath[] =>
   [...paths.values()]
     .filter((path) => /^(organisation|subject)\./.test(path.path))
     .map((path) => ({ ...path, group: inScope }));
 
 /** Offers the steps of the opened procedures instead of this workflow's steps. */
-function ofSubCase(inspector: InspectorScope, opened: readonly Workflow[]): InspectorScope {
+function subCaseScope(inspector: InspectorScope, opened: readonly Workflow[]): InspectorScope {
   const general = [...inspector.paths.values()]
     .filter((path) => path.group === caseGroup)
     .map((path) => ({ ...path, group: subCase }));
@@ -59,12 +59,18 @@ function ofSubCase(inspector: InspectorScope, opened: readonly Workflow[]): Insp
       : [...pathsFor(workflow, inspector.vocabulary, inspector.kinds, undefined).values()].filter(
           (path) => path.group !== caseGroup,
         );
-  return { ...inspector, workflow, step: undefined, fields: [], paths: withOwn([...own, ...general], inspector.paths) };
+  return {
+    ...inspector,
+    workflow,
+    step: undefined,
+    fields: [],
+    paths: withCasePaths([...own, ...general], inspector.paths),
+  };
 }
 
 /** The paths that only this case has come last. */
-function withOwn(theirs: readonly KnownPath[], own: Paths): Paths {
-  const paths = new Map(theirs.map((path) => [path.path, path]));
+function withCasePaths(scoped: readonly KnownPath[], own: Paths): Paths {
+  const paths = new Map(scoped.map((path) => [path.path, path]));
   for (const path of own.values())
     if (!paths.has(path.path))
       paths.set(path.path, { ...path, group: t(`Hồ sơ này: ${path.group}`, `This case: ${path.group}`) });

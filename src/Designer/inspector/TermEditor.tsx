@@ -66,8 +66,8 @@ const formOptions = (fits: (form: TermForm) => boolean) =>
     </optgroup>
   ));
 
-/** A length in days begins with the first two dates of the first form that has two. */
-function firstLength({ workflow, step: edited }: InspectorScope): JsonObject {
+/** By default, “days between” uses the first two dates of the first form that has two. */
+function defaultDaysBetween({ workflow, step: edited }: InspectorScope): JsonObject {
   const dates = activitiesOf(workflow).map((step) =>
     fieldsOfType(objectsOf(step['fields']), isDate).map(({ id }) => (step.id === edited ? id : `${step.id}.${id}`)),
   );
@@ -99,7 +99,7 @@ export function Term({ id, label, edits, rows, type }: TermProps) {
         disabled={locked}
         onChange={(event) => {
           const next = termForms.find((candidate) => candidate.id === event.target.value);
-          if (next?.id === lengthChoice.id && term === '') edits.change(firstLength(inspector));
+          if (next?.id === lengthChoice.id && term === '') edits.change(defaultDaysBetween(inspector));
           else if (next !== undefined) edits.change(initialTerm(next, term));
         }}
       >
@@ -116,15 +116,15 @@ export function Term({ id, label, edits, rows, type }: TermProps) {
 function Body({ id, label, edits, form, rows, type }: TermProps & { readonly form: TermForm }) {
   const inspector = useInspector();
   const term = edits.value;
-  const own = asObject(edits);
-  const main = operand(own, form.id);
+  const termEdits = asObject(edits);
+  const main = operand(termEdits, form.id);
   switch (form.shape) {
     case 'path':
       return (
         <PathButton
           label={label}
           value={stringOf(term)}
-          choose={(path) => edits.change(path === lengthChoice.id ? firstLength(inspector) : path)}
+          choose={(path) => edits.change(path === lengthChoice.id ? defaultDaysBetween(inspector) : path)}
           wants={type === 'date' ? isDate : undefined}
           extra={edits.path.endsWith('.field') ? [lengthChoice] : []}
           rows={rows}
@@ -132,9 +132,9 @@ function Body({ id, label, edits, form, rows, type }: TermProps & { readonly for
         />
       );
     case 'literal':
-      return <Literal label={label} edits={operand(own, 'value')} type={type} />;
+      return <Literal label={label} edits={operand(termEdits, 'value')} type={type} />;
     case 'fixedRows':
-      return <FixedRows label={label} edits={operand(own, 'value')} />;
+      return <FixedRows label={label} edits={operand(termEdits, 'value')} />;
     case 'rule':
       return <RuleField label={t('Quy định', 'Rule')} edits={main} />;
     case 'figures':
@@ -159,7 +159,7 @@ function Body({ id, label, edits, form, rows, type }: TermProps & { readonly for
       return (
         <>
           <RuleField label={t('Quy định', 'Rule')} edits={main} />
-          <TermField label={t('Tính trên', 'Based on')} edits={at(own, 'of')} allowEmpty={false} rows={rows} />
+          <TermField label={t('Tính trên', 'Based on')} edits={at(termEdits, 'of')} allowEmpty={false} rows={rows} />
         </>
       );
     case 'holds':
@@ -169,13 +169,13 @@ function Body({ id, label, edits, form, rows, type }: TermProps & { readonly for
     case 'count':
     case 'values':
     case 'run':
-      return <RowsTerm label={label} term={own} operator={form.id} />;
+      return <RowsTerm label={label} term={termEdits} operator={form.id} />;
     case 'members':
-      return <MembersTerm term={own} />;
+      return <MembersTerm term={termEdits} />;
     case 'records':
-      return <RecordsTerm term={own} />;
+      return <RecordsTerm term={termEdits} />;
     case 'cases':
-      return <CasesTerm term={own} />;
+      return <CasesTerm term={termEdits} />;
     default:
       return form satisfies never;
   }

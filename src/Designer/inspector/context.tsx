@@ -20,6 +20,7 @@ export interface InspectorScope {
   readonly options?: readonly Option[];
   /** The path of the list whose rows the current editors refer to. */
   readonly list?: string;
+  /** Texts are shown in both languages. */
   readonly english: boolean;
   readonly locked: boolean;
   readonly problems: readonly Problem[];
@@ -31,7 +32,7 @@ export const InspectorContext = createContext<InspectorScope | undefined>(undefi
 
 export function useInspector(): InspectorScope {
   const inspector = useContext(InspectorContext);
-  if (inspector === undefined) throw new Error('no frame');
+  if (inspector === undefined) throw new Error('no inspector');
   return inspector;
 }
 

@@ -31,9 +31,11 @@ export function Field({
 }) {
   const { problems } = useInspector();
   const id = useId();
-  const own = problems.filter((problem) => problem.path === path);
-  const invalid = own.some((problem) => problem.severity === 'error');
-  const described = [help ? `${id}-help` : '', own.length > 0 ? `${id}-error` : ''].filter(Boolean).join(' ');
+  const matchingProblems = problems.filter((problem) => problem.path === path);
+  const invalid = matchingProblems.some((problem) => problem.severity === 'error');
+  const described = [help ? `${id}-help` : '', matchingProblems.length > 0 ? `${id}-error` : '']
+    .filter(Boolean)
+    .join(' ');
   return (
     <div className={`f ${invalid ? 'wrong' : ''}`} data-path={path}>
       <label htmlFor={id}>{label}</label>
@@ -42,9 +44,9 @@ export function Field({
           {help}
         </small>
       )}
-      {own.length > 0 && (
+      {matchingProblems.length > 0 && (
         <span className={invalid ? 'error' : 'caution'} id={`${id}-error`}>
-          {own.map((problem) => localise(problem.text)).join(' ')}
+          {matchingProblems.map((problem) => localise(problem.text)).join(' ')}
         </span>
       )}
       {children({ id, describedBy: described || undefined, invalid })}
@@ -59,13 +61,13 @@ export interface Control {
 }
 
 /** A text that has merge fields shows them by name. */
-function useText(edits: Edits): { readonly shown: string; readonly take: (typed: string) => void } {
+function useText(edits: Edits): { readonly shown: string; readonly onType: (typed: string) => void } {
   const inspector = useInspector();
   const stored = stringOf(edits.value);
   const marks: Marks = stored.includes('{') ? marksFor(stored, inspector) : new Map();
   return {
     shown: shownText(stored, marks),
-    take: (typed) => edits.change(storedText(typed, marks) || undefined, 'text'),
+    onType: (typed) => edits.change(storedText(typed, marks) || undefined, 'text'),
   };
 }
 
@@ -77,7 +79,7 @@ export function TextField({
   mono = false,
 }: Control & { readonly placeholder?: string; readonly mono?: boolean }) {
   const { locked } = useInspector();
-  const { shown, take } = useText(edits);
+  const { shown, onType } = useText(edits);
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
@@ -92,7 +94,7 @@ export function TextField({
           autoComplete="off"
           className={mono ? 'mono' : undefined}
           spellCheck={!mono}
-          onChange={(event) => take(event.target.value)}
+          onChange={(event) => onType(event.target.value)}
         />
       )}
     </Field>
@@ -101,7 +103,7 @@ export function TextField({
 
 export function AreaField({ label, help, edits, rows = 3 }: Control & { readonly rows?: number }) {
   const { locked } = useInspector();
-  const { shown, take } = useText(edits);
+  const { shown, onType } = useText(edits);
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
@@ -112,7 +114,7 @@ export function AreaField({ label, help, edits, rows = 3 }: Control & { readonly
           readOnly={locked}
           aria-describedby={describedBy}
           aria-invalid={invalid || undefined}
-          onChange={(event) => take(event.target.value)}
+          onChange={(event) => onType(event.target.value)}
         />
       )}
     </Field>
@@ -146,9 +148,9 @@ export function NumberField({ label, help, edits, min }: Control & { readonly mi
 export function CheckField({ label, help, edits }: Control) {
   const { locked, problems } = useInspector();
   const id = useId();
-  const own = problems.filter((problem) => problem.path === edits.path);
+  const matchingProblems = problems.filter((problem) => problem.path === edits.path);
   return (
-    <div className={`f check ${own.length > 0 ? 'wrong' : ''}`} data-path={edits.path}>
+    <div className={`f check ${matchingProblems.length > 0 ? 'wrong' : ''}`} data-path={edits.path}>
       <label htmlFor={id}>
         <input
           id={id}
@@ -165,7 +167,9 @@ export function CheckField({ label, help, edits }: Control) {
           {help}
         </small>
       )}
-      {own.length > 0 && <span className="error">{own.map((problem) => localise(problem.text)).join(' ')}</span>}
+      {matchingProblems.length > 0 && (
+        <span className="error">{matchingProblems.map((problem) => localise(problem.text)).join(' ')}</span>
+      )}
     </div>
   );
 }
@@ -238,10 +242,10 @@ export function TextPair({
   };
   const paths = { vi: path, en: englishPath };
   const other = language === 'en' ? 'vi' : 'en';
-  const own: Edits = { value: before[language] ?? before.vi, path: english ? paths[language] : path, change: type };
+  const primary: Edits = { value: before[language] ?? before.vi, path: english ? paths[language] : path, change: type };
   return (
     <>
-      <Input label={label} help={help} edits={own} />
+      <Input label={label} help={help} edits={primary} />
       {showsBoth && (
         <Input
           label={t(`${label} – tiếng Anh`, `${label} – Vietnamese`)}
@@ -287,7 +291,7 @@ export function ManyField({
   const id = useId();
   const chosen = typeof edits.value === 'string' ? [edits.value] : listOf(edits.value);
   const unknown = stringsOf(chosen).filter((value) => !options.some((option) => option.id === value));
-  const own = problems.filter(
+  const matchingProblems = problems.filter(
     (problem) => problem.path === edits.path || problem.path?.startsWith(`${edits.path}[`) === true,
   );
   const toggle = (option: string, on: boolean) => {
@@ -296,7 +300,7 @@ export function ManyField({
   };
   return (
     <fieldset
-      className={`f many ${own.length > 0 ? 'wrong' : ''}`}
+      className={`f many ${matchingProblems.length > 0 ? 'wrong' : ''}`}
       data-path={edits.path}
       aria-describedby={help ? `${id}-help` : undefined}
     >
@@ -306,7 +310,9 @@ export function ManyField({
           {help}
         </small>
       )}
-      {own.length > 0 && <span className="error">{own.map((problem) => localise(problem.text)).join(' ')}</span>}
+      {matchingProblems.length > 0 && (
+        <span className="error">{matchingProblems.map((problem) => localise(problem.text)).join(' ')}</span>
+      )}
       <div className="many-options">
         {[...options, ...unknown.map((value) => ({ id: value, label: describePath(value, paths) }))].map((option) => (
           <label key={option.id}>

@@ -13,11 +13,11 @@ const propertiesOf: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** These rules set how the system itself works. No step takes them. */
-const OfSystem = /^(account|circle|correction|digest|figures|opening)\./;
-const OfCounting = /^(vote|poll|quorum)\./;
+const SystemRule = /^(account|circle|correction|digest|figures|opening)\./;
+const VoteCountingRule = /^(vote|poll|quorum)\./;
 
 /** How the ids of the usual rules of a property begin. */
-function familyOf(path: string, type: string): string {
+function usualPrefixOf(path: string, type: string): string {
   if (/(quorum|represented)$/.test(path)) return 'quorum.';
   if (/(threshold|fallback)$/.test(path)) return type === 'Procedures.Poll' ? 'poll.' : 'vote.';
   return path.startsWith('deadline') ? 'sla.usual.' : '';
@@ -27,8 +27,8 @@ function familyOf(path: string, type: string): string {
 export function fittingRules(rules: readonly Rule[], path: string, type: string): readonly Rule[] {
   const isHere = (property: string): boolean => `${type}.${path}`.endsWith(`.${property}`);
   const [kind] = Object.entries(propertiesOf).find(([, properties]) => properties.some(isHere)) ?? [];
-  const family = familyOf(path, type);
-  const ofKind = rules.filter((rule) => (kind === undefined || rule.kind === kind) && !OfSystem.test(rule.id));
-  const usual = ofKind.filter((rule) => rule.id.startsWith(family));
-  return [...usual, ...ofKind.filter((rule) => !usual.includes(rule) && !OfCounting.test(rule.id))];
+  const prefix = usualPrefixOf(path, type);
+  const ofKind = rules.filter((rule) => (kind === undefined || rule.kind === kind) && !SystemRule.test(rule.id));
+  const usual = ofKind.filter((rule) => rule.id.startsWith(prefix));
+  return [...usual, ...ofKind.filter((rule) => !usual.includes(rule) && !VoteCountingRule.test(rule.id))];
 }

@@ -8,7 +8,7 @@ import { BasisField } from './BasisField';
 import { ConditionField } from './ConditionEditor';
 import type { ListEdits } from './context';
 import { at, useInspector } from './context';
-import { Printed } from './DocumentEditor';
+import { PrintSettings } from './DocumentEditor';
 import { CheckField, ManyField, SelectField, TextField, TextPair } from './fields';
 import { ListEditor } from './ListEditor';
 import { NamedField } from './NamedField';
@@ -131,7 +131,7 @@ export function PapersSection({ papers, interrupts, problemIndex }: PapersSectio
               edits={at(item, 'dateField')}
               options={paperDates(paper, paths)}
             />
-            <Printed edits={item} />
+            <PrintSettings edits={item} />
           </>
         )}
       />

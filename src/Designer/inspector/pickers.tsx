@@ -101,7 +101,7 @@ export function PathButton({
             choose(path);
             setPicking(false);
           }}
-          free={asTyped}
+          customChoice={asTyped}
         />
       )}
     </>
@@ -242,7 +242,7 @@ export function RulesField({
     const rule = ruleOf(vocabulary, id);
     return rule === undefined ? undefined : inForce(rule, vocabulary.today)?.basis;
   };
-  const take = (next: readonly string[]) => edits.change(next.length === 0 ? undefined : next);
+  const setIds = (next: readonly string[]) => edits.change(next.length === 0 ? undefined : next);
   return (
     <Field label={label} path={edits.path}>
       {({ id, describedBy }) => (
@@ -258,7 +258,7 @@ export function RulesField({
                   {!locked && (
                     <RemoveButton
                       label={t(`Bỏ ${name(ruleId)}`, `Remove ${name(ruleId)}`)}
-                      remove={() => take(ids.filter((other) => other !== ruleId))}
+                      remove={() => setIds(ids.filter((other) => other !== ruleId))}
                     />
                   )}
                 </li>
@@ -282,9 +282,9 @@ export function RulesField({
               choices={[...extra, ...ruleChoices(vocabulary, vocabulary.rules)].filter(
                 (choice) => !ids.includes(choice.id),
               )}
-              stays
+              staysOpen
               close={() => setPicking(false)}
-              choose={(chosen) => take([...ids, chosen])}
+              choose={(chosen) => setIds([...ids, chosen])}
             />
           )}
         </>
@@ -362,7 +362,7 @@ export function StepField({
       ? (others.find((choice) => choice.id === id)?.label ?? describePath(id, inspector.paths))
       : localise(labelOf(activity));
   };
-  const take = (next: readonly string[]) => edits.change(next.length === 0 ? undefined : many ? next : next.at(-1));
+  const setIds = (next: readonly string[]) => edits.change(next.length === 0 ? undefined : many ? next : next.at(-1));
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) => (
@@ -374,7 +374,7 @@ export function StepField({
                 {!inspector.locked && (
                   <button
                     type="button"
-                    onClick={() => take(ids.filter((other) => other !== stepId))}
+                    onClick={() => setIds(ids.filter((other) => other !== stepId))}
                     aria-label={t(`Bỏ ${name(stepId)}`, `Remove ${name(stepId)}`)}
                   >
                     <Icon name="x" size={14} />
@@ -401,11 +401,11 @@ export function StepField({
                 ...stepChoices(inspector, back ? (type) => inspector.kinds.get(type)?.isHuman === true : undefined),
                 ...others,
               ].filter((choice) => !ids.includes(choice.id) && (itself || choice.id !== inspector.step))}
-              {...(typed ? { free: asTyped } : {})}
-              stays={many}
+              {...(typed ? { customChoice: asTyped } : {})}
+              staysOpen={many}
               close={() => setPicking(false)}
               choose={(chosen) => {
-                take([...ids, chosen]);
+                setIds([...ids, chosen]);
                 if (!many) setPicking(false);
               }}
             />

@@ -25,7 +25,7 @@ import { TermsField } from './TermsField';
 export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObject; readonly children: ReactNode }) {
   const inspector = useInspector();
   const here = t('Sự việc này', 'This interrupt');
-  const own = [
+  const interruptPaths = [
     ...formPaths('', interrupt['fields'], here),
     { path: 'on', label: t('Ngày', 'Date'), group: here, type: 'date', options: [] },
     { path: 'reason', label: t('Lý do', 'Reason'), group: here, type: 'longText', options: [] },
@@ -36,7 +36,7 @@ export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObj
       value={{
         ...inspector,
         fields: objectsOf(interrupt['fields']),
-        paths: new Map([...own.map((known) => [known.path, known] as const), ...inspector.paths]),
+        paths: new Map([...interruptPaths.map((known) => [known.path, known] as const), ...inspector.paths]),
       }}
     >
       {children}
@@ -48,7 +48,7 @@ export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObj
 export function Daily({ edits }: { readonly edits: Edits }) {
   const { locked } = useInspector();
   const value = isObject(edits.value) ? edits.value : undefined;
-  const own: Edits<JsonObject> = { value: value ?? {}, path: edits.path, change: edits.change };
+  const daily: Edits<JsonObject> = { value: value ?? {}, path: edits.path, change: edits.change };
   return (
     <>
       <div className="f">
@@ -70,11 +70,14 @@ export function Daily({ edits }: { readonly edits: Edits }) {
       </div>
       {value !== undefined && (
         <>
-          <ConditionField label={t('Đảng viên nào', 'Which members')} edits={at(own, 'members')} />
-          <TermField label={t('Từ ngày', 'From date')} edits={at(own, 'on')} allowEmpty={false} />
+          <ConditionField label={t('Đảng viên nào', 'Which members')} edits={at(daily, 'members')} />
+          <TermField label={t('Từ ngày', 'From date')} edits={at(daily, 'on')} allowEmpty={false} />
           <TermsField
             label={t('Một lần cho mỗi', 'Once for each')}
-            edits={{ ...at(own, 'once'), change: (next, undoGroup) => at(own, 'once').change(next ?? [], undoGroup) }}
+            edits={{
+              ...at(daily, 'once'),
+              change: (next, undoGroup) => at(daily, 'once').change(next ?? [], undoGroup),
+            }}
           />
         </>
       )}
@@ -93,10 +96,10 @@ export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) 
     .map((field) => ({ ...field, isUnlisted: true }));
   const paths = withPaths(inspector.paths, ofAnyStep.toReversed());
   const edits = at(procedure, 'terms');
-  const whole = procedure.value ?? {};
-  const nameOf = (key: string): string => localise(termNameOf(whole, key));
-  const put = (key: string, term: Json | undefined, called: Json | undefined, undoGroup?: string): void =>
-    procedure.change(withValueAt(withValueAt(whole, ['terms', key], term), ['termNames', key], called), undoGroup);
+  const settings = procedure.value ?? {};
+  const nameOf = (key: string): string => localise(termNameOf(settings, key));
+  const put = (key: string, term: Json | undefined, label: Json | undefined, undoGroup?: string): void =>
+    procedure.change(withValueAt(withValueAt(settings, ['terms', key], term), ['termNames', key], label), undoGroup);
   const [name, setName] = useState('');
   const value = objectOf(edits.value);
   const id = camel(name);
@@ -133,9 +136,9 @@ export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) 
           <TextObject
             label={t('Tên gọi', 'Name')}
             edits={{
-              value: objectOf(whole['termNames'])[key],
+              value: objectOf(settings['termNames'])[key],
               path: `termNames.${key}`,
-              change: (called, undoGroup) => put(key, term, called, undoGroup && `${key}.${undoGroup}`),
+              change: (label, undoGroup) => put(key, term, label, undoGroup && `${key}.${undoGroup}`),
             }}
           />
           {!locked && (

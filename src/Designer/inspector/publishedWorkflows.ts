@@ -9,7 +9,7 @@ import type { Workflow } from '../model/workflow';
 const cache = new Map<string, Promise<Workflow | undefined>>();
 
 function loadPublished(procedure: string): Promise<Workflow | undefined> {
-  const known =
+  const request =
     cache.get(procedure) ??
     openDraft(procedure, 'Published').then(
       ({ workflow }) => workflow,
@@ -18,8 +18,8 @@ function loadPublished(procedure: string): Promise<Workflow | undefined> {
         return undefined;
       },
     );
-  cache.set(procedure, known);
-  return known;
+  cache.set(procedure, request);
+  return request;
 }
 
 /** Loads the workflows of published procedures. It leaves out those that fail to load. */
@@ -28,7 +28,7 @@ export function usePublishedWorkflows(procedures: readonly string[]): {
   readonly isLoading: boolean;
 } {
   const [found, setFound] = useState<readonly Workflow[]>([]);
-  const [answered, setAnswered] = useState('');
+  const [loadedNames, setLoadedNames] = useState('');
   const names = procedures.join(' ');
   useEffect(() => {
     let isCancelled = false;
@@ -37,13 +37,13 @@ export function usePublishedWorkflows(procedures: readonly string[]): {
         const loaded = all.filter((workflow) => workflow !== undefined);
         if (isCancelled) return;
         if (loaded.length > 0) setFound(loaded);
-        setAnswered(names);
+        setLoadedNames(names);
       });
     return () => {
       isCancelled = true;
     };
   }, [names]);
-  return { found, isLoading: names !== '' && answered !== names };
+  return { found, isLoading: names !== '' && loadedNames !== names };
 }
 
 /** The form with which cases of a procedure begin. */

@@ -247,14 +247,14 @@ export function EffectsEditor({
 /** Edits the values of a record of this kind. */
 export function RecordValues({ record, edits }: { readonly record: string; readonly edits: Edits }) {
   const { vocabulary } = useInspector();
-  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
+  const values: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
   return (
     <>
       {(vocabulary.records?.find((recordKind) => recordKind.id === record)?.values ?? []).map((field) => (
         <TermField
           key={field.name}
           label={localise(field.label)}
-          edits={at(own, field.name)}
+          edits={at(values, field.name)}
           type={field.type}
           options={field.options ? gradesOf(field.options, vocabulary) : valuesOf(field.name, vocabulary)}
         />

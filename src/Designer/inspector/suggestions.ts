@@ -45,8 +45,8 @@ export function fieldOptions(field: JsonObject | undefined, inspector: Inspector
     ({ path }) => path === field?.['id'],
   );
   const rule = vocabulary.rules.find(({ id }) => field?.['optionsFrom'] === `rule:${id}`);
-  const drawn = [...objectsOf(field?.['options']).map(optionOf), ...(rule?.grades ?? [])];
-  return drawn.length > 0 ? drawn : (ofKind?.options ?? []);
+  const listed = [...objectsOf(field?.['options']).map(optionOf), ...(rule?.grades ?? [])];
+  return listed.length > 0 ? listed : (ofKind?.options ?? []);
 }
 
 export const notedRecordOf = (inspector: InspectorScope): string =>

@@ -8,7 +8,7 @@ export function checksumOf(workflow: Workflow): number {
   return positions.reduce((sum, { x, y }) => sum + 31 * x + y, 0);
 }
 
-/** Undefined when people have placed the cards. */
+/** Undefined if the automatic layout has never placed the cards. */
 export function storedChecksumOf(workflow: Workflow): number | undefined {
   const stored = objectOf(workflow.root['metadata'])['arranged'];
   return typeof stored === 'number' ? stored : undefined;

@@ -82,21 +82,21 @@ function changedIn(before: Activity, after: Activity, kinds: Kinds): readonly Te
     [...Object.keys(before), ...Object.keys(after)].filter((name) => !ignoredProperties.has(name)),
   );
   const label = (name: string): Text => {
-    const known = inputs.find((input) => input.property === name)?.label;
-    return known === undefined
+    const inputLabel = inputs.find((input) => input.property === name)?.label;
+    return inputLabel === undefined
       ? { vi: name }
       : {
-          vi: known.vi.charAt(0).toLowerCase() + known.vi.slice(1),
-          en: known.en === undefined ? undefined : known.en.charAt(0).toLowerCase() + known.en.slice(1),
+          vi: inputLabel.vi.charAt(0).toLowerCase() + inputLabel.vi.slice(1),
+          en: inputLabel.en === undefined ? undefined : inputLabel.en.charAt(0).toLowerCase() + inputLabel.en.slice(1),
         };
   };
-  const reading = (step: Activity): Json => [phaseAt(step)?.vi ?? '', mainPortOf(step)];
+  const phaseAndMainPort = (step: Activity): Json => [phaseAt(step)?.vi ?? '', mainPortOf(step)];
   const english = (value: JsonObject): Json => objectOf(value['en']);
   return [
     ...(objectOf(before.metadata)['displayText'] === objectOf(after.metadata)['displayText']
       ? []
       : [{ vi: 'tên', en: 'name' }]),
-    ...(deepEqual(reading(before), reading(after))
+    ...(deepEqual(phaseAndMainPort(before), phaseAndMainPort(after))
       ? []
       : [{ vi: 'giai đoạn hoặc lối chính', en: 'phase or main path' }]),
     ...(deepEqual(english(before), english(after)) ? [] : [{ vi: 'chữ tiếng Anh', en: 'English text' }]),

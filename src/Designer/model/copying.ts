@@ -23,9 +23,11 @@ export function copyOf(
     procedure['matter'] === undefined && matters.has(matter)
       ? { ...procedure, prefix, matter }
       : { ...procedure, prefix };
-  const kept = Object.fromEntries(Object.entries(from).filter(([property]) => !versionProperties.has(property)));
+  const copiedProperties = Object.fromEntries(
+    Object.entries(from).filter(([property]) => !versionProperties.has(property)),
+  );
   return {
-    ...kept,
+    ...copiedProperties,
     id: '',
     definitionId,
     name,
@@ -40,7 +42,7 @@ export function copyOf(
   };
 }
 
-/** The initials of a name: "Kiến nghị lên cấp trên" → "KNLC". */
+/** The first four initials of a kebab-case id: "kien-nghi-len-cap-tren" → "KNLC". */
 export const initialsOf = (id: string): string =>
   id
     .split('-')

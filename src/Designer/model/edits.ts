@@ -27,6 +27,7 @@ export type Edit = (workflow: Workflow) => Workflow;
 
 /** Distance between a step and the one drawn under it. */
 export const RowPitch = 168;
+const ColumnPitch = 320;
 
 const withRoot = (workflow: Workflow, root: JsonObject): Workflow => ({
   ...workflow,
@@ -78,9 +79,11 @@ export const connect =
   (from: string, port: string, to: string): Edit =>
   (workflow) => {
     if (activityOf(workflow, from) === undefined || activityOf(workflow, to) === undefined) return workflow;
-    const kept = connectionsOf(workflow).filter((line) => !(line.source.activity === from && portOf(line) === port));
+    const remainingLines = connectionsOf(workflow).filter(
+      (line) => !(line.source.activity === from && portOf(line) === port),
+    );
     return withConnections(workflow, [
-      ...kept,
+      ...remainingLines,
       { source: { activity: from, port }, target: { activity: to, port: 'In' } },
     ]);
   };
@@ -101,11 +104,11 @@ export const insertOn =
     const source = activityOf(workflow, line.source.activity);
     if (target === undefined || source === undefined) return workflow;
     const { x, y } = positionOf(target);
-    const room = y - positionOf(source).y >= 2 * RowPitch;
-    const down = y > positionOf(source).y && !room;
-    const place: Point = room ? { x, y: y - RowPitch } : down ? { x, y } : { x: x + 320, y };
+    const hasRoom = y - positionOf(source).y >= 2 * RowPitch;
+    const shiftsDown = y > positionOf(source).y && !hasRoom;
+    const place: Point = hasRoom ? { x, y: y - RowPitch } : shiftsDown ? { x, y } : { x: x + ColumnPitch, y };
     const lower = new Map(
-      down
+      shiftsDown
         ? activitiesOf(workflow).flatMap((step): [string, Point][] => {
             const at = positionOf(step);
             return at.y >= y ? [[step.id, { x: at.x, y: at.y + RowPitch }]] : [];
@@ -114,13 +117,13 @@ export const insertOn =
     );
     const roomier = move(lower)(workflow);
     const placed = movedTo(activity, place);
-    const on = portsOf(placed, kinds.get(placed.type))[0]?.id;
+    const firstPort = portsOf(placed, kinds.get(placed.type))[0]?.id;
     const lines = connectionsOf(roomier).flatMap((connection): readonly Connection[] => {
       if (lineId(connection) !== lineId(line)) return [connection];
       const before: Connection = { source: connection.source, target: { activity: placed.id, port: 'In' } };
-      return on === undefined
+      return firstPort === undefined
         ? [before]
-        : [before, { source: { activity: placed.id, port: on }, target: connection.target }];
+        : [before, { source: { activity: placed.id, port: firstPort }, target: connection.target }];
     });
     return withConnections(withActivities(roomier, [...activitiesOf(roomier), placed]), lines);
   };
@@ -136,7 +139,7 @@ export const addAfter =
     const empty = ports.find((port) => port.needsLine && !lines.some((line) => portOf(line) === port.id));
     const { x, y } = positionOf(before);
     if (empty !== undefined) {
-      const at = freePositionNear(workflow, { x: lines.length === 0 ? x : x + 320, y: y + RowPitch });
+      const at = freePositionNear(workflow, { x: lines.length === 0 ? x : x + ColumnPitch, y: y + RowPitch });
       return connect(id, empty.id, activity.id)(add(movedTo(activity, at))(workflow));
     }
     const straight = lines.find((line) => portOf(line) === ports[0]?.id);
@@ -149,7 +152,7 @@ export const addAfter =
 export function freePositionNear(workflow: Workflow, at: Point): Point {
   const taken = activitiesOf(workflow).map(positionOf);
   let { x } = at;
-  while (taken.some((other) => Math.abs(other.x - x) < 280 && Math.abs(other.y - at.y) < 110)) x += 320;
+  while (taken.some((other) => Math.abs(other.x - x) < 280 && Math.abs(other.y - at.y) < 110)) x += ColumnPitch;
   return { x, y: at.y };
 }
 
@@ -159,7 +162,7 @@ export const remove =
   (workflow) => {
     const [only] = ids;
     const lines = connectionsOf(workflow);
-    const kept = lines.filter((line) => !ids.has(line.source.activity) && !ids.has(line.target.activity));
+    const remainingLines = lines.filter((line) => !ids.has(line.source.activity) && !ids.has(line.target.activity));
     const into = lines.filter((line) => line.target.activity === only && line.source.activity !== only);
     const out = lines.filter((line) => line.source.activity === only && line.target.activity !== only);
     const next = out[0];
@@ -174,7 +177,7 @@ export const remove =
           .filter((step) => !ids.has(step.id))
           .map((step) => inheritingPhase(step, ids, workflow)),
       ),
-      [...kept, ...joined],
+      [...remainingLines, ...joined],
     );
   };
 
@@ -194,8 +197,8 @@ function inheritingPhase(step: Activity, removed: ReadonlySet<string>, workflow:
 
 const movedTo = (activity: Activity, { x, y }: Point): Activity => {
   const at = positionOf(activity);
-  const known = objectOf(objectOf(activity.metadata)['designer'])['position'];
-  if (known !== undefined && at.x === Math.round(x) && at.y === Math.round(y)) return activity;
+  const storedPosition = objectOf(objectOf(activity.metadata)['designer'])['position'];
+  if (storedPosition !== undefined && at.x === Math.round(x) && at.y === Math.round(y)) return activity;
   return withValueAt(activity, ['metadata', 'designer', 'position'], { x: Math.round(x), y: Math.round(y) });
 };
 
@@ -218,14 +221,14 @@ export const move =
 
 /** The bends of a line move if both its ends move. They are dropped if only one end moves. */
 function withMovedBends(line: Connection, places: ReadonlyMap<string, Point>, workflow: Workflow): Connection {
-  const by = (id: string): Point | undefined => {
+  const offset = (id: string): Point | undefined => {
     const place = places.get(id);
     const activity = activityOf(workflow, id);
     if (place === undefined || activity === undefined) return undefined;
     const at = positionOf(activity);
     return { x: Math.round(place.x) - at.x, y: Math.round(place.y) - at.y };
   };
-  const [from, to] = [by(line.source.activity), by(line.target.activity)];
+  const [from, to] = [offset(line.source.activity), offset(line.target.activity)];
   if (from === undefined && to === undefined) return line;
   if (from?.x === to?.x && from?.y === to?.y)
     return {
@@ -246,6 +249,7 @@ export const arrange =
 
 /** What the clipboard holds: steps, and the lines between them. */
 interface Clip {
+  /** Marks the JSON as a clip of this product. */
   readonly procedures: 1;
   readonly activities: readonly Activity[];
   readonly connections: readonly Connection[];
@@ -293,26 +297,29 @@ export function readClip(words: string): Clip | undefined {
 export function paste(
   workflow: Workflow,
   clip: Clip,
-  by: Point,
+  offset: Point,
 ): { readonly workflow: Workflow; readonly ids: readonly string[] } {
   const taken = new Set(activitiesOf(workflow).map((step) => step.id));
   const names = new Set(activitiesOf(workflow).map((step) => step.name ?? ''));
   const ids = new Map<string, string>();
   for (const { id } of clip.activities) {
-    const own = uniqueId(id, taken);
-    taken.add(own);
-    ids.set(id, own);
+    const newId = uniqueId(id, taken);
+    taken.add(newId);
+    ids.set(id, newId);
   }
   const renamed = [...ids].filter(([from, to]) => from !== to);
   const activities = clip.activities.map((original) => {
     const place = positionOf(original);
     const name = uniqueId(original.name ?? pascal(original.id), names);
     names.add(name);
-    const own = renamed.reduce(
+    const copy = renamed.reduce(
       (step, [from, to]) => replaceStepId(step, from, to) as Activity,
       withPhase(original, undefined),
     );
-    return movedTo({ ...own, id: ids.get(original.id) ?? original.id, name }, { x: place.x + by.x, y: place.y + by.y });
+    return movedTo(
+      { ...copy, id: ids.get(original.id) ?? original.id, name },
+      { x: place.x + offset.x, y: place.y + offset.y },
+    );
   });
   const connections = clip.connections.map((line) => ({
     ...line,

@@ -9,8 +9,8 @@ interface FieldType {
   /** The control that the simulator shows. A single control becomes a drop-down list when the host sends options. */
   readonly control:
     'line' | 'area' | 'number' | 'date' | 'points' | 'upload' | 'yesOrNo' | 'radios' | 'checkboxes' | 'rows';
-  /** `drawn`: the author lists the options or names their source. `register`: the author can only name a source. */
-  readonly options: 'none' | 'drawn' | 'register';
+  /** `listed`: the author lists the options or names their source. `register`: the author can only name a source. */
+  readonly options: 'none' | 'listed' | 'register';
   /** The field holds a list, and the author may limit its length. */
   readonly holdsMany: boolean;
   /** The author may give a lower and an upper bound. */
@@ -37,8 +37,8 @@ const fieldTypes: Readonly<Record<string, FieldType>> = {
   longText: { ...defaults, value: 'longText', control: 'area', mayNameCase: true },
   number: { ...defaults, value: 'number', control: 'number', hasRange: true },
   date: { ...defaults, value: 'date', control: 'date', hasRange: true },
-  choice: { ...defaults, value: 'option', control: 'radios', options: 'drawn', mayNameCase: true },
-  multiChoice: { ...defaults, value: 'option', control: 'checkboxes', options: 'drawn', holdsMany: true },
+  choice: { ...defaults, value: 'option', control: 'radios', options: 'listed', mayNameCase: true },
+  multiChoice: { ...defaults, value: 'option', control: 'checkboxes', options: 'listed', holdsMany: true },
   yesNo: { ...defaults, value: 'boolean', control: 'yesOrNo' },
   member: { ...defaults, value: 'registerId', control: 'line', options: 'register' },
   organisation: { ...defaults, value: 'registerId', control: 'line', options: 'register' },

@@ -47,7 +47,7 @@ export const canBeCaseTitle = (field: JsonObject): boolean =>
  */
 const titleFollows = (before: Workflow, after: Workflow): Workflow => {
   const procedure = procedureOf(after);
-  const name = (step: string, field: JsonObject | undefined): Workflow =>
+  const withTitle = (step: string, field: JsonObject | undefined): Workflow =>
     withProcedure(
       after,
       withValueAt(procedure, ['title'], field === undefined ? undefined : `${step}.${stringOf(field['id'])}`),
@@ -58,14 +58,14 @@ const titleFollows = (before: Workflow, after: Workflow): Workflow => {
       objectsOf(activityOf(before, step)?.['fields']),
       objectsOf(activityOf(after, step)?.['fields']),
     ];
-    const at = was.findIndex((candidate) => candidate['id'] === field);
-    const known = was[at];
-    if (known === undefined || was === now) return after;
+    const index = was.findIndex((candidate) => candidate['id'] === field);
+    const oldField = was[index];
+    if (oldField === undefined || was === now) return after;
     const sameField =
-      now.find((candidate) => candidate['id'] === field) ?? (was.length === now.length ? now[at] : undefined);
-    if (sameField !== undefined && (canBeCaseTitle(sameField) || !canBeCaseTitle(known)))
-      return sameField['id'] === field ? after : name(step, sameField);
-    return isFirstDraft(after) ? name(step, now.find(canBeCaseTitle)) : after;
+      now.find((candidate) => candidate['id'] === field) ?? (was.length === now.length ? now[index] : undefined);
+    if (sameField !== undefined && (canBeCaseTitle(sameField) || !canBeCaseTitle(oldField)))
+      return sameField['id'] === field ? after : withTitle(step, sameField);
+    return isFirstDraft(after) ? withTitle(step, now.find(canBeCaseTitle)) : after;
   }
   if (
     !isFirstDraft(after) ||
@@ -75,7 +75,7 @@ const titleFollows = (before: Workflow, after: Workflow): Workflow => {
     return after;
   const first = firstStepOf(after);
   const titleField = objectsOf(first?.['fields']).find(canBeCaseTitle);
-  return first === undefined || titleField === undefined ? after : name(first.id, titleField);
+  return first === undefined || titleField === undefined ? after : withTitle(first.id, titleField);
 };
 
 /** After an edit, updates the settings of the procedure that follow the workflow. */

@@ -43,11 +43,11 @@ export function redone<T>(history: History<T>): History<T> {
 }
 
 /** The user has left the field, so the next edit is a new undo step. */
-export const paused = <T>(history: History<T>): History<T> =>
+export const withUndoGroupEnded = <T>(history: History<T>): History<T> =>
   history.undoGroup === undefined ? history : { ...history, undoGroup: undefined };
 
-/** Applies the server's ids and versions to the history, without an undo step. */
-export const replaced = <T>(history: History<T>, change: (value: T) => T): History<T> => ({
+/** Changes every value in the history, without adding an undo step. */
+export const mapHistory = <T>(history: History<T>, change: (value: T) => T): History<T> => ({
   ...history,
   past: history.past.map(change),
   present: change(history.present),

@@ -74,11 +74,11 @@ export interface Input {
   /** For an object or a list of objects: the properties of each object. */
   readonly fields: readonly Input[];
   /** The list in the vocabulary that holds the options that an office has added. */
-  readonly known: 'roles' | 'bodies' | 'connections' | undefined;
+  readonly vocabularyList: 'roles' | 'bodies' | 'connections' | undefined;
   /** Items have an id and words of their own. */
   readonly isNamed: boolean;
   /** Set if the property is not about this case, but about each subject in a scope, or about a sub-case. */
-  readonly asks: InputScope | undefined;
+  readonly scope: InputScope | undefined;
 }
 
 const inputScopes = ['eachInScope', 'subCase'] as const;
@@ -108,6 +108,7 @@ export interface StepKind {
   readonly isTerminal: boolean;
   /** The palette offers it. */
   readonly isBrowsable: boolean;
+  /** The author defines the step's outcomes. Otherwise the kind fixes them. */
   readonly drawsOutcomes: boolean;
   readonly outcomes: readonly KindOutcome[];
   readonly ports: readonly Option[];
@@ -181,12 +182,12 @@ const optionOf = (value: JsonObject): Option => ({ id: stringOf(value['id']), la
 function inputOf(input: JsonObject): Input {
   const ours = objectOf(objectOf(input['uiSpecifications'])['procedures']);
   const name = stringOf(input['name']);
-  const own = editedOf(ours, name.charAt(0).toLowerCase() + name.slice(1));
+  const described = describedInput(ours, name.charAt(0).toLowerCase() + name.slice(1));
   return {
-    ...own,
+    ...described,
     typeName: stringOf(input['typeName']),
-    label: ours['label'] === undefined ? { vi: stringOf(input['displayName']) } : own.label,
-    help: ours['help'] === undefined ? { vi: stringOf(input['description']) } : own.help,
+    label: ours['label'] === undefined ? { vi: stringOf(input['displayName']) } : described.label,
+    help: ours['help'] === undefined ? { vi: stringOf(input['description']) } : described.help,
     isWrapped: input['isWrapped'] === true,
     syntax: stringOf(input['defaultSyntax']) || 'Literal',
     defaultValue: input['defaultValue'],
@@ -194,7 +195,7 @@ function inputOf(input: JsonObject): Input {
 }
 
 /** Reads our own description of a property. A property inside a list or an object has no other description. */
-const editedOf = (ours: JsonObject, property: string): Input => ({
+const describedInput = (ours: JsonObject, property: string): Input => ({
   property,
   typeName: '',
   editor: editors.find((editor) => editor === ours['editor']) ?? 'json',
@@ -204,10 +205,10 @@ const editedOf = (ours: JsonObject, property: string): Input => ({
   isWrapped: false,
   syntax: 'Literal',
   defaultValue: undefined,
-  fields: objectsOf(ours['fields']).map((field) => editedOf(field, stringOf(field['property']))),
-  known: (['roles', 'bodies', 'connections'] as const).find((list) => list === ours['known']),
+  fields: objectsOf(ours['fields']).map((field) => describedInput(field, stringOf(field['property']))),
+  vocabularyList: (['roles', 'bodies', 'connections'] as const).find((list) => list === ours['known']),
   isNamed: ours['isNamed'] === true,
-  asks: inputScopes.find((scope) => scope === ours['asks']),
+  scope: inputScopes.find((scope) => scope === ours['asks']),
 });
 
 /** The values that a drawn step produces, including those for each of its motions, results and so on. */
@@ -217,14 +218,14 @@ export const outputsOf = (activity: Activity, kind: StepKind | undefined): reado
       ? [output]
       : objectsOf(unwrapped(activity[output.eachOf])).map((item) => {
           const [id, name] = [stringOf(item['id']), textOf(item)];
-          const put = (words: string, by: string): string =>
+          const fillIn = (words: string, by: string): string =>
             words.replace('{id}', () => id).replace('{name}', () => by || id);
           return {
             ...output,
-            path: put(output.path, ''),
+            path: fillIn(output.path, ''),
             label: {
-              vi: put(output.label.vi, name.vi),
-              en: put(output.label.en ?? output.label.vi, name.en ?? name.vi),
+              vi: fillIn(output.label.vi, name.vi),
+              en: fillIn(output.label.en ?? output.label.vi, name.en ?? name.vi),
             },
           };
         }),
@@ -252,7 +253,7 @@ export const proceduresOf = (owner: JsonObject, inputs: readonly Input[]): reado
 /** A place on a step from which a line may leave. */
 export interface Port extends Option {
   readonly kind: 'outcome' | 'overdue' | 'case' | 'otherwise' | 'branch' | 'yes' | 'no' | 'on';
-  /** An outcome that goes back to an earlier step, to its own, or straight back to the asker, needs no line. */
+  /** An outcome that goes back to an earlier step, to its own, or to the step that requested more information, needs no line. */
   readonly needsLine: boolean;
 }
 
@@ -301,15 +302,17 @@ export function caseLabelOf(activity: Activity, label: string): Text {
 
 /** The drawn outcomes of a step. If none are drawn, or the kind fixes them, the kind's outcomes with any drawn properties. */
 export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObject[] {
-  const drawn = objectsOf(activity['outcomes']);
-  if (kind.drawsOutcomes && drawn.length > 0) return drawn;
+  const stored = objectsOf(activity['outcomes']);
+  if (kind.drawsOutcomes && stored.length > 0) return stored;
   return kind.outcomes.map((kindOutcome) => ({
     id: kindOutcome.id,
     vi: kindOutcome.label.vi,
     // an outcome that was renamed does not keep the English of its kind
-    en: drawn.some((outcome) => outcome['id'] === kindOutcome.id && 'vi' in outcome) ? undefined : kindOutcome.label.en,
+    en: stored.some((outcome) => outcome['id'] === kindOutcome.id && 'vi' in outcome)
+      ? undefined
+      : kindOutcome.label.en,
     ...kindOutcome.content,
-    ...drawn.find((outcome) => outcome['id'] === kindOutcome.id),
+    ...stored.find((outcome) => outcome['id'] === kindOutcome.id),
   }));
 }
 

@@ -4,19 +4,19 @@ import type { Workflow } from './workflow';
 const MaxEntries = 4;
 
 /**
- * Remembers what `make` gives for the workflows that were last asked about.
+ * Caches the result of `compute` for the most recently used workflows.
  * A WeakMap would remember it for every undo step, which is more than a gigabyte for a large procedure.
  */
 export function memoizeByWorkflow<T extends object | string>(
-  make: (workflow: Workflow) => T,
+  compute: (workflow: Workflow) => T,
 ): (workflow: Workflow) => T {
-  const kept = new Map<Workflow, T>();
+  const cache = new Map<Workflow, T>();
   return (workflow) => {
-    const value = kept.get(workflow) ?? make(workflow);
-    // a Map keeps its order, so the workflow that was asked about longest ago comes first
-    kept.delete(workflow);
-    kept.set(workflow, value);
-    for (const old of [...kept.keys()].slice(0, -MaxEntries)) kept.delete(old);
+    const value = cache.get(workflow) ?? compute(workflow);
+    // a Map keeps its order, so the least recently used workflow comes first
+    cache.delete(workflow);
+    cache.set(workflow, value);
+    for (const old of [...cache.keys()].slice(0, -MaxEntries)) cache.delete(old);
     return value;
   };
 }

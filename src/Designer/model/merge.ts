@@ -68,37 +68,37 @@ const versionProperties = new Set([
  */
 export function mergeDrafts(
   base: MergeBase | undefined,
-  here: Workflow,
+  localDraft: Workflow,
   theirs: Workflow,
   resolve: (conflict: Conflict) => Side = () => 'mine',
 ): Merged {
-  const renamed = base === undefined ? new Map<string, string>() : renameDuplicates(base, here, theirs);
-  const mine = [...renamed].reduce((workflow, [from, to]) => renameStep(from, to)(workflow), here);
+  const renamed = base === undefined ? new Map<string, string>() : renameDuplicates(base, localDraft, theirs);
+  const mine = [...renamed].reduce((workflow, [from, to]) => renameStep(from, to)(workflow), localDraft);
   const conflicts: Conflict[] = [];
   // positions that a person chose go before those of the automatic layout
-  const placer: Side =
+  const layoutSide: Side =
     storedChecksumOf(mine) !== undefined && storedChecksumOf(theirs) === undefined ? 'theirs' : 'mine';
-  const ask = (path: readonly string[], ours: Json | undefined, other: Json | undefined): Side => {
-    if (resolvesSilently(path)) return placer;
+  const resolveConflict = (path: readonly string[], ours: Json | undefined, other: Json | undefined): Side => {
+    if (resolvesSilently(path)) return layoutSide;
     const conflict: Conflict = { key: path.join(' / '), path, mine: ours, theirs: other };
     conflicts.push(conflict);
     return resolve(conflict);
   };
 
-  const value = (versions: Versions, path: readonly string[]): Json | undefined => {
+  const mergeValue = (versions: Versions, path: readonly string[]): Json | undefined => {
     if (deepEqual(versions.stored, versions.theirs)) return versions.mine;
     if (deepEqual(versions.sent, versions.mine) || deepEqual(versions.mine, versions.theirs)) return versions.theirs;
     const inside = path.at(-1) ?? '';
-    if (inside === 'comments' && path[2] === 'metadata') return comments(versions);
+    if (inside === 'comments' && path[2] === 'metadata') return mergeComments(versions);
     if (isObject(versions.mine) && isObject(versions.theirs) && (mergedByProperty.has(inside) || isItem(versions.mine)))
-      return properties(versions, path);
+      return mergeProperties(versions, path);
     const keys = [versions.sent, versions.stored, versions.mine, versions.theirs].map(keysOf);
     if (isList(versions.mine) && isList(versions.theirs) && keys.every((sideKeys) => sideKeys !== undefined))
-      return items(versions, keys, path);
-    return ask(path, versions.mine, versions.theirs) === 'mine' ? versions.mine : versions.theirs;
+      return mergeItems(versions, keys, path);
+    return resolveConflict(path, versions.mine, versions.theirs) === 'mine' ? versions.mine : versions.theirs;
   };
 
-  const properties = (versions: Versions, path: readonly string[]): JsonObject => {
+  const mergeProperties = (versions: Versions, path: readonly string[]): JsonObject => {
     const [sent, stored, ours, other] = [
       objectOf(versions.sent),
       objectOf(versions.stored),
@@ -107,7 +107,7 @@ export function mergeDrafts(
     ];
     return Object.fromEntries(
       [...new Set([...Object.keys(ours), ...Object.keys(other)])].flatMap((name) => {
-        const found = value({ sent: sent[name], stored: stored[name], mine: ours[name], theirs: other[name] }, [
+        const found = mergeValue({ sent: sent[name], stored: stored[name], mine: ours[name], theirs: other[name] }, [
           ...path,
           name,
         ]);
@@ -116,13 +116,13 @@ export function mergeDrafts(
     );
   };
 
-  const items = (
+  const mergeItems = (
     versions: Versions,
     [sent = [], , ours = [], other = []]: readonly (readonly string[])[],
     path: readonly string[],
   ): readonly Json[] =>
     inOrder(sent, ours, other).flatMap((key) => {
-      const found = value(
+      const found = mergeValue(
         {
           sent: itemOf(versions.sent, key),
           stored: itemOf(versions.stored, key),
@@ -144,14 +144,14 @@ export function mergeDrafts(
     ];
     const [ours, other] = [activityOf(mine, id), activityOf(theirs, id)];
     if (ours !== undefined && other !== undefined)
-      return value({ sent, stored, mine: ours, theirs: other }, ['steps', id]) as unknown as Activity;
-    const [keeps, was, kept]: readonly [Side, Activity | undefined, Activity | undefined] =
+      return mergeValue({ sent, stored, mine: ours, theirs: other }, ['steps', id]) as unknown as Activity;
+    const [survivingSide, was, survivor]: readonly [Side, Activity | undefined, Activity | undefined] =
       ours === undefined ? ['theirs', stored, other] : ['mine', sent, ours];
-    if (was === undefined || kept === undefined) return kept;
-    if (deepEqual(withoutPosition(was), withoutPosition(kept)) && !wired[keeps].has(id)) return undefined;
-    const side = ask(['steps', id], ours, other);
+    if (was === undefined || survivor === undefined) return survivor;
+    if (deepEqual(withoutPosition(was), withoutPosition(survivor)) && !wired[survivingSide].has(id)) return undefined;
+    const side = resolveConflict(['steps', id], ours, other);
     settled.set(id, side);
-    return side === keeps ? kept : undefined;
+    return side === survivingSide ? survivor : undefined;
   };
 
   const ids = inOrder(
@@ -160,18 +160,30 @@ export function mergeDrafts(
     activitiesOf(theirs).map((activity) => activity.id),
   );
   const activities = ids.flatMap((id) => step(id) ?? []);
-  const connections = mergedLines(base, mine, theirs, new Set(activities.map((activity) => activity.id)), settled, ask);
+  const connections = mergedLines(
+    base,
+    mine,
+    theirs,
+    new Set(activities.map((activity) => activity.id)),
+    settled,
+    resolveConflict,
+  );
   const top = [...new Set([...Object.keys(mine), ...Object.keys(theirs)])]
     .filter((name) => !versionProperties.has(name))
     .flatMap((name): readonly (readonly [string, Json])[] => {
-      const found = value(
+      const found = mergeValue(
         { sent: base?.sent[name], stored: base?.stored[name], mine: mine[name], theirs: theirs[name] },
         [name],
       );
       return found === undefined ? [] : [[name, found]];
     });
-  const root = properties(
-    { sent: bare(base?.sent), stored: bare(base?.stored), mine: bare(mine), theirs: bare(theirs) },
+  const root = mergeProperties(
+    {
+      sent: rootProperties(base?.sent),
+      stored: rootProperties(base?.stored),
+      mine: rootProperties(mine),
+      theirs: rootProperties(theirs),
+    },
     ['root'],
   );
   const version = Object.fromEntries(
@@ -190,7 +202,7 @@ export function mergeDrafts(
 /** A step without its position. Moving a step does not count as changing it. */
 const withoutPosition = (step: Activity): Json =>
   withValueAt(withValueAt(step as JsonObject, ['metadata', 'designer'], undefined), ['nodeId'], undefined);
-const bare = (workflow: Workflow | undefined): JsonObject => {
+const rootProperties = (workflow: Workflow | undefined): JsonObject => {
   const { activities: _, connections: __, ...others } = workflow?.root ?? {};
   return others;
 };
@@ -216,19 +228,19 @@ function renameDuplicates(base: MergeBase, mine: Workflow, theirs: Workflow): Re
 }
 
 /** The steps that have a new line to or from them. */
-function newlyWired(was: Workflow | undefined, is: Workflow): ReadonlySet<string> {
+function newlyWired(was: Workflow | undefined, current: Workflow): ReadonlySet<string> {
   const key = (line: ReturnType<typeof connectionsOf>[number]): string =>
     `${line.source.activity}:${line.source.port ?? ''}>${line.target.activity}`;
-  const known = new Set(was === undefined ? [] : connectionsOf(was).map(key));
+  const oldLines = new Set(was === undefined ? [] : connectionsOf(was).map(key));
   return new Set(
-    connectionsOf(is)
-      .filter((line) => !known.has(key(line)))
+    connectionsOf(current)
+      .filter((line) => !oldLines.has(key(line)))
       .flatMap((line) => [line.source.activity, line.target.activity]),
   );
 }
 
 /** Comments are only added and removed, so the merge keeps those of both sides. */
-function comments({ stored, mine, theirs }: Versions): readonly Json[] {
+function mergeComments({ stored, mine, theirs }: Versions): readonly Json[] {
   const has = (list: Json | undefined, comment: Json): boolean =>
     objectsOf(list).some((existing) => deepEqual(existing, comment));
   return [

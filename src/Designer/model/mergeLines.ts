@@ -36,7 +36,7 @@ export function mergedLines(
   theirs: Workflow,
   steps: ReadonlySet<string>,
   settled: ReadonlyMap<string, Side>,
-  ask: (path: readonly string[], mine: Json, theirs: Json) => Side,
+  resolveConflict: (path: readonly string[], mine: Json, theirs: Json) => Side,
 ): readonly Connection[] {
   const [sent, stored, ours, other] = [
     linesByPort(base?.sent),
@@ -47,19 +47,25 @@ export function mergedLines(
   return [...new Set([...ours.keys(), ...other.keys()])].flatMap((portKey) => {
     const [from = '', port = ''] = portKey.split('\n');
     const [myLines, theirLines] = [ours.get(portKey) ?? [], other.get(portKey) ?? []];
-    const touched = [from, ...targets(myLines), ...targets(theirLines)]
+    const settledSide = [from, ...targets(myLines), ...targets(theirLines)]
       .map((step) => settled.get(step))
       .find((side) => side !== undefined);
     const chosen = ((): readonly Connection[] => {
-      if (touched !== undefined) return touched === 'mine' ? myLines : theirLines;
-      const [a, b] = [targets(myLines), targets(theirLines)];
-      if (deepEqual(a, b)) return deepEqual(sent.get(portKey) ?? [], myLines) ? theirLines : myLines;
-      if (deepEqual(targets(stored.get(portKey)), b)) return myLines;
-      if (deepEqual(targets(sent.get(portKey)), a)) return theirLines;
+      if (settledSide !== undefined) return settledSide === 'mine' ? myLines : theirLines;
+      const [allMyTargets, allTheirTargets] = [targets(myLines), targets(theirLines)];
+      if (deepEqual(allMyTargets, allTheirTargets))
+        return deepEqual(sent.get(portKey) ?? [], myLines) ? theirLines : myLines;
+      if (deepEqual(targets(stored.get(portKey)), allTheirTargets)) return myLines;
+      if (deepEqual(targets(sent.get(portKey)), allMyTargets)) return theirLines;
       // a line to a removed step does not count as a conflict
-      const [myTargets, theirTargets] = [a.filter((step) => steps.has(step)), b.filter((step) => steps.has(step))];
+      const [myTargets, theirTargets] = [
+        allMyTargets.filter((step) => steps.has(step)),
+        allTheirTargets.filter((step) => steps.has(step)),
+      ];
       if (myTargets.length === 0 || theirTargets.length === 0) return myTargets.length === 0 ? theirLines : myLines;
-      return ask(['connections', from, port], a, b) === 'mine' ? myLines : theirLines;
+      return resolveConflict(['connections', from, port], allMyTargets, allTheirTargets) === 'mine'
+        ? myLines
+        : theirLines;
     })();
     return chosen.filter((line) => steps.has(line.source.activity) && steps.has(line.target.activity));
   });

@@ -34,10 +34,10 @@ export function returnsOf(
   kinds: Kinds,
 ): readonly { readonly port: string; readonly to: string }[] {
   const kind = kinds.get(activity.type);
-  const drawn = objectsOf(activity['outcomes']).flatMap((outcome) =>
+  const explicit = objectsOf(activity['outcomes']).flatMap((outcome) =>
     stringsOf(outcome['returnsTo']).map((to) => ({ port: stringOf(outcome['id']), to })),
   );
-  const given =
+  const implicit =
     kind === undefined || !kind.isHuman
       ? []
       : outcomesOf(activity, kind)
@@ -49,5 +49,5 @@ export function returnsOf(
           )
           .flatMap(({ port }) => stepsBefore(workflow, activity.id, kinds).map((to) => ({ port, to })));
   const reroute = stringOf(unwrapped(activity['reroute']));
-  return [...drawn, ...given, ...(reroute ? [{ port: 'rerouted', to: reroute }] : [])];
+  return [...explicit, ...implicit, ...(reroute ? [{ port: 'rerouted', to: reroute }] : [])];
 }

@@ -80,7 +80,7 @@ export const connectKeepingMainPath =
   };
 
 /** Removes steps. A line that led to one of them leads to the step that followed them. */
-export const removeAndClose =
+export const removeAndReconnect =
   (ids: ReadonlySet<string>, kinds: Kinds): Edit =>
   (workflow) => {
     const entering = connectionsOf(workflow).filter(
@@ -117,7 +117,7 @@ export const moveTo =
       (line) => line.source.activity === id && portOf(line) !== usual.port,
     );
     const edits = [
-      removeAndClose(new Set([id]), kinds),
+      removeAndReconnect(new Set([id]), kinds),
       add(withPhase(step, undefined)),
       spliceIn(id, at, kinds),
       ...sideLines.map((line) => connect(id, portOf(line), line.target.activity)),

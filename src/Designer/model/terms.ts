@@ -24,13 +24,13 @@ export function termsUsedBy(content: Json, terms: JsonObject): JsonObject {
 /** A named value that the procedure already has stays as it is. */
 export function withMissingTerms(workflow: Workflow, terms: JsonObject, names: JsonObject): Workflow {
   const procedure = procedureOf(workflow);
-  const own = objectOf(procedure['terms']);
-  const missing = Object.entries(terms).filter(([name]) => !(name in own));
+  const existing = objectOf(procedure['terms']);
+  const missing = Object.entries(terms).filter(([name]) => !(name in existing));
   if (missing.length === 0) return workflow;
   const missingNames = missing.map(([key]) => [key, names[key]] as const);
   return withProcedure(workflow, {
     ...procedure,
-    terms: { ...own, ...Object.fromEntries(missing) },
+    terms: { ...existing, ...Object.fromEntries(missing) },
     termNames: { ...objectOf(procedure['termNames']), ...Object.fromEntries(missingNames) },
   });
 }

@@ -21,7 +21,7 @@ import {
   stepOf,
   withProperty,
 } from './edits';
-import { begin, edited, paused, redone, undone } from './history';
+import { begin, edited, withUndoGroupEnded, redone, undone } from './history';
 import { foldAccents, kebab, textIn, withTextIn } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, labelOf, lineId } from './workflow';
@@ -210,7 +210,7 @@ describe('history', () => {
     expect(redone(redone(undone(undone(history)))).present).toBe('x');
   });
   it('begins a new step when the field was left', () => {
-    const history = edited(paused(edited(begin('a'), 'b', 'name')), 'c', 'name');
+    const history = edited(withUndoGroupEnded(edited(begin('a'), 'b', 'name')), 'c', 'name');
     expect(undone(history).present).toBe('b');
   });
   it('forgets what was undone once something else is done', () => {

@@ -24,7 +24,7 @@ export function StepContent({ row, problemIndex }: { readonly row: StepRow; read
   const deadline = describeDeadline(activity['deadline'], vocabulary);
   const details = [kindName, who, deadline].filter(Boolean).join(' · ');
   const comments = notesOf(activity).length;
-  const problems = problemIndex.of.get(row.id) ?? [];
+  const problems = problemIndex.byStep.get(row.id) ?? [];
   return (
     <>
       <span className="outline-number">{row.number}</span>

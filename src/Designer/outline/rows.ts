@@ -69,9 +69,9 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
   const visited = new Set<string>();
   const targetsByStep = new Map<string, Map<string, string>>();
   for (const line of connectionsOf(workflow)) {
-    const own = targetsByStep.get(line.source.activity) ?? new Map<string, string>();
-    own.set(portOf(line), line.target.activity);
-    targetsByStep.set(line.source.activity, own);
+    const targetByPort = targetsByStep.get(line.source.activity) ?? new Map<string, string>();
+    targetByPort.set(portOf(line), line.target.activity);
+    targetsByStep.set(line.source.activity, targetByPort);
   }
   const activities = activitiesOf(workflow);
   const target = (activity: Activity, port: Port): string | undefined => {
@@ -189,9 +189,9 @@ function mergePoint(
   starts: readonly (string | undefined)[],
   visited: ReadonlySet<string>,
 ): string | undefined {
-  const known = starts.filter((start) => start !== undefined);
-  if (known.length < 2) return undefined;
-  const reached = known.map((start) => reachableFrom(workflow, start, visited));
+  const connected = starts.filter((start) => start !== undefined);
+  if (connected.length < 2) return undefined;
+  const reached = connected.map((start) => reachableFrom(workflow, start, visited));
   return [...(reached[0] ?? [])].find((id) => reached.every((steps) => steps.has(id)));
 }
 

@@ -44,7 +44,7 @@ export function PaperButtons({ problemIndex }: { readonly problemIndex: ProblemI
   });
   const problemsOf = (place: PaperPlace): readonly Problem[] => {
     const { path } = editsOf(place);
-    const problems = problemIndex.of.get('step' in place ? place.step : null) ?? [];
+    const problems = problemIndex.byStep.get('step' in place ? place.step : null) ?? [];
     return problems.filter((problem) => problem.path === `${path}.html` || problem.path === `${path}.template`);
   };
 

@@ -11,7 +11,7 @@ import { t, localise } from '../words/locale';
 import './papers.css';
 import { shownContent, tokenMarks } from './passages';
 import { PassagesEditor } from './PassagesEditor';
-import { Pause, WordingParts } from './WordingEditor';
+import { TypingDelay, WordingParts } from './WordingEditor';
 
 interface PaperDialogProps {
   readonly paper: Edits<JsonObject>;
@@ -20,7 +20,7 @@ interface PaperDialogProps {
   readonly close: () => void;
 }
 
-/** The words of a paper, beside the paper as it prints. Every edit goes into the draft at once. */
+/** Edits the text of a paper beside its preview. Every edit goes into the draft at once. */
 export function PaperDialog({ paper, place, problems, close }: PaperDialogProps) {
   const { preview, failure } = usePreview(place);
   // the host names conditions and tags as the template writes them
@@ -80,7 +80,7 @@ function usePreview(place: PaperPlace): { readonly preview: PaperPreview | undef
     };
     const ask = (): void =>
       void previewPaper(workflow, place).then(show, (reason: unknown) => setFailure(errorMessageOf(reason)));
-    const timer = setTimeout(ask, workflow === firstDraft ? 0 : Pause);
+    const timer = setTimeout(ask, workflow === firstDraft ? 0 : TypingDelay);
     return () => {
       isOutdated = true;
       clearTimeout(timer);

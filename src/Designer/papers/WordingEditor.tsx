@@ -14,7 +14,7 @@ import type { Pattern } from './wording';
 import { patterns } from './wording';
 
 /** Milliseconds without an edit. */
-export const Pause = 400;
+export const TypingDelay = 400;
 
 const wordingOf = ({ id, about, lines, to }: Pattern): JsonObject => ({
   pattern: id,
@@ -95,14 +95,17 @@ export function WordingParts({ wording }: { readonly wording: Edits<JsonObject> 
   );
 }
 
-/** The host knows what the paper of this step may print. It is asked about the draft as it stands. */
+/** Loads the fields that the paper of this step may print in the current draft. */
 function usePaperFields(): readonly PaperField[] {
   const { workflow, step = '' } = useInspector();
   const [fields, setFields] = useState<readonly PaperField[]>([]);
   const isFirst = fields.length === 0;
   useEffect(() => {
     // if the host does not answer, the last list stays
-    const timer = setTimeout(() => void paperFields(workflow, step).then(setFields, console.warn), isFirst ? 0 : Pause);
+    const timer = setTimeout(
+      () => void paperFields(workflow, step).then(setFields, console.warn),
+      isFirst ? 0 : TypingDelay,
+    );
     return () => clearTimeout(timer);
   }, [workflow, step, isFirst]);
   return fields;

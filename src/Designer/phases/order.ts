@@ -29,8 +29,8 @@ export function phasesOf(workflow: Workflow, kinds: Kinds, rows = rowsOf(workflo
   const phases: (Phase & { readonly steps: NumberedStep[] })[] = [];
   let previous: StepRow | undefined;
   const nameAt = (step: NumberedStep): Text | undefined => {
-    const own = phaseAt(step.activity);
-    if (own !== undefined) return own;
+    const phaseName = phaseAt(step.activity);
+    if (phaseName !== undefined) return phaseName;
     if (previous === undefined) return hasPhases(workflow) ? Opening : Whole;
     // no line leads here: an interrupt does, or the step is not connected yet
     return previous.next === undefined && phases.at(-1)?.name !== Other ? Other : undefined;

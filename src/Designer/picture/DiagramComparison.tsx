@@ -24,10 +24,10 @@ export function DiagramComparison({
   readonly catalogue: Catalogue;
 }) {
   const marks = useMemo(() => marksOf(before.workflow, after.workflow), [before.workflow, after.workflow]);
-  const renderSide = ({ title, workflow }: Side, own: ReadonlyMap<string, Mark>) => (
+  const renderSide = ({ title, workflow }: Side, sideMarks: ReadonlyMap<string, Mark>) => (
     <div>
       <h3>{title}</h3>
-      <DiagramView workflow={workflow} catalogue={catalogue} marks={own} label={title} show={marks.first} />
+      <DiagramView workflow={workflow} catalogue={catalogue} marks={sideMarks} label={title} show={marks.first} />
     </div>
   );
   return (
@@ -51,7 +51,7 @@ function marksOf(
     new Map(activitiesOf(before).map((step) => [step.id, step])),
     new Map(activitiesOf(after).map((step) => [step.id, step])),
   ];
-  // nodeId is stamped when a workflow is saved and says nothing of its content
+  // nodeId is stamped when a workflow is saved and is not part of its content
   const content = ({ metadata: _, nodeId: __, ...others }: Activity): Json => others;
   const changed = [...now.values()]
     .filter((step) => {

@@ -13,6 +13,8 @@ import { formatNumber, t, localise } from '../words/locale';
 import { BundleChoice, isHarmless } from './BundleChoice';
 import type { PendingImport } from './importing';
 
+const MaxChanges = 60;
+
 /** Before an import, shows the file, what it would overwrite and what becomes of its steps. Afterwards it shows the result, with a link to the workflow. */
 export function Import({
   importing,
@@ -42,9 +44,9 @@ export function Import({
         ? importDefinition(toImport, overwrite)
         : importBundle(toImport, bundled.bundle, chosen, overwrite);
     imported.then(
-      (made) => {
-        if (convertedSteps.length === 0 && !made.awaitsApproval) done(name);
-        else setResult(made);
+      (response) => {
+        if (convertedSteps.length === 0 && !response.awaitsApproval) done(name);
+        else setResult(response);
       },
       (reason: unknown) => {
         setError(errorMessageOf(reason));
@@ -68,7 +70,7 @@ export function Import({
               ' Its templates and rules need a second person’s approval. You can track them under Approvals.',
             )}
         </p>
-        <ConversionSummary importing={importing} kinds={kinds} without={dropsIdleSteps} />
+        <ConversionSummary importing={importing} kinds={kinds} hidesIdleSteps={dropsIdleSteps} />
         <div className="acts">
           <a className="button main" href={`/designer/${encodeURIComponent(result.definitionId)}`}>
             {t('Mở quy trình', 'Open the procedure')}
@@ -111,14 +113,14 @@ export function Import({
             </p>
           ) : (
             <ul className="changes">
-              {changes.slice(0, 60).map((change, index) => (
+              {changes.slice(0, MaxChanges).map((change, index) => (
                 <li key={index}>{localise(change.text)}</li>
               ))}
-              {changes.length > 60 && (
+              {changes.length > MaxChanges && (
                 <li>
                   {t(
-                    `và ${formatNumber(changes.length - 60)} điểm khác`,
-                    `and ${formatNumber(changes.length - 60)} more`,
+                    `và ${formatNumber(changes.length - MaxChanges)} điểm khác`,
+                    `and ${formatNumber(changes.length - MaxChanges)} more`,
                   )}
                 </li>
               )}
@@ -126,7 +128,7 @@ export function Import({
           )}
         </>
       )}
-      {convertedSteps.length > 0 && <ConversionSummary importing={importing} kinds={kinds} without={false} />}
+      {convertedSteps.length > 0 && <ConversionSummary importing={importing} kinds={kinds} hidesIdleSteps={false} />}
       {bundled !== undefined && <BundleChoice bundled={bundled} chosen={chosen} choose={setChosen} />}
       {idle > 0 && (
         <div className="choice">
@@ -162,16 +164,16 @@ export function Import({
 function ConversionSummary({
   importing: { convertedSteps, remarks },
   kinds,
-  without,
+  hidesIdleSteps,
 }: {
   readonly importing: PendingImport;
   readonly kinds: Kinds;
-  readonly without: boolean;
+  readonly hidesIdleSteps: boolean;
 }) {
   return (
     <section className="became" aria-label={t('Các bước trong tệp', 'Steps in the file')}>
       {summaryOf(convertedSteps, kinds)
-        .filter((part) => !without || part.how !== 'idle')
+        .filter((part) => !hidesIdleSteps || part.how !== 'idle')
         .map((part) => (
           <div key={part.how}>
             <h3>{part.title}</h3>

@@ -29,17 +29,17 @@ const parseSource = (value: string): Source => {
 };
 
 export function NewProcedure({
-  known,
+  existing,
   close,
 }: {
-  readonly known: readonly { readonly id: string; readonly name: string }[];
+  readonly existing: readonly { readonly id: string; readonly name: string }[];
   readonly close: () => void;
 }) {
   const [name, setName] = useState('');
   const [prefix, setPrefix] = useState('');
   const [subject, setSubject] = useState('member');
   const [source, setSource] = useState<Source>({ kind: 'blank' });
-  const [models, setModels] = useState<readonly { readonly id: string; readonly definition: Workflow }[]>([]);
+  const [templates, setTemplates] = useState<readonly { readonly id: string; readonly definition: Workflow }[]>([]);
   const [error, setError] = useState('');
   const [busy, setBusy] = useState(false);
   useEffect(() => {
@@ -47,7 +47,7 @@ export function NewProcedure({
     // the dialog also works if the patterns fail to load
     patterns().then(
       (found) => {
-        if (!isCancelled) setModels(found);
+        if (!isCancelled) setTemplates(found);
       },
       () => undefined,
     );
@@ -56,7 +56,8 @@ export function NewProcedure({
     };
   }, []);
   const initials = initialsOf(kebab(name));
-  const chosen = source.kind === 'pattern' ? models.find((pattern) => pattern.id === source.id)?.definition : undefined;
+  const chosen =
+    source.kind === 'pattern' ? templates.find((pattern) => pattern.id === source.id)?.definition : undefined;
 
   const initialWorkflow = async (id: string): Promise<Workflow> => {
     const letters = prefix.trim() || initials;
@@ -81,7 +82,7 @@ export function NewProcedure({
       return;
     }
     setBusy(true);
-    initialWorkflow(uniqueId(kebab(name) || 'quy-trinh', new Set(known.map((procedure) => procedure.id))))
+    initialWorkflow(uniqueId(kebab(name) || 'quy-trinh', new Set(existing.map((procedure) => procedure.id))))
       .then(createDefinition)
       .then(
         ({ workflow }) => {
@@ -127,18 +128,18 @@ export function NewProcedure({
             onChange={(event) => setSource(parseSource(event.target.value))}
           >
             <option value="">{t('Trang trắng', 'Blank workflow')}</option>
-            {models.length > 0 && (
+            {templates.length > 0 && (
               <optgroup label={t('Mẫu có sẵn', 'Templates')}>
-                {models.map((pattern) => (
+                {templates.map((pattern) => (
                   <option key={pattern.id} value={`pattern:${pattern.id}`}>
                     {localise(nameOf(pattern.definition))}
                   </option>
                 ))}
               </optgroup>
             )}
-            {known.length > 0 && (
+            {existing.length > 0 && (
               <optgroup label={t('Chép từ', 'Copy of')}>
-                {known.map((procedure) => (
+                {existing.map((procedure) => (
                   <option key={procedure.id} value={`copy:${procedure.id}`}>
                     {procedure.name}
                   </option>

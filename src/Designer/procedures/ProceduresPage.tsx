@@ -198,7 +198,7 @@ export function ProceduresPage() {
       </p>
       {isCreating && (
         <NewProcedure
-          known={items.map((procedure) => ({
+          existing={items.map((procedure) => ({
             id: procedure.definitionId,
             name: procedure.name || procedure.definitionId,
           }))}

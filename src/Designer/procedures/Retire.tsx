@@ -23,7 +23,7 @@ export function Retire({
   const [busy, setBusy] = useState(false);
   const [why, setWhy] = useState('');
   const field = useId();
-  const stop = () => {
+  const retire = () => {
     setBusy(true);
     retireProcedure(id, why).then(done, (reason: unknown) => {
       setError(errorMessageOf(reason));
@@ -51,7 +51,7 @@ export function Retire({
         <textarea id={field} rows={2} required value={why} onChange={(event) => setWhy(event.target.value)} />
       </div>
       <div className="acts">
-        <button type="button" className="button main" disabled={busy} onClick={stop}>
+        <button type="button" className="button main" disabled={busy} onClick={retire}>
           {t('Thôi dùng', 'Retire')}
         </button>
         <button type="button" className="button" onClick={close}>

@@ -36,7 +36,7 @@ export async function readImport(file: File, context: ImportContext): Promise<Pe
   return { ...importing, bundled: await previewBundle(importing.workflow, procedureBundle) };
 }
 
-/** Windows saves "Unicode" as UTF-16, with a mark at the beginning. */
+/** Windows saves "Unicode" as UTF-16, with a byte order mark. */
 function decoded(bytes: Uint8Array): string {
   const marked: Readonly<Record<string, string>> = { '255,254': 'utf-16le', '254,255': 'utf-16be' };
   return new TextDecoder(marked[bytes.slice(0, 2).join()] ?? 'utf-8').decode(bytes);
@@ -44,16 +44,16 @@ function decoded(bytes: Uint8Array): string {
 
 async function readBpmn(xml: string, fileName: string, context: ImportContext): Promise<PendingImport | string> {
   const { fromBpmn } = await import('../bpmn/fromBpmn');
-  const made = fromBpmn(xml, { fileName, kinds: context.kinds, now: context.now });
-  if (typeof made === 'string') return made;
+  const converted = fromBpmn(xml, { fileName, kinds: context.kinds, now: context.now });
+  if (typeof converted === 'string') return converted;
   // our extension elements are checked like any file of ours
-  const workflow = workflowIn(JSON.stringify(made.workflow));
+  const workflow = workflowIn(JSON.stringify(converted.workflow));
   if (typeof workflow === 'string') return workflow;
   const placed = await withPositions(workflow, context);
   return {
     ...(await prepareImport(placed, fileName, context)),
-    convertedSteps: made.convertedSteps,
-    remarks: made.remarks,
+    convertedSteps: converted.convertedSteps,
+    remarks: converted.remarks,
   };
 }
 
@@ -131,7 +131,7 @@ export async function prepareImport(
   { ids, kinds, open, now }: ImportContext,
 ): Promise<PendingImport> {
   // another office's rules come only through the bundle, where the administrator chooses them
-  const made = convertFile(withoutOverrides(file), kinds, now);
+  const converted = convertFile(withoutOverrides(file), kinds, now);
   const existingDraft = await findExistingDraft(file, ids, open);
   const { definitionId } = file;
   const id =
@@ -141,14 +141,14 @@ export async function prepareImport(
       : uniqueId(kebab(file.name) || 'quy-trinh', new Set(ids)));
   const workflow =
     id === definitionId
-      ? made.workflow
+      ? converted.workflow
       : {
-          ...made.workflow,
+          ...converted.workflow,
           definitionId: id,
-          customProperties: { ...objectOf(made.workflow.customProperties), elsaDefinitionId: definitionId },
+          customProperties: { ...objectOf(converted.workflow.customProperties), elsaDefinitionId: definitionId },
         };
   return {
-    ...made,
+    ...converted,
     workflow,
     file: name,
     existingDraft,
@@ -163,8 +163,8 @@ async function findExistingDraft(
 ): Promise<Workflow | undefined> {
   if (ids.includes(file.definitionId)) return open(file.definitionId);
   if (!isForeign(file)) return undefined;
-  const made = kebab(file.name);
-  for (const id of ids.filter((existingId) => made !== '' && existingId.startsWith(made))) {
+  const idPrefix = kebab(file.name);
+  for (const id of ids.filter((existingId) => idPrefix !== '' && existingId.startsWith(idPrefix))) {
     const draft = await open(id);
     if (objectOf(draft.customProperties)['elsaDefinitionId'] === file.definitionId) return draft;
   }

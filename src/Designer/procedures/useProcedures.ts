@@ -24,11 +24,13 @@ export function useProcedures() {
   useEffect(() => {
     let isCancelled = false;
     Promise.all([listDefinitions(), listPublished(), stepKinds(), switches(), vocabulary()]).then(
-      ([all, published, known, ordered, choices]) => {
+      ([all, published, loaded, switchSettings, choices]) => {
         if (isCancelled) return;
         const live = new Map(published.map((procedure) => [procedure.definitionId, procedure.version]));
-        const off = new Set(ordered.filter((setting) => setting.number === null).map((setting) => setting.procedure));
-        setKinds(known);
+        const off = new Set(
+          switchSettings.filter((setting) => setting.number === null).map((setting) => setting.procedure),
+        );
+        setKinds(loaded);
         setTopics(choices.topics);
         setItems(
           all.map((procedure) => ({
@@ -43,11 +45,11 @@ export function useProcedures() {
         );
         for (const { definitionId } of all) {
           versions(definitionId).then(
-            (known) => {
-              const running = known.reduce((sum, version) => sum + version.open, 0);
+            (loaded) => {
+              const running = loaded.reduce((sum, version) => sum + version.open, 0);
               const retired =
-                known.some((version) => version.state === 'retired') &&
-                known.every((version) => version.state !== 'published');
+                loaded.some((version) => version.state === 'retired') &&
+                loaded.every((version) => version.state !== 'published');
               if (!isCancelled)
                 setItems((before) =>
                   before?.map((procedure) =>

@@ -20,7 +20,7 @@ import { MoveLater } from './MoveLater';
 import { PublicationResult } from './PublicationResult';
 import { PublishForm } from './PublishForm';
 import { RehearsalReport } from './RehearsalReport';
-import { blocks, findingsOf, useRehearsal } from './rehearsed';
+import { isDeadEnd, findingsOf, useRehearsal } from './rehearsed';
 import { RunningCases } from './RunningCases';
 import { Scenarios } from './Scenarios';
 import '../simulator/simulator.css';
@@ -75,7 +75,7 @@ function Publishing({
   const [mapping, setMapping] = useState<Readonly<Record<string, string>>>({});
   const [moving, setMoving] = useState<ReadonlySet<string>>(new Set());
   const [error, setError] = useState<string>();
-  const [awaited, setAwaited] = useState<string>();
+  const [approvalNotice, setApprovalNotice] = useState<string>();
   const [busy, setBusy] = useState(false);
   const [done, setDone] = useState<Published>();
   useEffect(() => {
@@ -99,7 +99,7 @@ function Publishing({
     (group) => moving.has(groupKey(group)) && (!group.vanished || (group.step.id ?? '') in mapping),
   );
   const rehearsing = useRehearsal(canRun && done === undefined ? id : undefined, movable, mapping);
-  const deadEnds = findingsOf(rehearsing.parts).filter(blocks).length;
+  const deadEnds = findingsOf(rehearsing.parts).filter(isDeadEnd).length;
 
   const runAction = async (work: () => Promise<void>): Promise<void> => {
     setBusy(true);
@@ -107,18 +107,19 @@ function Publishing({
     try {
       await work();
     } catch (failure) {
-      if (failure instanceof ApiFailure && failure.code === 'awaits-approval') setAwaited(errorMessageOf(failure));
+      if (failure instanceof ApiFailure && failure.code === 'awaits-approval')
+        setApprovalNotice(errorMessageOf(failure));
       else setError(errorMessageOf(failure));
     } finally {
       setBusy(false);
     }
   };
 
-  if (awaited !== undefined)
+  if (approvalNotice !== undefined)
     return (
       <section className="sheet" role="status">
         <h2>{t('Đang chờ người thứ hai duyệt', 'Awaiting a second person’s approval')}</h2>
-        <p>{awaited}</p>
+        <p>{approvalNotice}</p>
         <p className="acts">
           <a className="button main" href="/approvals">
             {t('Xem các đề nghị', 'View requests')}
@@ -127,8 +128,8 @@ function Publishing({
       </section>
     );
   const earlier = versions.filter((version) => version.id !== draft.id);
-  const left = earlier.reduce((sum, version) => sum + version.open, 0) - (done?.moved ?? 0);
-  const moveLater = left > 0 && <MoveLater id={id} version={draft.id} reload={reload} />;
+  const casesOnOldVersions = earlier.reduce((sum, version) => sum + version.open, 0) - (done?.moved ?? 0);
+  const moveLater = casesOnOldVersions > 0 && <MoveLater id={id} version={draft.id} reload={reload} />;
   const latest = done ?? (hasNoDraft ? last : undefined);
   if (latest !== undefined && !latest.undone)
     return (

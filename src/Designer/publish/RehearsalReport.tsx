@@ -9,9 +9,9 @@ import { activitiesOf, labelOf } from '../model/workflow';
 import { rememberScenario } from '../simulator/scenario';
 import { localise, t } from '../words/locale';
 import type { Part, PartFinding, Rehearsing } from './rehearsed';
-import { blocks, findingsOf, unreachedIn } from './rehearsed';
+import { isDeadEnd, findingsOf, unreachedIn } from './rehearsed';
 
-/** More warnings than this are folded away. */
+/** Warnings after this many are collapsed. */
 const MaxShown = 3;
 
 export function RehearsalReport({
@@ -23,7 +23,7 @@ export function RehearsalReport({
 }: Rehearsing & { readonly draft: Workflow; readonly kinds: Kinds }) {
   const done = parts.filter((part) => part.answer !== undefined).length;
   const findings = findingsOf(parts);
-  const deadEnds = findings.filter(blocks).length;
+  const deadEnds = findings.filter(isDeadEnd).length;
   const lines = findings.map((found) => <FindingLine key={found.text.vi} id={draft.definitionId} found={found} />);
   const folded = lines.slice(deadEnds + MaxShown);
   const unreached = done < parts.length ? [] : unreachedIn(parts);
@@ -92,7 +92,7 @@ function FindingLine({ id, found }: { readonly id: string; readonly found: PartF
     <li>
       <Icon name="triangleAlert" size={16} />
       <span>
-        {blocks(found) ? <strong className="late">{t('Lỗi: ', 'Error: ')}</strong> : t('Lưu ý: ', 'Warning: ')}
+        {isDeadEnd(found) ? <strong className="late">{t('Lỗi: ', 'Error: ')}</strong> : t('Lưu ý: ', 'Warning: ')}
         {localise(found.text)}
         <small>
           {group === undefined

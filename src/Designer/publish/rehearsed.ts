@@ -48,12 +48,12 @@ export function useRehearsal(
 
 export type PartFinding = Finding & { readonly part: Part };
 
-export const blocks = (finding: Finding): boolean => finding.kind === 'dead-end';
+export const isDeadEnd = (finding: Finding): boolean => finding.kind === 'dead-end';
 
 /** Each finding once, with the first part that has it. Dead ends come first. */
 export function findingsOf(parts: readonly Part[]): readonly PartFinding[] {
   const all = parts.flatMap((part) => part.answer?.findings.map((finding) => ({ ...finding, part })) ?? []);
-  const sorted = [...all.filter(blocks), ...all.filter((finding) => !blocks(finding))];
+  const sorted = [...all.filter(isDeadEnd), ...all.filter((finding) => !isDeadEnd(finding))];
   return sorted.filter((finding) => sorted.find((other) => other.text.vi === finding.text.vi) === finding);
 }
 

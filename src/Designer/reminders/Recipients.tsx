@@ -89,7 +89,7 @@ function Post({ to, path, change }: PostProps) {
   const { roles, places } = useInspector().vocabulary;
   const [unit, setUnit] = useState<Unit>();
   const [role = '', place = ''] = to.split('@');
-  // a reminder has no step before it
+  // `handler` is the organisation that handled the previous step, which a reminder does not have
   const levels = places.filter(({ id }) => id !== 'handler');
   const hasKnownAssignees = levels.some(({ id }) => id === place) && !placesOfCase.includes(place);
   return (

@@ -29,7 +29,7 @@ function Sentence(control: Control) {
   return <MergeText {...control} offers={isKnown} />;
 }
 
-/** Edits one reminder: its day, its recipients and its sentence. */
+/** Edits one reminder: its timing, its recipients and its message. */
 export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
   const row = edits.value ?? {};
   const note = at(edits, 'note');

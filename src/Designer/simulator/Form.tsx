@@ -22,7 +22,7 @@ interface FieldProps {
 }
 
 interface InputProps extends Pick<FieldProps, 'value' | 'change'> {
-  readonly common: { readonly id: string; readonly readOnly: boolean };
+  readonly attributes: { readonly id: string; readonly readOnly: boolean };
 }
 
 /** Shows the form as an official will see it. Each error appears at its field. */
@@ -70,7 +70,7 @@ function FieldControl({ field, value, change, errors, path }: FieldProps) {
   const described =
     [field.help ? `${id}-help` : '', fieldErrors.length > 0 ? `${id}-error` : ''].filter(Boolean).join(' ') ||
     undefined;
-  const common = {
+  const attributes = {
     id,
     'aria-describedby': described,
     'aria-invalid': fieldErrors.length > 0 || undefined,
@@ -110,22 +110,27 @@ function FieldControl({ field, value, change, errors, path }: FieldProps) {
     <div className={`field ${fieldErrors.length > 0 ? 'wrong' : ''}`} data-path={path}>
       <label htmlFor={id}>{label}</label>
       {notes}
-      <Single field={field} value={value} change={change} common={common} />
+      <SingleControl field={field} value={value} change={change} attributes={attributes} />
     </div>
   );
 }
 
-const plain = (value: Json | undefined): string =>
+const inputText = (value: Json | undefined): string =>
   typeof value === 'string' || typeof value === 'number' ? `${value}` : '';
 
-function Single({ field, value, change, common }: InputProps & { readonly field: FormField }) {
+function SingleControl({ field, value, change, attributes }: InputProps & { readonly field: FormField }) {
   const traits = fieldType(field.type);
-  const numbered = traits.value === 'number' || traits.value === 'registerId';
-  const take = (typed: string): void =>
-    change(typed === '' ? undefined : numbered && Number.isFinite(Number(typed)) ? Number(typed) : typed);
+  const isNumeric = traits.value === 'number' || traits.value === 'registerId';
+  const onType = (typed: string): void =>
+    change(typed === '' ? undefined : isNumeric && Number.isFinite(Number(typed)) ? Number(typed) : typed);
   if (field.options && field.options.length > 0) {
     return (
-      <select {...common} disabled={field.readOnly} value={plain(value)} onChange={(event) => take(event.target.value)}>
+      <select
+        {...attributes}
+        disabled={field.readOnly}
+        value={inputText(value)}
+        onChange={(event) => onType(event.target.value)}
+      >
         <option value="" />
         {field.options.map((option) => (
           <option key={option.id} value={option.id}>
@@ -137,41 +142,47 @@ function Single({ field, value, change, common }: InputProps & { readonly field:
   }
   switch (traits.control) {
     case 'area':
-      return <textarea {...common} rows={3} value={plain(value)} onChange={(event) => take(event.target.value)} />;
+      return (
+        <textarea {...attributes} rows={3} value={inputText(value)} onChange={(event) => onType(event.target.value)} />
+      );
     case 'date':
-      return <input {...common} type="date" value={plain(value)} onChange={(event) => take(event.target.value)} />;
+      return (
+        <input {...attributes} type="date" value={inputText(value)} onChange={(event) => onType(event.target.value)} />
+      );
     case 'number':
       return (
         <input
-          {...common}
+          {...attributes}
           type="number"
           inputMode="decimal"
           min={field.min ?? undefined}
           max={field.max ?? undefined}
-          value={plain(value)}
-          onChange={(event) => take(event.target.value)}
+          value={inputText(value)}
+          onChange={(event) => onType(event.target.value)}
         />
       );
     case 'points':
-      return <Points value={value} change={change} common={common} />;
+      return <Points value={value} change={change} attributes={attributes} />;
     case 'upload':
       return <p className="soft">{t('Khi chạy thử không cần tệp.', 'No file is needed in a simulation.')}</p>;
     default:
-      return <input {...common} type="text" value={plain(value)} onChange={(event) => take(event.target.value)} />;
+      return (
+        <input {...attributes} type="text" value={inputText(value)} onChange={(event) => onType(event.target.value)} />
+      );
   }
 }
 
 /** One number, or one for each line that the example has. */
-function Points({ value, change, common }: InputProps) {
+function Points({ value, change, attributes }: InputProps) {
   const given = objectOf(objectOf(value)['given']);
   const lines = Object.keys(given).filter((line) => line !== 'total');
   if (lines.length === 0)
     return (
       <input
-        {...common}
+        {...attributes}
         type="text"
         inputMode="decimal"
-        value={plain(given['total'] ?? value)}
+        value={inputText(given['total'] ?? value)}
         onChange={(event) => change(event.target.value === '' ? undefined : event.target.value)}
       />
     );
@@ -180,12 +191,12 @@ function Points({ value, change, common }: InputProps) {
       {lines.map((line, index) => (
         <input
           key={line}
-          {...common}
-          id={index === 0 ? common.id : `${common.id}-${line}`}
+          {...attributes}
+          id={index === 0 ? attributes.id : `${attributes.id}-${line}`}
           type="text"
           inputMode="decimal"
           aria-label={line}
-          value={plain(given[line])}
+          value={inputText(given[line])}
           onChange={(event) => change({ given: { ...given, [line]: event.target.value } })}
         />
       ))}

@@ -10,12 +10,12 @@ import { Form } from './Form';
 /** Simulates an interrupt: the case is withdrawn or moved, or a named event is recorded. */
 export function Interrupt({
   interrupt,
-  real,
+  isRealUnit,
   close,
   act,
 }: {
   readonly interrupt: Simulation['interrupts'][number];
-  readonly real: boolean;
+  readonly isRealUnit: boolean;
   readonly close: () => void;
   readonly act: (step: ScenarioStep) => void;
 }) {
@@ -32,7 +32,7 @@ export function Interrupt({
       ...(interrupt.command === 'event' ? { interrupt: interrupt.id } : {}),
       ...(reason === '' ? {} : { reason }),
       ...(Object.keys(data).length > 0 ? { data } : {}),
-      ...(moves ? { organisation: real ? `organisation-${unit?.id ?? ''}` : place } : {}),
+      ...(moves ? { organisation: isRealUnit ? `organisation-${unit?.id ?? ''}` : place } : {}),
     });
     close();
   };
@@ -44,7 +44,7 @@ export function Interrupt({
         <textarea id={`${id}-why`} rows={2} value={reason} onChange={(event) => setReason(event.target.value)} />
       </div>
       {moves &&
-        (real ? (
+        (isRealUnit ? (
           <div className="field">
             <p>
               {t('Chuyển đến', 'Move to')}: <strong>{unit?.name ?? t('chưa chọn', 'not selected')}</strong>
@@ -67,7 +67,12 @@ export function Interrupt({
         change={(field, value) => setValues((before) => ({ ...before, [field]: value }))}
       />
       <p className="acts">
-        <button type="button" className="button main" disabled={moves && real && unit === undefined} onClick={send}>
+        <button
+          type="button"
+          className="button main"
+          disabled={moves && isRealUnit && unit === undefined}
+          onClick={send}
+        >
           {interrupt.name}
         </button>
       </p>

@@ -79,17 +79,17 @@ export function SavedScenarios({
       covered(answer.coverage);
     });
   const compare = () => runAction(async () => setCompared(await compareVersions(id, other, version, scenario)));
-  const remove = (which: string) =>
+  const remove = (scenarioName: string) =>
     runAction(async () => {
-      await deleteScenario(id, which);
+      await deleteScenario(id, scenarioName);
       await load();
     });
 
   // a file may hold several variants, and each counts as a scenario
   const listed = (saved ?? []).flatMap((file) =>
     objectsOf(file.scenario['cases']).map((variant, index, all) => {
-      const own = t(stringOf(variant['name']), stringOf(variant['en'] ?? variant['name']));
-      return { ...file, index, variant: all.length > 1 ? `: ${own}` : '' };
+      const variantName = t(stringOf(variant['name']), stringOf(variant['en'] ?? variant['name']));
+      return { ...file, index, variant: all.length > 1 ? `: ${variantName}` : '' };
     }),
   );
   const failed = results?.items.filter((item) => !item.passed) ?? [];
@@ -238,7 +238,10 @@ function VersionDifferences({
     );
   const describeAspect = (aspect: string): string => {
     if (aspect.startsWith('deadline '))
-      return t(`thời hạn ${nameOf(aspect.slice(9))}`, `deadline for ${nameOf(aspect.slice(9))}`);
+      return t(
+        `thời hạn ${nameOf(aspect.slice('deadline '.length))}`,
+        `deadline for ${nameOf(aspect.slice('deadline '.length))}`,
+      );
     return (
       (
         {
@@ -259,7 +262,10 @@ function VersionDifferences({
       : aspects
           .map((aspect) => {
             if (aspect.startsWith('deadline '))
-              return moment.deadlines[aspect.slice(9)]?.split('-').reverse().join('/') ?? t('không có', 'none');
+              return (
+                moment.deadlines[aspect.slice('deadline '.length)]?.split('-').reverse().join('/') ??
+                t('không có', 'none')
+              );
             switch (aspect) {
               case 'waiting':
                 return moment.waiting.map(nameOf).join(', ') || t('không chờ ở đâu', 'no current step');

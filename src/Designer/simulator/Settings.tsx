@@ -20,7 +20,7 @@ export function Settings({ workflow, run, begin }: SettingsProps) {
   const field = useId();
   const subjectKind = stringOf(procedureOf(workflow)['subject']);
   const [unit, setUnit] = useState<Unit>();
-  const real = scenario.given.unit !== undefined;
+  const isRealUnit = scenario.given.unit !== undefined;
   const chooseUnit = (chosen: Unit | undefined) => {
     setUnit(chosen);
     const { unit: _, scene: __, ...others } = scenario.given;
@@ -42,10 +42,10 @@ export function Settings({ workflow, run, begin }: SettingsProps) {
       <div className="field">
         <span className="label">{t('Ở đâu', 'Organisation')}</span>
         <p>
-          {real
+          {isRealUnit
             ? (unit?.name ?? simulation?.case?.organisation.name ?? t('đơn vị thật', 'a real unit'))
             : t('Tổ chức mẫu có sẵn', 'Sample organisation')}{' '}
-          {real && (
+          {isRealUnit && (
             <button type="button" className="quiet" onClick={() => chooseUnit(undefined)}>
               {t('Dùng tổ chức mẫu', 'Use the sample')}
             </button>
@@ -75,11 +75,11 @@ export function Settings({ workflow, run, begin }: SettingsProps) {
 
 /** Chooses the subject. In a real cell, it is a member of the register. In the sample, the user gives the day on which a probationary member joined. */
 function SubjectMember({ run: { scenario }, begin }: Omit<SettingsProps, 'workflow'>) {
-  const real = scenario.given.unit !== undefined;
+  const isRealUnit = scenario.given.unit !== undefined;
   const field = useId();
   const person = scenario.given.subject?.['person'];
   const joined = stringOf(scenario.given.subject?.['joinDate']);
-  return real ? (
+  return isRealUnit ? (
     <div className="field">
       <label htmlFor={field}>{t('Số của đảng viên trong danh sách', 'Member’s register number')}</label>
       <input

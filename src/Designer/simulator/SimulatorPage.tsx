@@ -44,7 +44,7 @@ async function open(id: string): Promise<Opened> {
   return { workflow, catalogue, versions };
 }
 
-/** Simulates the draft with the real organisation and calendar. */
+/** Simulates the draft in the sample organisation or a real one. */
 export function SimulatorPage({ id }: { readonly id: string }) {
   const { opened, failure, reload } = useLoaded(id, open, 'keep');
   if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
@@ -72,7 +72,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
         : portsOf(activity, catalogue.kinds.get(activity.type)).find((candidate) => candidate.id === outcome);
     return port === undefined ? outcome : localise(port.label) || outcome;
   };
-  const real = scenario.given.unit !== undefined;
+  const isRealUnit = scenario.given.unit !== undefined;
   const begin = ({ version: _, ...given }: Scenario['given']) => {
     setCovered(undefined);
     replay({ given, steps: [{ do: 'open' }] }, false);
@@ -129,7 +129,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
         />
       )}
       {interrupt !== undefined && (
-        <Interrupt interrupt={interrupt} real={real} close={() => setInterrupt(undefined)} act={act} />
+        <Interrupt interrupt={interrupt} isRealUnit={isRealUnit} close={() => setInterrupt(undefined)} act={act} />
       )}
     </>
   );

@@ -14,8 +14,8 @@ export const rememberScenario = (id: string, scenario: Scenario): void =>
 
 export function recallScenario(id: string, today: string): Scenario {
   try {
-    const kept = JSON.parse(sessionStorage.getItem(keyOf(id)) ?? 'null') as Scenario | null;
-    return kept?.given?.clock === undefined ? newScenario(today) : kept;
+    const stored = JSON.parse(sessionStorage.getItem(keyOf(id)) ?? 'null') as Scenario | null;
+    return stored?.given?.clock === undefined ? newScenario(today) : stored;
   } catch {
     return newScenario(today);
   }
@@ -84,7 +84,7 @@ export function describeScenarioStep(
   nameOf: (step: string) => string,
   outcomeOf: (step: string, outcome: string) => string,
 ): Text {
-  const day = step.at === undefined ? '' : `${shown(step.at)}: `;
+  const day = step.at === undefined ? '' : `${displayDate(step.at)}: `;
   const name = nameOf(stringOf(step.step) || stringOf(step['to']));
   const description = ((): Text => {
     switch (step.do) {
@@ -107,7 +107,7 @@ export function describeScenarioStep(
             ? text('Chờ tới thư tiếp theo', 'Wait for the next email')
             : step.until === 'deadline'
               ? text('Chờ tới hạn gần nhất', 'Wait for the next due date')
-              : text(`Thêm ${waited(step)} ngày làm việc`, `Wait ${plural(waited(step), 'working day')}`);
+              : text(`Thêm ${workingDaysOf(step)} ngày làm việc`, `Wait ${plural(workingDaysOf(step), 'working day')}`);
       case 'withdraw':
         return text('Rút hồ sơ', 'Withdraw the case');
       case 'move':
@@ -137,8 +137,9 @@ export function describeScenarioStep(
   return { vi: day + description.vi, en: day + (description.en ?? description.vi) };
 }
 
-const waited = (step: ScenarioStep): number => (typeof step['workingDays'] === 'number' ? step['workingDays'] : 1);
-const shown = (iso: string): string => iso.split('-').reverse().join('/');
+const workingDaysOf = (step: ScenarioStep): number =>
+  typeof step['workingDays'] === 'number' ? step['workingDays'] : 1;
+const displayDate = (iso: string): string => iso.split('-').reverse().join('/');
 
 /** Compares the drawn branches ("id:port") with those that the scenarios have taken. */
 export function branchCoverage(

@@ -34,7 +34,7 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
     theirs,
   } = conflict;
   const name = nameOf(id, context);
-  const put = (
+  const describeBothSides = (
     what: string,
     describeValue: (value: Json | undefined, workflow: Workflow) => string,
   ): ConflictDescription => ({
@@ -44,11 +44,11 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
   });
   switch (where) {
     case 'name':
-      return put(t('Đổi tên của quy trình', 'Procedure name'), describePlainValue);
+      return describeBothSides(t('Đổi tên của quy trình', 'Procedure name'), describePlainValue);
     case 'description':
-      return put(t('Đổi mô tả của quy trình', 'Procedure description'), describePlainValue);
+      return describeBothSides(t('Đổi mô tả của quy trình', 'Procedure description'), describePlainValue);
     case 'connections':
-      return put(
+      return describeBothSides(
         t(
           `Bước “${name}”: lối “${portName(id, property, context)}” dẫn đến`,
           `Step “${name}”: the outcome “${portName(id, property, context)}” leads to`,
@@ -57,7 +57,7 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
       );
     case 'steps': {
       if (property === '')
-        return put(
+        return describeBothSides(
           t(
             `Bước “${name}”: một người xóa, người kia vừa sửa`,
             `Step “${name}”: deleted by one person and edited by the other`,
@@ -65,10 +65,10 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
           (value) =>
             value === undefined ? t('Đã xóa bước này', 'Delete the step') : t('Giữ lại bước này', 'Keep the step'),
         );
-      const [label, editor] = labelled(id, property, rest, context);
+      const [label, editor] = labelAndEditorOf(id, property, rest, context);
       const item =
         objectOf(activityOf(context.mine, id))[property] ?? objectOf(activityOf(context.theirs, id))[property];
-      return put(
+      return describeBothSides(
         t(
           `Bước “${name}”: đổi ${[label, ...labelsAlong(item, rest)].join(' › ')}`,
           `Step “${name}”: ${[label, ...labelsAlong(item, rest)].join(' › ')}`,
@@ -83,7 +83,7 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
           ? t('phần chung của quy trình', 'procedure properties')
           : localise(procedurePartLabels[property]);
       const item = procedureOf(context.mine)[property] ?? procedureOf(context.theirs)[property];
-      return put(
+      return describeBothSides(
         t(`Đổi ${[label, ...labelsAlong(item, rest)].join(' › ')}`, [label, ...labelsAlong(item, rest)].join(' › ')),
         (value, workflow) => describeValue(value, undefined, undefined, workflow, context),
       );
@@ -104,7 +104,7 @@ function portName(id: string, port: string, { mine, theirs, kinds }: ConflictCon
 }
 
 /** What a property of a step is called where it is edited. */
-function labelled(
+function labelAndEditorOf(
   id: string,
   property: string,
   [inner]: readonly string[],
@@ -121,7 +121,7 @@ function labelled(
   return [label === '' ? t('thuộc tính', 'a property') : label.charAt(0).toLowerCase() + label.slice(1), input?.editor];
 }
 
-const parts: Readonly<Record<string, readonly [string, string]>> = {
+const propertyLabels: Readonly<Record<string, readonly [string, string]>> = {
   vi: ['tên', 'name'],
   en: ['tên tiếng Anh', 'English name'],
   subject: ['tiêu đề', 'subject'],
@@ -149,9 +149,9 @@ function labelsAlong(value: Json | undefined, path: readonly string[]): readonly
   const name =
     isObject(next) && textOf(next).vi !== '' && isList(value)
       ? localise(textOf(next))
-      : parts[key] === undefined
+      : propertyLabels[key] === undefined
         ? ''
-        : t(...parts[key]);
+        : t(...propertyLabels[key]);
   return [...(name === '' ? [] : [name]), ...labelsAlong(next, rest)];
 }
 

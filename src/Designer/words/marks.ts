@@ -37,8 +37,8 @@ const cache = new WeakMap<Paths, Marks>();
 export function marksFor(stored: string, names: Names): Marks {
   const { paths } = names;
   const used = [...stored.matchAll(MergeField)].map(([, path = '']) => path);
-  const ofLastCase = used.filter((path) => !paths.has(path) && knownAt(path, paths) !== undefined);
-  if (ofLastCase.length > 0) return marksOfPaths([...paths.keys(), ...ofLastCase], names);
+  const previousCasePaths = used.filter((path) => !paths.has(path) && knownAt(path, paths) !== undefined);
+  if (previousCasePaths.length > 0) return marksOfPaths([...paths.keys(), ...previousCasePaths], names);
   const marks = cache.get(paths) ?? marksOfPaths([...paths.keys()], names);
   cache.set(paths, marks);
   return marks;

@@ -14,7 +14,7 @@ export interface KnownPath {
   readonly options: readonly Option[];
   /** The source of the options, for a field that does not list them. */
   readonly optionsFrom?: string;
-  /** It has a name, but no list offers it. */
+  /** The path has a label, but pickers do not offer it. */
   readonly isUnlisted?: boolean;
 }
 export type Paths = ReadonlyMap<string, KnownPath>;

@@ -14,13 +14,13 @@ const column = (path: string, label: string, type: string): KnownPath => knownPa
 
 const member = column('member', t('Đảng viên', 'Member'), 'member');
 
-const ofEveryRecord = [
+const commonColumns = [
   column('id', t('Dòng ghi nhận', 'Record'), 'number'),
   column('from', t('Từ ngày', 'From'), 'date'),
   column('to', t('Đến ngày', 'To'), 'date'),
 ];
 
-const ofItsMember = [
+const memberColumns = [
   member,
   column('name', t('Họ và tên', 'Name'), 'text'),
   {
@@ -43,9 +43,9 @@ export function recordFields(kind: string, vocabulary: Vocabulary): readonly Kno
 
 /** The columns of the rows that the term `records` gives. */
 export const recordColumns = (kind: string, vocabulary: Vocabulary): readonly KnownPath[] => [
-  ...ofItsMember,
+  ...memberColumns,
   ...recordFields(kind, vocabulary),
-  ...ofEveryRecord,
+  ...commonColumns,
 ];
 
 /** The record for which an opening has opened the case. */
@@ -53,7 +53,7 @@ export function openedRecordPaths(procedure: JsonObject, vocabulary: Vocabulary)
   const kinds = objectsOf(objectOf(procedure['start'])['openings']).map((opening) => stringOf(opening['records']));
   return kinds.filter(Boolean).flatMap((kind) => {
     const group = labelFor(vocabulary.records ?? [], kind);
-    return [...recordFields(kind, vocabulary), ...ofEveryRecord].map((field) => ({
+    return [...recordFields(kind, vocabulary), ...commonColumns].map((field) => ({
       ...field,
       path: `record.${field.path}`,
       group,

@@ -210,7 +210,7 @@ export function describeCondition(condition: Json | undefined, names: Names): st
 
 function describeComparison({ field, op, value }: JsonObject, names: Names): string {
   const left = describeTerm(field, names);
-  // the name of a yes or no is a statement already
+  // the label of a yes/no field already reads as a statement
   if (op === 'is' && value === true) return left;
   if ((op === 'is' && value === false) || (op === 'is-not' && value === true)) return t('không phải: ', 'not: ') + left;
   const labels = operatorLabels[stringOf(op)];

@@ -24,11 +24,11 @@ export const builtInPaths = (
 /** The milestones of the campaigns that open a procedure. If none does yet, those of all campaigns. */
 function milestonesOf(procedure: string, vocabulary: Vocabulary): readonly Option[] {
   const all = vocabulary.builtIn?.values['campaignMilestone'] ?? [];
-  const own = all.filter(({ id }) => id.startsWith(`${procedure}.`));
-  return (own.length > 0 ? own : all).map(({ id, label }) => ({ id: id.slice(id.indexOf('.') + 1), label }));
+  const specific = all.filter(({ id }) => id.startsWith(`${procedure}.`));
+  return (specific.length > 0 ? specific : all).map(({ id, label }) => ({ id: id.slice(id.indexOf('.') + 1), label }));
 }
 
-const ofEveryRecord = {
+const commonColumns = {
   id: t('Dòng ghi nhận', 'Record'),
   from: t('Từ ngày', 'From'),
   to: t('Đến ngày', 'To'),
@@ -37,8 +37,8 @@ const ofEveryRecord = {
 
 const recordPaths = (vocabulary: Vocabulary): readonly KnownPath[] =>
   (vocabulary.records ?? []).flatMap((record) => {
-    const own = record.values.map((value) => [value.name, localise(value.label)] as const);
-    return [...own, ...Object.entries(ofEveryRecord)].map(([id, name]) =>
+    const specific = record.values.map((value) => [value.name, localise(value.label)] as const);
+    return [...specific, ...Object.entries(commonColumns)].map(([id, name]) =>
       unlisted(`records.${record.id}.${id}`, `${localise(record.label)} › ${name}`),
     );
   });

@@ -15,7 +15,7 @@ const memberStates: readonly Option[] = [
   { id: 'official', label: text('Chính thức', 'Full member') },
 ];
 
-/** A rule that lists words has no names for them. */
+/** The rule `rating.order` has ids without labels. */
 const ratingOrders: readonly Option[] = [
   { id: 'stage', label: text('Tập thể trước ở mỗi bước', 'The collective first at each stage') },
   { id: 'final', label: text('Sau quyết định về tập thể', 'After the decision on the collective') },

@@ -22,20 +22,20 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
   const cache = pathsByStep(workflow);
   const known = cache.get(step ?? '');
   if (known !== undefined) return known;
-  const paths = new Map(gather(workflow, vocabulary, kinds, step).map((known) => [known.path, known]));
-  const own = activityOf(workflow, step ?? '');
-  const builtIn = own === undefined ? [] : builtInPaths('', own, stepGroup, vocabulary);
+  const paths = new Map(listedPaths(workflow, vocabulary, kinds, step).map((known) => [known.path, known]));
+  const currentStep = activityOf(workflow, step ?? '');
+  const builtIn = currentStep === undefined ? [] : builtInPaths('', currentStep, stepGroup, vocabulary);
   for (const extra of [...builtIn, ...answerPaths(workflow), ...unlistedPaths(workflow, vocabulary)]) {
-    const drawn = paths.get(extra.path);
-    if (drawn === undefined) paths.set(extra.path, extra);
+    const listed = paths.get(extra.path);
+    if (listed === undefined) paths.set(extra.path, extra);
     // a workflow may refine a built-in field without naming it again
-    else if (drawn.label === extra.path.split('.').at(-1)) paths.set(extra.path, { ...drawn, label: extra.label });
+    else if (listed.label === extra.path.split('.').at(-1)) paths.set(extra.path, { ...listed, label: extra.label });
   }
   for (const pending of activitiesOf(workflow).flatMap((other) => pendingRowPaths(other, paths)))
     paths.set(pending.path, pending);
   for (const column of termColumnPaths(procedureOf(workflow), { paths, vocabulary })) paths.set(column.path, column);
   // a step that goes through rows one by one may refer to the current row
-  const listPath = stringOf(own?.['each']);
+  const listPath = stringOf(currentStep?.['each']);
   for (const field of rowFieldsOf(paths, listPath))
     paths.set(
       `row.${stringOf(field['id'])}`,
@@ -51,7 +51,7 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
 }
 
 /** The values that are computed from a field of scores. */
-const scored = [
+const scoreOutputs = [
   { id: 'sum', type: 'number', label: { vi: 'tổng điểm', en: 'total score' } },
   { id: 'band', type: 'text', label: { vi: 'mức theo điểm', en: 'grade by score' } },
   { id: 'ceiling', type: 'text', label: { vi: 'mức cao nhất được xếp', en: 'highest eligible grade' } },
@@ -74,16 +74,16 @@ export function formPaths(prefix: string, fields: Json | undefined, group: strin
             label: `${label} › ${column.label}`,
           }))
         : field['type'] === 'scores'
-          ? scored.map((score) =>
+          ? scoreOutputs.map((score) =>
               knownPath(`${prefix}${id}.${score.id}`, `${label} › ${localise(score.label)}`, group, score.type),
             )
           : [];
-    const own = knownPath(`${prefix}${id}`, label, group, stringOf(field['type']), options);
-    return [{ ...own, optionsFrom: stringOf(field['optionsFrom']) }, ...inside];
+    const fieldPath = knownPath(`${prefix}${id}`, label, group, stringOf(field['type']), options);
+    return [{ ...fieldPath, optionsFrom: stringOf(field['optionsFrom']) }, ...inside];
   });
 }
 
-/** A step that opens a case for each row knows the rows whose cases are not done. */
+/** A step that opens a case for each row lists, under `left`, the rows whose cases are not done. */
 function pendingRowPaths(step: Activity, paths: Paths): readonly KnownPath[] {
   const lists = objectsOf(step['opens']).map((opens) => stringOf(objectOf(opens['for'])['rows']));
   return lists
@@ -125,13 +125,13 @@ function namedFields(step: Activity, kinds: Kinds): readonly JsonObject[] {
   );
 }
 
-function gather(
+function listedPaths(
   workflow: Workflow,
   vocabulary: Vocabulary,
   kinds: Kinds,
   step: string | undefined,
 ): readonly KnownPath[] {
-  const own = step === undefined ? undefined : activityOf(workflow, step);
+  const currentStep = step === undefined ? undefined : activityOf(workflow, step);
   const steps = activitiesOf(workflow).filter((activity) => kinds.get(activity.type)?.isHuman === true);
   const outcomes = (activity: Activity): readonly Option[] => {
     const kind = kinds.get(activity.type);
@@ -149,19 +149,19 @@ function gather(
   const interrupts = objectsOf(procedureOf(workflow)['interrupts']);
   const named = steps.map((activity): Option => ({ id: activity.id, label: labelOf(activity) }));
   return [
-    ...(own === undefined
+    ...(currentStep === undefined
       ? []
       : [
-          ...formPaths('', namedFields(own, kinds), stepGroup),
-          knownPath('outcome', t('Kết quả được chọn', 'Selected outcome'), stepGroup, 'choice', outcomes(own)),
+          ...formPaths('', namedFields(currentStep, kinds), stepGroup),
+          knownPath('outcome', t('Kết quả được chọn', 'Selected outcome'), stepGroup, 'choice', outcomes(currentStep)),
         ]),
     ...steps.flatMap((activity) => {
       const name = localise(labelOf(activity));
       return [
         ...formPaths(`${activity.id}.`, namedFields(activity, kinds), name),
         ...outputsOf(activity, kinds.get(activity.type))
-          .filter((own) => !objectsOf(activity['fields']).some((field) => field['id'] === own.path))
-          .flatMap((own) => outputPaths(`${activity.id}.`, own, name)),
+          .filter((output) => !objectsOf(activity['fields']).some((field) => field['id'] === output.path))
+          .flatMap((output) => outputPaths(`${activity.id}.`, output, name)),
         knownPath(`${activity.id}.outcome`, t('Kết quả', 'Outcome'), name, 'choice', outcomes(activity)),
         knownPath(`${activity.id}.eventDate`, t('Ngày thực hiện', 'Event date'), name, 'date'),
         handlerPath(activity),
@@ -187,7 +187,7 @@ function gather(
         localise(systemPath.label),
         caseGroup,
         systemPath.type,
-        systemPath.path === 'outcome' && own !== undefined ? choices(own) : [],
+        systemPath.path === 'outcome' && currentStep !== undefined ? choices(currentStep) : [],
       ),
     ),
     ...[
@@ -235,7 +235,7 @@ function gather(
     ),
     knownPath('place.proposer', t('Tổ chức đề nghị', 'Proposing organisation'), caseGroup, 'organisation'),
     knownPath('place.decider', t('Tổ chức quyết định', 'Deciding organisation'), caseGroup, 'organisation'),
-    ...(own?.['group'] === undefined
+    ...(currentStep?.['group'] === undefined
       ? []
       : [knownPath('group', t('Nhóm đang xét', 'Current group'), stepGroup, 'text')]),
     ...dossierPaths(workflow),
