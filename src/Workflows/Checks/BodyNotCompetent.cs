@@ -53,7 +53,7 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
                     node.Id,
                     use.Path,
                     $"{At(node).Vi} ban hành quyết định, nhưng có đường tới đây mà tập thể có thẩm quyền chưa biểu quyết đạt.",
-                    $"{At(node).En} issues a decision, but can be reached without a vote by the competent body."
+                    $"{At(node).En} issues a decision, but can be reached without a successful vote by the competent body."
                 );
 
         bool HasPart(VotingBody body) =>

@@ -263,7 +263,11 @@ public static partial class OrganisationActs
         var directory = facts.Directory;
         var errors = new Dictionary<string, Text>();
         if (organisation.Id == directory.Root)
-            return Refuse("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
+            return Refuse(
+                "root",
+                "Đảng bộ tỉnh không giải thể ở đây được.",
+                "The provincial organisation cannot be dissolved here."
+            );
         if (end.LastDay > facts.Today)
             errors.Add("lastDay", MemberActs.FutureDate("lastDay", end.LastDay).Sentence);
         if (end.LastDay < organisation.Founded)

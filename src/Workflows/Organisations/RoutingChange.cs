@@ -170,10 +170,10 @@ internal sealed class RoutingComparison(
                 .DistinctBy(holder => holder.Person)
         )
             yield return holder.OnPaper
-                ? new($"Đồng chí {Name(holder.Person)} không dùng máy.", $"{Name(holder.Person)} now works offline.")
+                ? new($"Đồng chí {Name(holder.Person)} không dùng máy.", $"{Name(holder.Person)} now works on paper.")
                 : new(
                     $"Đồng chí {Name(holder.Person)} nay dùng máy.",
-                    $"{Name(holder.Person)} no longer works offline."
+                    $"{Name(holder.Person)} no longer works on paper."
                 );
         foreach (
             var holder in newHolders

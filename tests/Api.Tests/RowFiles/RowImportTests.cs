@@ -121,7 +121,7 @@ public sealed class RowImportTests
     [Theory]
     [InlineData(
         "A;Siu Thị Bình;91\nB;Lý Văn An;40",
-        "Row 2, 3 of the file: “Họ và tên” does not match “Mã”. On the list, A is Lý Văn An; the file says Siu Thị Bình."
+        "Rows 2, 3 of the file: “Họ và tên” does not match “Mã”. On the list, A is Lý Văn An; the file says Siu Thị Bình."
     )]
     [InlineData("B;SIU THI BINH;40\nA;;91\n;Người lập;", null)]
     public async Task A_mark_is_not_filed_under_another_name(string rows, string? refusal)

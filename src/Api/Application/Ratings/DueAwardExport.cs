@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Ratings;
 internal sealed class DueAwardExport(RatingLists lists, ViewContexts views) : IListExport
 {
     public string Id => "awards-due";
-    public Text RowNoun { get; } = new("đảng viên xuất sắc nhiều năm liền", "members consistently excellent");
+    public Text RowNoun { get; } = new("đảng viên xuất sắc nhiều năm liền", "consistently excellent members");
 
     public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,

@@ -37,7 +37,7 @@ public sealed class SwitchCommands(
     private static readonly Refusal NoKey = new(
         "no-backup-key",
         "Máy chủ chưa có khóa mã hóa bản sao lưu (Backup:Key) nên chưa bật được quy trình có hồ sơ hạn chế. Đề nghị người quản trị máy chủ đặt khóa trước.",
-        "The server has no key for its backups (Backup:Key), so a procedure with restricted cases cannot be switched on. Set the key first."
+        "The server has no key for its backups (Backup:Key), so a procedure with restricted cases cannot be switched on. Ask the server operator to set the key first."
     );
 
     // a demo has no secrets, and no nightly backup that would fail

@@ -30,7 +30,7 @@ public sealed class TitleQuestions
             ),
             [
                 new("nearest", new Text("Đảng ủy ngay trên chi bộ", "The one directly above the cell")),
-                new(Commune, new Text("Đảng ủy xã, phường", "The commune committee")),
+                new(Commune, new Text("Đảng ủy xã, phường", "The commune or ward committee")),
             ]
         );
 

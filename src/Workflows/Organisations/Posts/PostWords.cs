@@ -60,7 +60,7 @@ public static class PostWords
             post.Does is { } does ? does.In(language) : null,
             post.StandIns.IsEmpty
                 ? null
-                : $"{language.Say("Làm thay khi vắng", "Steps in when nobody is there")}: {string.Join(", ", post.StandIns.Select(role => roles.LabelOf(role).In(language).LowerFirst()))}",
+                : $"{language.Say("Làm thay khi vắng", "Stand-ins during an absence")}: {string.Join(", ", post.StandIns.Select(role => roles.LabelOf(role).In(language).LowerFirst()))}",
             post.At.IsEmpty ? null : Reads.In(language),
             .. post.May.Select(right => Of(right).In(language)),
         ];

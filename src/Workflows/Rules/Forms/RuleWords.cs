@@ -72,7 +72,7 @@ internal static class RuleWords
             new("corruption-conviction", new("bị kết án vì tham nhũng", "convicted of corruption")),
             new(
                 "serious-crime-conviction",
-                new("bị kết án về tội nghiêm trọng trở lên", "convicted of a serious crime")
+                new("bị kết án về tội nghiêm trọng trở lên", "convicted of a serious crime or worse")
             ),
         ],
         [

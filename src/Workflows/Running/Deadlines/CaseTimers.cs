@@ -102,7 +102,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                 token,
                 new(
                     $"Bước “{wait.Label.Vi}” chưa tính được ngày chờ.",
-                    "The date to wait until could not be calculated."
+                    $"The date that “{wait.Label.En}” waits for could not be calculated."
                 ),
                 [wait.Until]
             );

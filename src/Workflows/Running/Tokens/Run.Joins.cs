@@ -55,7 +55,7 @@ internal sealed partial class Run
                     onward,
                     new Text(
                         $"“{join.Label.Vi}” chờ đủ mọi nhánh, nhưng có nhánh không còn đi tới được.",
-                        "The join is waiting for all branches, but one can no longer reach it."
+                        $"“{join.Label.En}” is waiting for all branches, but one can no longer reach it."
                     )
                 );
             return true;

@@ -100,7 +100,7 @@ public static class RowImport
         return new(
             $"Dòng {numbers} của tệp: “{column.Label}” không khớp với “{key.Label}”. "
                 + $"Trong danh sách, {first.Key} là {first.Listed}; tệp ghi {first.Name}.",
-            $"Row {numbers} of the file: “{column.Label}” does not match “{key.Label}”. "
+            $"{Plural.Word(all.Length, "Row")} {numbers} of the file: “{column.Label}” does not match “{key.Label}”. "
                 + $"On the list, {first.Key} is {first.Listed}; the file says {first.Name}."
         );
     }
@@ -154,10 +154,11 @@ public static class RowImport
     {
         var byKey = rows.OfType<JsonObject>().ToLookup(row => KeyIn(row, key));
         var inFile = fileRows.ToLookup(row => KeyIn(row, key));
-        if (NumbersOf(fileRows.Where(row => byKey[KeyIn(row, key)].Count() != 1)) is { Length: > 0 } unknown)
+        var unmatched = fileRows.Where(row => byKey[KeyIn(row, key)].Count() != 1).ToArray();
+        if (NumbersOf(unmatched) is { Length: > 0 } unknown)
             return new(
                 $"Dòng {unknown} của tệp: “{key.Label}” để trống hoặc không có trong danh sách.",
-                $"Row {unknown} of the file: “{key.Label}” is empty, or is not on the list."
+                $"{Plural.Word(unmatched.Length, "Row")} {unknown} of the file: “{key.Label}” is empty, or is not on the list."
             );
         if (NumbersOf(inFile.Where(same => same.Count() > 1).SelectMany(same => same)) is { Length: > 0 } repeated)
             return new(
