@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Procedures.Benchmarks;
 
-/// <summary>How long each of many things took.</summary>
+/// <summary>A set of measured durations.</summary>
 internal sealed class Sample
 {
     private readonly List<long> ticks = [];

@@ -1,6 +1,8 @@
 namespace Procedures.Benchmarks;
 
-/// <summary>A Markdown table on the console, row by row as the rows come.</summary>
+/// <summary>
+/// Prints a Markdown table to the console, row by row. The static methods format values for its cells.
+/// </summary>
 internal sealed class Table
 {
     public Table(string title, params string[] columns)

@@ -119,7 +119,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     [InlineData("")]
     [InlineData("nonsense")]
     [InlineData("a.b.c")]
-    public async Task Nonsense_is_refused(string token)
+    public async Task A_malformed_token_is_refused(string token)
     {
         using var answer = await GetAsync(token);
         answer.StatusCode.ShouldBe(HttpStatusCode.Unauthorized);

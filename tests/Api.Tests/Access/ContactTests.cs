@@ -100,7 +100,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_officer_who_keeps_addresses_confirms_a_slip_and_never_a_password_that_went_by_email()
+    public async Task An_officer_who_manages_addresses_can_confirm_a_printed_password_but_not_an_emailed_one()
     {
         var confirmation = new { userName = Owner, code = AccountConfirmations.CodeOf(before) };
         await host.Get<AccountStore>().SaveAsync(before with { Unconfirmed = new(SeenBy: null) });

@@ -75,7 +75,7 @@ public sealed class SignInTests(AHost host)
     }
 
     [Fact]
-    public async Task A_password_matches_in_every_Unicode_form()
+    public async Task A_password_matches_with_composed_decomposed_and_mixed_accents()
     {
         const string Sentence = "Sáng sớm tưới vườn cải 24";
         // composed, decomposed, and with a separate tone mark as the Vietnamese keyboard of Windows types it

@@ -88,7 +88,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     }
 
     [Fact]
-    public async Task Signing_out_everywhere_ends_every_other_session()
+    public async Task Signing_out_everywhere_ends_the_old_token_and_returns_a_new_one()
     {
         var http = await AdministratorAsync();
         var (_, userClient) = await NewUserAsync(http);

@@ -20,7 +20,7 @@ public sealed partial class FileNameTests
     [InlineData("editor/Tools.tsx", "editor/tools/index.ts")]
     [InlineData("Mail/A.cs", "mail/B.cs")]
     [InlineData("tools/NOTES.txt", "tools/notes.txt")]
-    public void The_check_finds_such_a_pair(string first, string second) =>
+    public void Names_that_differ_only_by_case_are_detected(string first, string second) =>
         Collisions([first, second]).ShouldNotBeEmpty();
 
     private static IEnumerable<string> Collisions(IEnumerable<string> files) =>

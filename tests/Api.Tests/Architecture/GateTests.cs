@@ -3,7 +3,9 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Architecture;
 
-/// <summary>Whoever reads cases says for whom: with CaseRows in SQL, and with a ReadScope in EF Core.</summary>
+/// <summary>
+/// Queries of cases must filter by the reader's access: with CaseRows in SQL, and with a ReadScope in EF Core.
+/// </summary>
 public sealed partial class GateTests
 {
     [Fact]
@@ -19,7 +21,7 @@ public sealed partial class GateTests
     [InlineData("from deadlines d join \\\"cases\\\" c", true)]
     [InlineData("db.Set<CaseRow>()", true)]
     [InlineData("select id from {CaseRows.ForAnybody} c join sub_cases s", false)]
-    public void A_query_past_the_gate_is_recognised(string code, bool isPast) =>
+    public void A_query_without_the_access_filter_is_detected(string code, bool isPast) =>
         NamesTheTable().IsMatch(code).ShouldBe(isPast);
 
     private static string CodeOf(string file) =>

@@ -119,7 +119,7 @@ public sealed class BeginTests(AnOffice shared)
         protected override IReadOnlyDictionary<string, string?> Settings => settings ?? base.Settings;
     }
 
-    /// <summary>As the README says: the command of the server, then an own password.</summary>
+    /// <summary>Creates the administrator with the server command, then chooses a password.</summary>
     private static async Task<PortalSession> FirstAdministratorAsync(AnOffice office)
     {
         using var output = new StringWriter();

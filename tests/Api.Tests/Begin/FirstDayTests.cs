@@ -73,7 +73,7 @@ public sealed class FirstDayTests
 
         await host.MoveToAsync("2027-05-03T08:00");
 
-        // the days of three probationers of the other commune have come too
+        // the recognitions of three probationary members in the other commune are due too
         (await host.CasesAsync(Recognition)).ShouldHaveSingleItem().SubjectPerson.ShouldBe(new PersonId(33));
     }
 

@@ -210,7 +210,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
         (await PageAsync(host.UserWith(Roles.Administrator), address)).Find("table.switches").ShouldNotBeNull();
 
     [Fact]
-    public async Task Only_an_administrator_reads_or_changes_the_rollout()
+    public async Task An_organisation_officer_can_neither_read_nor_change_the_rollout()
     {
         var officer = await host.AsAsync(host.UserWith(Roles.ProvincialOrganisationOfficer));
         var change = new { cells = new[] { new { group = "joining" } }, to = "off" };

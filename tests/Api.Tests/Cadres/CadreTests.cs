@@ -26,7 +26,7 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
     private const int OfficerBelow = 2304;
 
     [Fact]
-    public async Task The_board_keeps_an_appointment_and_the_inspection_commission_never_reads_it()
+    public async Task The_board_keeps_access_to_an_appointment_and_the_inspection_commission_has_none()
     {
         await BeginWithAsync(Cadre);
         var id = await OpenAppointmentAsync();

@@ -74,7 +74,7 @@ internal sealed class ACongressYear
         return counts(board)[board.Milestones.Index().Single(column => column.Item.Id == milestone).Index];
     }
 
-    /// <summary>Official members of a cell by id.</summary>
+    /// <summary>Full members of a cell by id.</summary>
     public static int[] FullMembersOf(OrganisationId cell) =>
         [
             .. TimersHost

@@ -692,7 +692,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             }
             catch (Exception) when (watch.Died)
             {
-                // the next one goes on
+                // the next host resumes the launch
                 continue;
             }
             watch.Arm(int.MaxValue);

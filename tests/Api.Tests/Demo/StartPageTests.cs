@@ -9,7 +9,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Demo;
 
-/// <summary>The doors and the bar of the demo. WelcomeJourney walks through them in a browser.</summary>
+/// <summary>The demo's entry links and its bar. WelcomeJourney tests them in a browser.</summary>
 [Collection<WithLivedInDemo>]
 public sealed class StartPageTests(LivedInHost host)
 {

@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Designer;
 public sealed class DescriptorTests(AHost host)
 {
     [Fact]
-    public async Task Every_kind_of_step_is_described_in_both_languages_with_its_inputs_and_ports()
+    public async Task Every_kind_of_step_has_its_name_in_both_languages_and_English_labels_for_its_inputs()
     {
         var descriptors = (
             await (await host.AdministratorAsync()).GetAsync("/elsa/api/descriptors/activities").JsonAsync()
@@ -125,7 +125,7 @@ public sealed class DescriptorTests(AHost host)
     }
 
     [Fact]
-    public void Every_path_of_the_vocabulary_is_one_that_the_checks_know()
+    public void The_checks_know_the_system_paths_other_than_the_outcome()
     {
         foreach (var path in SystemPaths.All.Where(path => path.Path != "outcome"))
         {

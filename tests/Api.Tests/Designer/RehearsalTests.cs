@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Designer;
 public sealed class RehearsalTests(AHost host)
 {
     [Fact]
-    public async Task A_dead_end_blocks_every_way_of_publishing_until_it_is_fixed()
+    public async Task A_dead_end_blocks_three_publishing_routes_until_it_is_fixed()
     {
         var administrator = await host.AdministratorAsync();
         var definition = WithWait(Editing.SmallDefinition("stuck"), required: false);

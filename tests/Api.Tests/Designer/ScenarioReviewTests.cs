@@ -23,7 +23,7 @@ public sealed class ScenarioReviewTests(AHost host)
     private string Designer => $"/api/designer/procedures/{id}";
 
     [Fact]
-    public async Task An_inserted_step_is_done_and_every_expectation_is_kept()
+    public async Task Updating_a_scenario_adds_the_inserted_step_and_keeps_the_expected_deadline()
     {
         await ChangeAsync("inserted", definition => InsertBefore(definition, "decide"));
         var failed = (await FailedAsync()).ShouldHaveSingleItem();
@@ -69,7 +69,7 @@ public sealed class ScenarioReviewTests(AHost host)
     }
 
     [Fact]
-    public async Task A_refused_form_is_explained_and_never_made_to_pass()
+    public async Task A_scenario_with_a_refused_form_is_explained_and_still_fails_after_an_update()
     {
         var field = JsonNode.Parse("""{ "id": "where", "type": "text", "vi": "Nơi nghỉ", "required": true }""");
         await ChangeAsync("refused", definition => definition.Step("request")["fields"]!.AsArray().Add(field));

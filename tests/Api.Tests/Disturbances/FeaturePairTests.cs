@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Disturbances;
 
-/// <summary>Two features that each work alone, and the right value when they meet.</summary>
+/// <summary>Features that work separately must also give the right result together.</summary>
 public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<SharedOffice>
 {
     private const string Officer = "tochuc.xa01";

@@ -9,7 +9,7 @@ using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Every PDF is PDF/A-2b.</summary>
+/// <summary>Checks that sample PDF files conform to PDF/A-2b.</summary>
 public sealed class ArchiveFormatTests
 {
     private const string OddTitle = "Tổ chức & cán bộ <1>\u0001 🌸";

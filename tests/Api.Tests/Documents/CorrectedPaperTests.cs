@@ -15,7 +15,7 @@ using static Procedures.Api.Tests.Signing.TheOffice;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Whatever is handed out of a corrected paper says so. Each test has a case of its own.</summary>
+/// <summary>Pages and downloads of a corrected paper show a notice. Each test has its own case.</summary>
 public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
     : IClassFixture<SignedFileTests.AHostWithRoots>
 {

@@ -47,7 +47,7 @@ public sealed class PaperDownloadTests(AHost host, SharedScenes scenes) : IClass
     }
 
     [Fact]
-    public async Task Only_people_who_may_read_a_paper_can_download_it_as_a_Word_file()
+    public async Task A_paper_downloads_as_a_Word_file_but_not_for_the_secretary_of_another_cell()
     {
         var (@case, _, userName) = await VotedAsync();
         var answer = await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/papers/{Minutes}/word");

@@ -154,7 +154,7 @@ public abstract class PaperRegisterTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_the_people_who_keep_the_register_can_read_it()
+    public async Task The_secretary_of_another_cell_and_the_administrator_cannot_read_the_register()
     {
         await register.NoteAsync("1", "outside").JsonAsync();
         var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell));
@@ -199,7 +199,7 @@ public abstract class PaperRegisterTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_the_people_who_keep_the_register_can_download_it_as_a_Word_file()
+    public async Task The_register_downloads_as_a_Word_file_but_not_for_the_secretary_of_another_cell()
     {
         await register.NoteAsync("1–3", "outside").JsonAsync();
         var address = $"/papers/print/word?organisation={host.Cell}&series={Uri.EscapeDataString(register.Series)}";
@@ -304,7 +304,7 @@ public sealed class PaperTermTests(AHost host)
 public sealed class TwoHostsOnePaperBookTests(PostgresServer server)
 {
     [Fact]
-    public async Task Clerks_and_cases_on_two_hosts_never_get_the_same_number()
+    public async Task Concurrent_reservations_and_issues_on_two_hosts_get_consecutive_numbers()
     {
         var database = await server.NewDatabaseAsync();
         await using var firstHost = HostOn.Postgres(database);

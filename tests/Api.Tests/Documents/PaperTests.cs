@@ -75,7 +75,7 @@ public sealed class PaperTests
         ];
 
     [Theory, MemberData(nameof(DefinedPapers))]
-    public void Every_paper_of_both_procedures_is_printed_with_nothing_left_to_fill_in(string procedure, string code)
+    public void Papers_of_both_procedures_have_no_blanks_except_the_place_of_a_meeting(string procedure, string code)
     {
         var printed = AllPapers.Value.Where(paper => paper.Procedure == procedure && paper.Code == code).ToArray();
         printed.ShouldNotBeEmpty();

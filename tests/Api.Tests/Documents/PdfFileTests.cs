@@ -88,7 +88,7 @@ public sealed class PdfFileTests
     [InlineData("div", "<p>Nội dung</p>")]
     [InlineData("ul", "<li>Nội dung</li>")]
     [InlineData("table", "<tr><td>Nội dung</td></tr>")]
-    public async Task A_signature_never_stands_alone_however_long_the_text_is(string around, string line)
+    public async Task A_signature_stays_with_the_last_line_of_a_text_around_a_page_break(string around, string line)
     {
         var papers = Enumerable
             .Range(20, 20)

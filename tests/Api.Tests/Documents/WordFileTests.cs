@@ -103,7 +103,7 @@ public sealed class WordFileTests
     }
 
     [Fact]
-    public void Every_paper_of_an_admission_says_in_Word_what_it_says_on_the_page()
+    public void One_admission_paper_of_each_code_has_the_same_text_in_Word_and_on_the_page()
     {
         Admission.Value.Select(paper => paper.Code).Distinct().Count().ShouldBeGreaterThan(5);
         foreach (var paper in Admission.Value.DistinctBy(paper => paper.Code))

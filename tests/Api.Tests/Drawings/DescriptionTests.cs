@@ -42,7 +42,7 @@ public sealed class DescriptionTests(AHost host)
     }
 
     [Fact]
-    public async Task A_draft_says_what_changed_and_only_an_administrator_reads_it()
+    public async Task A_draft_says_what_changed_and_a_cell_secretary_cannot_read_it()
     {
         var administrator = await host.AdministratorAsync();
         var definition = await administrator

@@ -155,7 +155,7 @@ public sealed class FlowchartTests(AHost host)
     }
 
     [Fact]
-    public async Task A_link_on_the_page_of_a_case_unfolds_all_but_the_secret_steps()
+    public async Task A_link_on_the_case_page_unfolds_side_paths_without_the_restricted_step()
     {
         var address = $"/cases/{(await host.OpenAdmissionAsync()).Text("id")}";
         var page = await Visitor.AtAsync(host, host.Secretary, address);

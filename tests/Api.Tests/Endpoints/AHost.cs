@@ -20,7 +20,7 @@ public class AHost : IAsyncLifetime
 
     protected virtual IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?>();
 
-    /// <summary>Whether launches and emails run in the background. Only tests of that need it.</summary>
+    /// <summary>Whether launches and emails run in the background. Only tests of background work need it.</summary>
     protected virtual bool RunsBackgroundWork => false;
 
     protected virtual void AddServices(IServiceCollection services) { }

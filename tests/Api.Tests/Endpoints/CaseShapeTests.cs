@@ -124,7 +124,7 @@ public sealed class CaseShapeTests(AHost host)
     }
 
     [Fact]
-    public async Task A_work_item_says_everything_a_form_needs()
+    public async Task A_task_has_its_form_fields_and_outcomes_in_the_response()
     {
         var @case = await host.OpenAdmissionAsync("Người xin vào Đảng 502");
         var client = await host.AsAsync(host.Secretary);

@@ -59,7 +59,7 @@ public sealed class ContentTests(AHost host)
     }
 
     [Fact]
-    public async Task An_identity_number_is_shown_only_to_its_author_and_to_assignees()
+    public async Task An_identity_number_is_shown_to_its_author_and_an_assignee_but_masked_for_the_administrator()
     {
         const string Number = "052096001234";
         var (_, secretary, opening) = await host.AdmissionAtAsync("open-dossier");
@@ -191,7 +191,7 @@ public sealed class ContentTests(AHost host)
     }
 
     [Fact]
-    public async Task A_key_fact_of_a_secret_step_is_shown_only_to_people_with_access()
+    public async Task The_page_for_certifying_a_CV_shows_no_key_fact_of_the_political_review()
     {
         var (_, reviewerClient, review) = await host.AdmissionAtAsync("political-review", item =>
             item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null

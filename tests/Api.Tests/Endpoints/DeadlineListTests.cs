@@ -18,7 +18,7 @@ public sealed class DeadlineListTests(AHost host)
     }
 
     [Fact]
-    public async Task The_end_of_a_probation_is_never_overdue()
+    public async Task The_end_of_a_probation_is_not_listed_as_overdue()
     {
         var queries = host.Factory.Services.GetRequiredService<DeadlineStore>();
         async Task<string[]> LateAsync(DateOnly today) =>

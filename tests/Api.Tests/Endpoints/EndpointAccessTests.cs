@@ -28,7 +28,7 @@ public sealed class EndpointAccessTests(AHost host)
     }
 
     [Fact]
-    public void Only_these_endpoints_are_open_to_everybody()
+    public void Only_three_API_routes_allow_anonymous_requests()
     {
         var open = host
             .Factory.Services.GetServices<EndpointDataSource>()
@@ -62,7 +62,7 @@ public sealed class EndpointAccessTests(AHost host)
     }
 
     [Fact]
-    public async Task Everybody_reads_the_calendar_and_administrators_change_it()
+    public async Task A_secretary_reads_the_calendar_and_an_administrator_changes_it()
     {
         var secretary = await host.AsAsync(host.Secretary);
         var administrator = await host.AsAsync(host.UserWith("administrator"));
@@ -125,7 +125,7 @@ public sealed class EndpointAccessTests(AHost host)
     }
 
     [Fact]
-    public async Task Every_answer_carries_the_headers_that_keep_a_browser_safe()
+    public async Task The_liveness_response_has_the_browser_security_headers()
     {
         var answer = await host.Anonymous.GetAsync("/health/live");
         answer.Headers.GetValues("Content-Security-Policy").Single().ShouldContain("frame-ancestors 'none'");

@@ -13,7 +13,7 @@ namespace Procedures.Api.Tests.Endpoints;
 public sealed class MemberSanctionTests(AHost host)
 {
     [Fact]
-    public async Task Secretaries_see_sanctions_in_force_and_only_the_inspection_commission_sees_lapsed_ones()
+    public async Task Secretaries_see_sanctions_in_force_and_the_inspection_head_also_sees_lapsed_ones()
     {
         var member = SeededRecords.Members(DemoProvince.MainCell, 1)[0];
         await AddAsync(member, new(2024, 3, 1), new(2025, 3, 1), new { grade = "reprimand" });

@@ -91,7 +91,7 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         Promises(await ServedAsync()).ShouldContain(promise);
 
     [Fact]
-    public async Task Every_operation_is_in_one_described_group_and_documents_its_errors()
+    public async Task Every_operation_is_in_one_described_group_and_has_a_default_response()
     {
         var document = await ServedAsync();
         var operations = Operations(document).Select(found => found.Operation).ToArray();
@@ -182,7 +182,7 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task The_comments_of_every_layer_describe_the_schemas()
+    public async Task Sample_schemas_have_descriptions_from_code_comments()
     {
         var schemas = (await ServedAsync())["components"]!["schemas"]!;
 

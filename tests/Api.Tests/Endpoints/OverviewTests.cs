@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>Two months in which nobody has done anything: a leader sees where work is late, and every number is that of its list.</summary>
+/// <summary>After two months without work, a leader's overdue counts must match their lists.</summary>
 public sealed class OverviewTests(AHost host) : IClassFixture<AHost>
 {
     private const string Officer = "tochuc.xa01";

@@ -63,7 +63,7 @@ public sealed class RefusalTests(AHost host)
     }
 
     [Fact]
-    public async Task Two_people_who_complete_at_once_do_it_once()
+    public async Task Two_concurrent_completions_take_effect_once()
     {
         var (client, item) = await IntakeAsync();
         var answers = await Task.WhenAll(
@@ -119,7 +119,7 @@ public sealed class RefusalTests(AHost host)
     }
 
     [Fact]
-    public async Task The_same_key_does_a_thing_once_and_with_another_body_is_refused()
+    public async Task An_idempotency_key_takes_effect_once_and_is_refused_with_another_body()
     {
         var client = await host.AsAsync(host.Secretary);
         client.DefaultRequestHeaders.Add("Idempotency-Key", Guid.NewGuid().ToString());
@@ -153,7 +153,7 @@ public sealed class RefusalTests(AHost host)
     }
 
     [Fact]
-    public async Task Sql_and_html_in_every_text_field_come_back_as_text()
+    public async Task Sql_and_html_in_a_name_an_address_and_a_comment_come_back_as_text()
     {
         const string Hostile = "'); drop table cases; -- <script>alert(1)</script> {{7*7}}";
         var client = await host.AsAsync(host.Secretary);

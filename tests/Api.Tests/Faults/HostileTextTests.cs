@@ -6,7 +6,9 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>SQL and markup in every text field of every form of both procedures: it is text, in the database, in the API and on the pages.</summary>
+/// <summary>
+/// SQL and markup typed into an admission and a recognition come back as text from the API and the pages.
+/// </summary>
 [Trait("speed", "slow")]
 public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : IClassFixture<AHost>
 {

@@ -9,7 +9,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Tests.Figures;
 
-/// <summary>The lists behind the board's numbers.</summary>
+/// <summary>Compares the board's figures with the totals of their lists, and checks some percentages.</summary>
 public sealed class BoardListTests(Installations installations) : IClassFixture<Installations>
 {
     private static async Task<FigureLineView[]> LinesAsync(Installation office, string? period = null)
@@ -26,7 +26,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     [InlineData("2026")]
     [InlineData("2026-H2")]
     [InlineData("2026-07-01..2026-12-17")]
-    public async Task Every_number_of_the_board_opens_exactly_the_rows_that_it_counts(string period)
+    public async Task Each_known_figure_of_the_board_equals_the_count_behind_its_link(string period)
     {
         await using var office = await installations.WithMembersAsync();
         await new ABusyYear(office).FillAsync();
@@ -120,7 +120,10 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
         (line.Number, line.Percent).ShouldBe((number, share));
     }
 
-    /// <summary>Totals a list over all its pages, and also its list of missing rows.</summary>
+    /// <summary>
+    /// Totals a list over all its pages, and also its list of missing rows. A total counts rows, or members reached for
+    /// resolutions. For a link to the members, it asks the store for a count and opens no list.
+    /// </summary>
     private static async Task<(long Counted, long? Missing)> CountAsync(Installation office, string address)
     {
         var path = address.Split('?')[0];

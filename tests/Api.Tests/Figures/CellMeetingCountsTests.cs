@@ -19,7 +19,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
     private const string Held = "held";
 
     [Fact]
-    public async Task A_cell_keeps_its_meetings_when_it_met_every_month_and_dealt_with_a_topic_every_quarter()
+    public async Task A_cell_counts_as_meeting_regularly_if_it_held_each_monthly_and_quarterly_meeting()
     {
         await using var office = await installations.WithOrganisationsAsync();
         var today = office.Get<CaseClock>().Today;
@@ -40,7 +40,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
                 month,
                 month is "2026-09" or "2026-10" ? PeriodEnds.NotHeld : Held
             );
-            // of these two nobody asked for a meeting in August
+            // these two cells owed no meeting in August
             if (month != "2026-08")
                 await MeetAsync(office, cells[2], "cell-meeting", month, Held);
             await MeetAsync(office, cells[3], "cell-meeting", month, month == "2026-08" ? PeriodEnds.OutOfScope : Held);

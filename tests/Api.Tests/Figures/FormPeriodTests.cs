@@ -11,7 +11,7 @@ public sealed class FormPeriodTests
     [InlineData("2027-06-30", "2027-H1", false)]
     [InlineData("2027-07-01", "2027-H1", true)]
     [InlineData("2027-08-15", "2027", false)]
-    public void The_report_that_is_due_comes_before_the_one_that_runs(string today, string period, bool isDue)
+    public void The_report_that_is_due_comes_before_that_of_the_current_period(string today, string period, bool isDue)
     {
         var day = DateOnly.ParseExact(today, "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
         FormPeriods.IdOf(FormPeriods.Current(day)).ShouldBe(period);

@@ -91,7 +91,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
                     "select count(*) from open_subjects join openings using (procedure, subject_key)"
                 )
             ).ShouldBe(0, "one row says that a period has its case");
-            // what opened by itself goes on
+            // automatically opened cases continue
             host.Factory.Services.GetRequiredService<ReferenceDataCache>()
                 .Current.FirstDays["recognition"]
                 .Day.ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);

@@ -54,7 +54,7 @@ public sealed class DaysTests
         (DateParser.Of(text, Today) is { } days ? string.Join(' ', days) : null).ShouldBe(expected);
 
     [Fact]
-    public void A_date_is_the_same_in_every_format()
+    public void A_date_is_read_the_same_in_eight_formats()
     {
         string[] forms =
         [

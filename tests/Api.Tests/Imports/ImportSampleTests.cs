@@ -102,7 +102,7 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
                 office.Directory.NameOf(office.Directory.ParentAt(organisation.Id, Samples.Today)!.Value)
             )
             .ShouldBe(["Đảng bộ khu Trung tâm xã Mẫu 201", "Đảng bộ phường Mẫu 202"], ignoreOrder: true);
-        // codes come later: the same organisations, not others
+        // adding codes later updates the same organisations
         var coded = await office.ImportAsync(ListKind.Organisations, "organisations.xlsx");
         (coded.Counts.New, coded.Counts.Changed).ShouldBe((0, 12));
         office.Directory.All.ShouldNotContain(organisation => organisation.ProvisionalCode);

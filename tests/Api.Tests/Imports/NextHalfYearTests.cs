@@ -117,7 +117,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var undone = await office.ViewAsync(import.Number);
         (undone.State, undone.Outcome!.TakenBack, undone.Outcome.KeptCount).ShouldBe((ImportStates.Undone, 5, 0));
         (await office.MembersAsync()).ShouldBe(before, ignoreOrder: true);
-        // and the file may come again
+        // the same file can be imported again
         (await office.ReadAsync(ListKind.Members, File)).Counts.ShouldBe(import.Counts);
     }
 

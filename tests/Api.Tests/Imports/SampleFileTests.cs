@@ -18,7 +18,7 @@ public sealed class SampleFileTests
     [InlineData("members-vni-semicolon.csv")]
     [InlineData("members-sheets-formulas-hidden.xlsx")]
     [InlineData("members-next-half-year.xlsx")]
-    public void A_list_of_members_is_read_as_it_is_meant(string file)
+    public void A_sample_list_gives_the_expected_members(string file)
     {
         var expected = Samples.Expected.GetProperty("files").GetProperty(file);
         var list = Samples.Open(

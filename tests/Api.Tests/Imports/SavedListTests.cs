@@ -17,7 +17,7 @@ public sealed class SavedListTests : IDisposable
     [Theory]
     [InlineData("RƠ CHĂM PƠ\u0306T", "Rơ Chăm Pơ\u0306t")]
     [InlineData("KSOR H’BƯ\u0306K", "Ksor H’Bư\u0306k")]
-    public void A_letter_after_a_breve_becomes_small_like_the_others(string typed, string written) =>
+    public void A_letter_after_a_breve_is_converted_to_lower_case_too(string typed, string written) =>
         list.Read(Listing(typed)).Members().ShouldHaveSingleItem().Name.ShouldBe(written);
 
     [Theory]

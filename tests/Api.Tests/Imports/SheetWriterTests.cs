@@ -120,7 +120,7 @@ public sealed class SheetWriterTests : IDisposable
     }
 
     [Fact]
-    public void Every_row_says_its_number()
+    public void Each_row_has_its_row_number_in_the_XML()
     {
         Write(to =>
         {

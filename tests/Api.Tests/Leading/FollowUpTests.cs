@@ -216,7 +216,7 @@ public abstract class FollowUpTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_a_leader_follows_up_a_figure_and_never_that_of_sanctions()
+    public async Task The_sanctions_figure_is_not_offered_for_follow_up_and_a_teller_cannot_follow_up()
     {
         var preview = await host.GetAsync(Leader, "/api/units/1/urge?figure=board");
         var offered = preview.Items("figures").Select(figure => figure.Text("id")).ToList();

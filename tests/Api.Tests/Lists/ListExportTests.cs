@@ -9,7 +9,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Lists;
 
-/// <summary>Every list as a workbook, over HTTP and from its page.</summary>
+/// <summary>Exports lists as workbooks, over the API and from their pages.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class ListExportTests(AHost host)
 {

@@ -16,7 +16,7 @@ public sealed class HostileServerTests
     private static readonly string[] Plain = ["> 220 mail.example ESMTP", "<", "> 250 mail.example"];
 
     [Fact]
-    public async Task Replies_slipped_in_before_the_handshake_do_not_pass_for_protected_ones()
+    public async Task Replies_injected_before_the_TLS_handshake_are_not_trusted()
     {
         var result = await SendAsync(
             SmtpSecurity.StartTls,
@@ -61,7 +61,7 @@ public sealed class HostileServerTests
     }
 
     [Fact]
-    public async Task A_server_that_refuses_the_sender_refuses_everybody()
+    public async Task A_refused_sender_is_a_permanent_failure()
     {
         var result = await SendAsync(SmtpSecurity.None, [.. Plain, "<", "> 550 not from here", "<", "> 250 ok"]);
         (result.Verdict, result.Stage, result.Code, result.Text).ShouldBe(

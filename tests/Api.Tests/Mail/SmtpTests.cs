@@ -242,7 +242,7 @@ public sealed class SmtpTests
     }
 
     [Fact]
-    public async Task Without_a_mail_server_every_mail_stays_in_the_outbox()
+    public async Task Without_a_mail_server_an_email_is_left_for_a_retry()
     {
         var transport = Transport([]);
         transport.IsConfigured.ShouldBeFalse();

@@ -271,7 +271,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         {
             (await RunAsync("restore", backup, target.Argument)).ShouldSay(0, "everything agrees");
             await using var restored = await RestartAsync(target);
-            // whoever was signed in still is
+            // existing sessions are still valid
             var officials = new Officials(restored.Http, new(tokens));
             (await HistoryAsync(officials, user, @case)).ShouldBe(before);
             await ShouldAcceptWorkAsync(officials, user, @case);

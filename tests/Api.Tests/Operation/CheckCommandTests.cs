@@ -149,7 +149,7 @@ public sealed class CheckCommandTests : IDisposable
         Should.Throw<ConfigurationFaultException>(() => CommandLine.Read(["check", ".", "--strcit"]));
 
     [Fact]
-    public void Every_value_is_found_on_its_line_whatever_the_encoding_and_the_line_ends_are()
+    public void Values_are_found_on_their_lines_in_UTF_8_and_UTF_16_with_either_line_ending()
     {
         var random = new Random(80);
         for (var round = 0; round < 100; round++)

@@ -27,7 +27,7 @@ namespace Procedures.Api.Tests.Operation;
 public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : IClassFixture<ConnectedHost>
 {
     [Fact]
-    public async Task The_commands_backup_and_verify_turn_their_checks_good()
+    public async Task Running_backup_and_verify_makes_their_checks_pass()
     {
         using var folder = new TemporaryFolder();
         string[] data = ["--data", folder.File("live")];
@@ -95,7 +95,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     [Fact]
-    public void Every_key_that_the_code_or_the_manual_names_is_known()
+    public void Keys_of_our_sections_in_the_code_and_the_settings_page_are_known()
     {
         var sections = string.Join('|', KnownSettings.All.Select(key => key.Split(':')[0]).Distinct());
         var files = Directory
@@ -245,7 +245,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     [Fact]
-    public async Task A_check_that_turns_bad_is_on_the_first_page_and_is_mailed_once()
+    public async Task A_check_that_starts_to_fail_is_on_the_home_page_and_is_emailed_once()
     {
         await SetAdministratorContactAsync();
         await NoteAsync(HealthStore.Backup, TimeSpan.Zero);

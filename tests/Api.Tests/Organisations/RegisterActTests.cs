@@ -207,7 +207,7 @@ public sealed class RegisterActTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_officers_edit_and_nobody_edits_their_own_record()
+    public async Task A_secretary_cannot_edit_a_member_and_an_officer_cannot_edit_their_own_record()
     {
         var secretary = await host.AsAsync(host.Secretary);
         var person = (await secretary.GetAsync("/api/members").JsonAsync()).Items()[0].GetProperty("id").GetInt32();

@@ -19,7 +19,7 @@ public sealed class OwnPostTests(AHost host)
         };
 
     [Fact]
-    public async Task A_new_post_appears_in_the_designer_and_can_be_given_only_at_its_own_level()
+    public async Task A_new_committee_post_appears_in_the_designer_and_cannot_be_given_in_a_cell()
     {
         var administrator = await host.AdministratorAsync();
         var post = await administrator

@@ -18,7 +18,7 @@ public sealed class AddressesTests
         Addresses.Local(requested).ShouldBe(expected);
 
     [Fact]
-    public void Search_terms_are_encrypted_and_only_this_host_can_decrypt_them()
+    public void Search_terms_are_encrypted_and_cannot_be_decrypted_with_another_key()
     {
         var protector = new SearchProtector(new EphemeralDataProtectionProvider());
         var seal = protector.Seal("  Nguyễn Văn Mẫu ")!;

@@ -6,7 +6,10 @@ using Procedures.Api.Tests.Secrecy;
 
 namespace Procedures.Api.Tests.Portal;
 
-/// <summary>Follows the links of the demo, and sends every form twice. It finds a page that acts without a redirect and does not say so.</summary>
+/// <summary>
+/// Follows the demo's links, and submits the forms of one page of each kind twice. It detects a form that acts again
+/// when it is resent.
+/// </summary>
 [Trait("part", "ways")]
 public sealed partial class EveryFormTwiceTests(AHost host) : IClassFixture<AHost>
 {

@@ -60,7 +60,7 @@ public sealed class FirstPageTests(AHost host)
     }
 
     [Fact]
-    public async Task The_menu_at_the_side_has_eight_lines_at_most_for_every_post_and_the_pages_of_a_phone()
+    public async Task For_each_kind_of_demo_user_the_side_menu_has_at_most_eight_entries_and_the_same_links_as_on_a_phone()
     {
         var accounts = (await host.Anonymous.GetAsync("/api/demo/accounts").JsonAsync()).Items();
         var users = accounts.Select(account => account.Text("userName")).DistinctBy(KindOf).ToArray();

@@ -69,7 +69,7 @@ public sealed class OldPageTests(AHost host)
     }
 
     [Fact]
-    public void Every_form_is_guarded_against_repeats_unless_it_signs_in_or_only_reads()
+    public void Portal_forms_are_guarded_against_repeats_apart_from_the_listed_exceptions()
     {
         string[] signingIn =
         [

@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Portal;
 public sealed class PostedFormTests
 {
     [Fact]
-    public void A_post_becomes_the_same_data_as_json_would_bring()
+    public void A_posted_form_gives_the_same_data_as_JSON()
     {
         var data = PostedForm.Read(
             [
@@ -78,7 +78,7 @@ public sealed class PostedFormTests
     [InlineData("05012026")]
     [InlineData("5.1.2026")]
     [InlineData("2026-01-05")]
-    public void A_date_is_parsed_in_all_usual_formats(string typed) =>
+    public void A_date_is_parsed_in_five_common_formats(string typed) =>
         PostedForm.ParseDate(typed).ShouldBe(new DateOnly(2026, 1, 5));
 
     [Theory]

@@ -145,7 +145,7 @@ public sealed partial class TypedWorkTests(AHost host)
     }
 
     [Fact]
-    public async Task A_form_with_errors_is_answered_by_a_redirect_and_keeps_everything()
+    public async Task A_form_with_errors_redirects_keeps_the_input_and_lists_the_errors_in_page_order()
     {
         var (browser, item) = await IntakeAsync();
         var back = await RedirectAsync(

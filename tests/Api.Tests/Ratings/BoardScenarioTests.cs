@@ -41,7 +41,7 @@ public sealed class BoardScenarioTests
         await rating.PrepareAsync(waiting.Id);
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.ReportAsync(voted.Id);
-        // a small cell is decided but for its own grade
+        // everything in one small cell is decided, except the cell's own grade
         foreach (var member in TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell))
             await rating.ReportAsync(member.Id);
         await rating.Forms.AdvanceToAsync(rating.Of(DemoProvince.OneAccountCell), "decision-vote");

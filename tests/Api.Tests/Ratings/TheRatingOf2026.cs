@@ -13,17 +13,18 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Ratings;
 
 /// <summary>
-/// The rating of 2026 as the shipped procedures run it in the demo province: launched on 2 November, the cells meet by 1 December, members are decided by the 11th, cells by the 17th.
+/// Launches the shipped 2026 rating campaign in the demo province on 2 November, and processes its cases. Cells meet by
+/// 1 December. Decisions on members are due by the 11th, and on cells by the 17th.
 /// </summary>
 internal sealed class TheRatingOf2026
 {
     public const string Outside = "ngoài hệ thống chính trị",
         Officers = "cán bộ, công chức, viên chức";
 
-    /// <summary>24 official members and a probationer.</summary>
+    /// <summary>24 full members and a probationary member.</summary>
     public static readonly OrganisationId CellOf25 = new(30);
 
-    /// <summary>12 official members and a probationer.</summary>
+    /// <summary>12 full members and a probationary member.</summary>
     public static readonly OrganisationId CellOf13 = new(21);
 
     private readonly TimersHost host;
@@ -82,7 +83,7 @@ internal sealed class TheRatingOf2026
     /// <summary>The title of a member's case in lists.</summary>
     public static string CaseTitleOf(MemberRecord member) => $"{member.Name}, năm 2026";
 
-    /// <summary>The members of a cell, the official ones first.</summary>
+    /// <summary>The members of a cell, in the order of the demo's seed data.</summary>
     public static MemberRecord[] MembersOf(OrganisationId cell) =>
         [.. TimersHost.Demo.Members().Select(row => row.Record).Where(record => record.Cell == cell)];
 
@@ -165,6 +166,7 @@ internal sealed class TheRatingOf2026
             ),
         ];
         seats.Length.ShouldBe(9);
+        // the people are the chair, the minute taker, the stand-in, the second person and the teller
         sheet.TypeMeeting(
             on,
             seats.Length,
@@ -184,7 +186,7 @@ internal sealed class TheRatingOf2026
         return (found.GetProperty("grade").GetString()!, found.GetProperty("how").GetString()!);
     }
 
-    /// <summary>The first official members of these cells are their committees.</summary>
+    /// <summary>Makes the first full members of each of these cells its committee.</summary>
     public static RegisterSeed WithCommittees(RegisterSeed seed, params OrganisationId[] cells) =>
         seed with
         {

@@ -7,7 +7,9 @@ namespace Procedures.Api.Tests.Readme;
 /// <summary>docs/reference/security-checklist.md leaves out no requirement, and names only tests that exist.</summary>
 public sealed partial class SecurityChecklistTests
 {
-    /// <summary>For each section of ASVS 5.0.0 that the page goes through: its requirements of levels 1 and 2 are the first so many.</summary>
+    /// <summary>
+    /// Each section of ASVS 5.0.0 that the page covers, with its number of requirements at levels 1 and 2.
+    /// </summary>
     private const string Sections =
         "5.1:1 5.2:3 5.3:2 5.4:3 6.1:3 6.2:12 6.3:4 6.4:4 6.5:5 6.6:3 6.8:4 7.1:3 7.2:4 7.3:2 7.4:5 7.5:2 7.6:2 "
         + "8.1:2 8.2:3 8.3:1 8.4:1 16.1:1 16.2:5 16.3:4 16.4:3 16.5:3";

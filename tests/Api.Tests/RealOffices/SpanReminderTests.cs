@@ -52,7 +52,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
     }
 
     [Fact]
-    public async Task A_statutory_limit_that_ends_before_the_deadline_of_the_step_binds_everywhere()
+    public async Task An_earlier_statutory_limit_is_shown_in_lists_the_task_the_email_and_the_calendar()
     {
         await office.BeginAsync();
         var walker = NewWalker();

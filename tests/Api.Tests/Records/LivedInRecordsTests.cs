@@ -55,7 +55,7 @@ public sealed class LivedInRecordsTests(LivedInHost host)
         signer.Person.ShouldNotBe(substitute.Person);
     }
 
-    /// <summary>Finds the next kind of step whose form cannot be read again, or shown again.</summary>
+    /// <summary>Detects a kind of step whose stored form cannot be read or shown again.</summary>
     [Fact]
     public async Task Every_step_that_is_offered_for_correction_or_reopening_has_a_working_preview()
     {
@@ -95,8 +95,8 @@ public sealed class LivedInRecordsTests(LivedInHost host)
     }
 
     /// <summary>
-    /// Its author changes each field that "Sửa" offers. The form may find the new value wrong, as the step itself would.
-    /// Otherwise there is a way to put it right, and for a name or a text that way is a correction.
+    /// The author changes the fields that "Sửa" (Edit) offers, except lists. Unless validation refuses the new value,
+    /// there must be a way to apply it.
     /// </summary>
     [Theory]
     [InlineData("admission")]
@@ -104,7 +104,7 @@ public sealed class LivedInRecordsTests(LivedInHost host)
     [InlineData("member-rating")]
     [InlineData("member-discipline")]
     [InlineData("cell-meeting")]
-    public async Task Every_field_that_is_offered_for_correction_is_accepted(string procedure)
+    public async Task No_field_that_the_demo_cases_offer_for_correction_leads_to_a_dead_end(string procedure)
     {
         var offered = new OfferedFields(host);
 

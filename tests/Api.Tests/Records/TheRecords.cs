@@ -42,7 +42,7 @@ internal static class TheRecords
     public static async Task<JsonElement> MemberAsync(this AHost host, int id) =>
         (await host.GetAsync(Province, $"/api/members/{id}")).GetProperty("member");
 
-    /// <summary>Official members without a post and without a case.</summary>
+    /// <summary>Full members without a post and without a case.</summary>
     public static async Task<int[]> PlainMembersAsync(this AHost host, int cell)
     {
         var plain = new List<int>();

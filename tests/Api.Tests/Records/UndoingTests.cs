@@ -30,7 +30,7 @@ public abstract class UndoingTests(AHost host)
     }
 
     [Fact]
-    public async Task Once_others_have_acted_only_the_officer_withdraws_it_and_says_why()
+    public async Task Once_others_have_acted_the_opener_cannot_discard_a_case_but_an_officer_can_with_a_reason()
     {
         var (_, _, item) = await host.AdmissionAtAsync("cell-resolution");
         var address = $"/api/cases/{item.GetProperty("case").Text("id")}/discard";

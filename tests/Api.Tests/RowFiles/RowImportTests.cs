@@ -70,7 +70,7 @@ public sealed class RowImportTests
     [InlineData("Người chấm", "lê hạ", "member", "2")]
     [InlineData("Người chấm", "le ha", "member", "le ha")]
     [InlineData("Người chấm", "2", "member", "2?")]
-    public async Task A_cell_is_read_as_people_type_it_and_is_never_guessed(
+    public async Task Common_spellings_in_a_cell_are_read_and_ambiguous_values_stay_unresolved(
         string title,
         string cell,
         string column,

@@ -40,7 +40,7 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
     }
 
     [Fact]
-    public async Task The_warm_up_prepares_every_page_and_logs_no_read()
+    public async Task The_warm_up_logs_no_message_and_records_no_read()
     {
         var log = new RecordingLogger();
         using var loggers = new LoggerFactory([log]);

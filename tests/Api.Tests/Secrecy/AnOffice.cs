@@ -83,14 +83,16 @@ internal sealed class AnOffice : IAsyncDisposable
     /// <summary>The number of a request that a second person has approved.</summary>
     public string Request { get; private set; } = "";
 
-    /// <summary>From now on only the administrator walks, and every act on a person is aimed at this one.</summary>
+    /// <summary>From now on only the administrator sends requests, and actions on a person target this one.</summary>
     public void AimAdministratorAt(int insider)
     {
         Outsiders = [Outsiders.Single(outsider => outsider.UserName == Host.UserWith(Roles.Administrator))];
         Somebody = insider;
     }
 
-    /// <summary>From now on only the people who did the secret work walk, with accounts that nobody has confirmed.</summary>
+    /// <summary>
+    /// From now on only the people who did the restricted work send requests, with unconfirmed accounts.
+    /// </summary>
     public async Task LockInsidersAsync()
     {
         var accounts = Host.Factory.Services.GetRequiredService<AccountStore>();

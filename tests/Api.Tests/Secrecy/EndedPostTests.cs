@@ -13,7 +13,7 @@ public sealed class EndedPostTests(PostgresServer postgres)
     }
 
     [Fact]
-    public async Task Ending_a_post_removes_access_on_every_host_at_once()
+    public async Task Ending_a_post_removes_access_on_both_hosts_at_once()
     {
         var database = await postgres.NewDatabaseAsync();
         await using var first = new HostOn(database);

@@ -94,7 +94,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
     }
 
     [Fact]
-    public async Task A_secretary_reads_the_entries_about_their_own_committee_and_every_publication()
+    public async Task A_secretary_reads_audit_entries_about_their_own_committee_and_about_publications()
     {
         await TakeOwnHostAsync();
         await OpenCaseAsync();

@@ -47,7 +47,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
 
     /// <summary>These two may read and do the most, so a leak most likely shows to them.</summary>
     [Fact]
-    public async Task Every_page_and_every_route_answers_the_cells_secretary_and_an_administrator_as_if_there_were_no_secret_case()
+    public async Task Compared_routes_answer_the_cell_secretary_and_an_administrator_the_same_with_and_without_a_restricted_case()
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase: true);
         string[] walkers = [offices.With.Host.Secretary, offices.With.Host.UserWith(Roles.Administrator)];
@@ -58,7 +58,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
     }
 
     [Fact, Trait("part", "secrecy")]
-    public async Task Every_page_and_every_route_answers_an_outsider_and_an_administrator_as_if_there_were_no_secret_case()
+    public async Task Compared_routes_answer_outsiders_and_an_administrator_the_same_with_and_without_a_restricted_case()
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase: true);
         var (comparison, calls) = await WalkAsync(offices);
@@ -66,7 +66,9 @@ public sealed class OutsiderTests(ITestOutputHelper output)
     }
 
     [Theory, InlineData(true), InlineData(false), Trait("part", "secrecy")]
-    public async Task An_unconfirmed_account_is_answered_the_same_inside_and_outside_of_a_circle(bool wholeCase)
+    public async Task An_unconfirmed_account_gets_the_same_responses_with_and_without_access_to_a_restricted_case(
+        bool wholeCase
+    )
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase);
         await offices.With.LockInsidersAsync();
@@ -84,7 +86,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
     }
 
     [Fact, Trait("part", "secrecy")]
-    public async Task Every_page_and_every_route_answers_an_outsider_as_if_there_were_no_plan_and_no_appointment()
+    public async Task Compared_routes_answer_an_outsider_the_same_with_and_without_a_plan_and_an_appointment()
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase: true, personnel: true);
 

@@ -117,7 +117,7 @@ internal sealed partial class RouteCatalogue
         "/api/work-items/{id}/national/word",
         "/signing/drafts/{id}/signed",
         "/api/signing/drafts/{id}/signed",
-        // no case has a circle of its own
+        // no case has its own list of people with access
         "/api/cases/{id}/circle",
         "/cases/{id}/circle",
         // the procedure has no start date; Studio's page redirects, and its other routes need Studio's own requests

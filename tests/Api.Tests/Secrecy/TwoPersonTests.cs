@@ -23,7 +23,7 @@ public sealed class PostgresTwoPersonTests(PostgresServer server) : TwoPersonTes
     protected override AHost Host { get; } = new APostgresHost(server);
 }
 
-/// <summary>Every way into a secret needs two people.</summary>
+/// <summary>Changes that would give access to restricted cases are refused or need a second person.</summary>
 public abstract class TwoPersonTests : IAsyncLifetime
 {
     private const string Head = "chunhiem.trungtam";

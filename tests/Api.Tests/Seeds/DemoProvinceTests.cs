@@ -46,7 +46,7 @@ public class DemoProvinceTests
     }
 
     [Fact]
-    public void The_generated_members_are_the_same_on_every_run()
+    public void Generating_the_members_twice_gives_the_same_members()
     {
         DemoProvince.Small().Members().ShouldBe(Small.Members());
         var full = DemoProvince.Full();

@@ -111,7 +111,7 @@ public abstract class LivedInTests(AHost host)
     );
 
     [Fact]
-    public async Task Every_demo_case_waits_at_its_planned_step_and_passes_verification()
+    public async Task Each_demo_admission_is_at_its_planned_step_and_the_database_passes_verification()
     {
         var cases = (await CasesAsync("&procedure=admission"))
             .Concat(await CasesAsync("&procedure=recognition"))

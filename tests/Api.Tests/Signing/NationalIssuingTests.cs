@@ -233,7 +233,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     }
 
     [Fact]
-    public async Task A_need_to_know_paper_stays_here_with_a_typed_number()
+    public async Task A_restricted_paper_is_issued_locally_with_a_typed_number()
     {
         var paper = await host.NoticeAsync(@class: "C");
         var form = new

@@ -7,7 +7,10 @@ using static Procedures.Api.Tests.Signing.TheOffice;
 
 namespace Procedures.Api.Tests.Signing;
 
-/// <summary>With signing on, a paper gets its number only with the text that its signer has approved.</summary>
+/// <summary>
+/// With signing on, the signer must approve a paper's text before it gets a number. Restricted papers, and papers that
+/// the signer issues, need no approval.
+/// </summary>
 public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
 {
     public async ValueTask InitializeAsync() => await host.SwitchSigningAsync(on: true);
@@ -112,7 +115,7 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
         await CompleteAsync(await host.NoticeAsync(role: "committee-secretary"), user: Signer).JsonAsync();
 
     [Fact]
-    public async Task A_restricted_paper_is_not_sent_to_its_signer_and_is_issued_as_before()
+    public async Task A_restricted_paper_cannot_be_sent_to_its_signer_and_is_issued_without_approval()
     {
         var paper = await host.NoticeAsync(@class: "C");
 
@@ -152,7 +155,9 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
     private async Task<JsonElement> ApprovalAsync(APaper paper) =>
         (await host.ToIssueAsync(paper)).Single().GetProperty("approval");
 
-    /// <summary>On the step's own route, with another date than the draft had.</summary>
+    /// <summary>
+    /// Completes the task directly. The date differs from the draft's, which must not invalidate an approval.
+    /// </summary>
     private Task<HttpResponseMessage> CompleteAsync(APaper paper, string text = "Họp lúc 8 giờ", string user = Clerk) =>
         host.TryAsync(
             user,

@@ -319,7 +319,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var discipline = await Prepare.AdvanceToAsync(opened.Case, "decision-vote");
         var sitting = await SittingAsync(votes);
         var agenda = $"/api/cases/{sitting.Case}/agenda";
-        // E issues the decision and so comes into the circle. The clerk above never does.
+        // E issues the decision and so gets access. The clerk of the level above does not.
         var outsider = Prepare.Holder(Roles.Clerk, SceneTree.Province).Value;
         var seenBefore = await SeenByClerkAsync();
 

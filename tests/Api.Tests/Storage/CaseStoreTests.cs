@@ -267,7 +267,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Somebody_of_the_same_name_and_birthday_in_another_cell_is_asked_about()
+    public async Task A_namesake_with_the_same_birth_date_in_another_cell_needs_confirmation()
     {
         var known = new MemberRecord(
             new PersonId(850_000),
@@ -593,7 +593,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task A_day_is_sealed_once_and_each_seal_is_bound_to_the_one_before()
+    public async Task A_date_gets_one_anchor_which_is_chained_to_the_previous_one()
     {
         var anchors = store.Get<AnchorStore>();
         var @case = await store.AcceptedAsync();
@@ -894,7 +894,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task A_secret_step_does_not_exist_for_those_outside_its_circle()
+    public async Task A_restricted_step_is_hidden_from_people_without_access()
     {
         var @case = await store.AcceptedAsync();
         var administrator = store.ScopeOf(As(Roles.Administrator, DemoProvince.Province));
@@ -925,7 +925,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task The_circle_keeps_seeing_a_secret_step_that_is_done()
+    public async Task People_with_access_still_see_a_completed_restricted_step()
     {
         var @case = await store.CompleteAsync(
             await store.AcceptedAsync(),
@@ -1173,7 +1173,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Statistics_are_updated_for_every_table_that_has_grown()
+    public async Task Statistics_are_updated_for_tables_that_have_grown_large()
     {
         const int Many = 3_000;
         await store.Store.ImportAsync(

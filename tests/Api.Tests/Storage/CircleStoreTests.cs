@@ -122,7 +122,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Every_successful_read_is_in_the_access_log()
+    public async Task Three_successful_reads_are_in_the_access_log_and_a_refused_one_is_not()
     {
         var @case = await CaseUnderReviewAsync();
         for (var look = 0; look < 3; look++)
@@ -134,7 +134,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task A_closed_restricted_case_stays_visible_only_to_the_inspection_commission()
+    public async Task A_closed_restricted_case_stays_visible_to_its_inspection_head_but_not_to_other_officials()
     {
         var @case = await store.CompleteAsync(await CaseUnderReviewAsync(), "look", "done", Inspector);
         @case = await store.CompleteAsync(@case, "note", "done", Officer);

@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Storage;
 public abstract class CompanionTests(StoreUnderTest store)
 {
     [Fact]
-    public async Task All_are_written_and_one_that_is_refused_leaves_the_others_alone()
+    public async Task A_refused_companion_does_not_stop_the_other_cases_from_being_written()
     {
         var first = await store.OpenAsync();
         var refused = await store.OpenAsync();

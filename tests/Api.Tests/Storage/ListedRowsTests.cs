@@ -46,7 +46,7 @@ public abstract class ListedRowsTests(StoreUnderTest store, string idType, strin
             .Select(n => (object?[])[n, .. values.Select(some => some[random.Next(some.Length)])])
             .ToArray();
 
-        // twice, for a statement keeps what it was given last
+        // write twice, because a statement keeps its last parameter values
         foreach (var given in new[] { rows.Reverse(), rows })
             await store.Store.WriteAsync([
                 new Statement($"delete from {table}").With(),

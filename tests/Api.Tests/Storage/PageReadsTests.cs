@@ -31,7 +31,7 @@ public abstract class PageReadsTests(AHost host)
     [InlineData("write")]
     [InlineData("step")]
     [InlineData("lock")]
-    public async Task After_a_write_or_a_lock_a_page_reads_everything_anew(string act)
+    public async Task After_a_write_or_a_lock_a_page_stops_caching_its_reads(string act)
     {
         await PageReads.RunAsync(async () =>
         {

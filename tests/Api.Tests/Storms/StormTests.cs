@@ -17,7 +17,7 @@ public sealed class StormTests(PostgresServer postgres)
         [.. new DirectoryInfo(KeptFolder).GetFiles("*.moves").Select(file => file.Name)];
 
     [Fact]
-    public async Task A_short_storm_sends_every_writing_route_and_finds_nothing()
+    public async Task A_short_storm_calls_each_writing_route_that_is_not_exempt_and_finds_no_fault()
     {
         await using var office = await OpenAsync(seed: 1, onPostgres: false);
         var desk = await Desk.OfAsync(office);

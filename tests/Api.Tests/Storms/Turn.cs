@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>What one act works with: the desk, its own dice, and the case that it is about.</summary>
+/// <summary>The context of one action in a storm: the request sender, a random generator and the case.</summary>
 internal sealed class Turn(Desk desk, Dice dice, CaseId? about = null)
 {
     public const string Reason = "Theo ý kiến của cấp ủy";

@@ -263,7 +263,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task In_a_restricted_case_a_question_stays_in_the_circle_and_ends_with_the_access()
+    public async Task A_question_in_a_restricted_case_is_limited_to_people_who_still_have_access()
     {
         // the cell's secretary examines and sees only that step; the inspector knows the case for an hour after sending it
         var workflow = RestrictedProcedure

@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.Timers;
 public sealed class DailyAnchorTests
 {
     [Fact]
-    public async Task Every_day_is_sealed_in_the_night_after_it_and_missed_nights_with_the_next()
+    public async Task An_anchor_is_written_once_from_one_in_the_morning_and_one_anchor_covers_missed_nights()
     {
         await using var host = await TimersHost.StartAsync("2026-01-05T08:00");
         await host.MoveToAsync("2026-01-05T09:00");

@@ -73,7 +73,7 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task A_feed_has_nothing_need_to_know_and_ends_with_the_sessions_of_its_account()
+    public async Task A_calendar_feed_omits_restricted_work_and_ends_with_the_sessions_of_its_account()
     {
         await using var host = await StartAsync();
         var ordinary = await host.OpenCeremonyAsync(ReceivedOn);

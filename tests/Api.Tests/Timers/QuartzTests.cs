@@ -69,7 +69,7 @@ public class QuartzTests
 public class QuartzClusterTests(PostgresServer postgres)
 {
     [Fact]
-    public async Task Two_hosts_on_one_PostgreSQL_share_the_work_and_do_everything_once()
+    public async Task Two_hosts_on_one_PostgreSQL_open_cases_and_send_emails_once()
     {
         await using var server = await SmtpPeer.StartAsync();
         var database = await postgres.NewDatabaseAsync();

@@ -68,7 +68,7 @@ internal static class SeededRecords
             );
     }
 
-    /// <summary>Official members of a cell without a post.</summary>
+    /// <summary>Full members of a cell without a post.</summary>
     public static MemberRecord[] Members(OrganisationId cell, int count) =>
         [
             .. TimersHost

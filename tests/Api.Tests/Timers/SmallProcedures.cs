@@ -113,7 +113,7 @@ internal static class SmallProcedures
             """
         );
 
-    /// <summary>Every official member once a month, every probationer once a quarter.</summary>
+    /// <summary>Opens monthly for each full member, and quarterly for each probationary member.</summary>
     public static string ReviewsJson =>
         AboutCells(
                 Reviews,

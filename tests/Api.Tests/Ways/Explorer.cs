@@ -20,7 +20,7 @@ internal sealed class Explorer : IDisposable
     private readonly Queue<Fork> answers = [];
     private readonly HashSet<string> planned = [];
 
-    /// <summary>Something else to do at a remembered moment.</summary>
+    /// <summary>An alternative action to try from a saved state.</summary>
     private sealed record Fork(WalkedOffice.Moment From, string Way, Work Work, Func<Task<bool>> TakeAsync);
 
     public Explorer(WalkedOffice office, ShippedProcedure shipped, WalkLog log)

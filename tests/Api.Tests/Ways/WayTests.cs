@@ -2,7 +2,9 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ways;
 
-/// <summary>Every shipped procedure works through its pages. See "The walker" in docs/developers/testing.md.</summary>
+/// <summary>
+/// Processes the shipped procedures through their pages. See "The walker" in docs/developers/testing.md.
+/// </summary>
 [StartsFirst]
 [Trait("speed", "slow")]
 public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>

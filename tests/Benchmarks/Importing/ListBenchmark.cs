@@ -8,7 +8,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Benchmarks.Importing;
 
-/// <summary>A province's list of members as a file: how long it takes to write and to read, and what the process grows by meanwhile.</summary>
+/// <summary>Measures the time and the memory growth of writing and reading a province's list of members.</summary>
 internal static class ListBenchmark
 {
     private const int Communes = 139,
@@ -47,7 +47,7 @@ internal static class ListBenchmark
         }
     }
 
-    /// <summary>What is read out of a file, a line for each: to see how it is understood.</summary>
+    /// <summary>Prints what is read from a file, to show how it was interpreted.</summary>
     public static void Print(string path)
     {
         var context = new ReadContext(

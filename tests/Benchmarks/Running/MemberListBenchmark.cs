@@ -4,7 +4,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Benchmarks.Running;
 
-/// <summary>The members of a whole province as a workbook, from the published build: from the request to the last byte of the file, and what the program grows by meanwhile.</summary>
+/// <summary>
+/// Measures the time and the memory growth of exporting all members to Excel, in the published build.
+/// </summary>
 internal static class MemberListBenchmark
 {
     private const int Rounds = 5;
@@ -18,7 +20,7 @@ internal static class MemberListBenchmark
         using var officer = await program.ClientAsync(
             Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName
         );
-        // a commune's list first: what the program needs for any workbook is not counted
+        // warm up with a smaller list, so that the one-time cost of the first export is not measured
         await ExportAsync(
             Host.Province.Organisations.First(unit =>
                 unit.Types[0].Value == OrganisationTypes.GrassrootsCommittee

@@ -34,7 +34,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
     }
 
     [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
-    public async Task Every_page_is_accessible_and_fits(int width)
+    public async Task The_listed_pages_are_accessible_and_fit(int width)
     {
         var official = await Official.CreateAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;

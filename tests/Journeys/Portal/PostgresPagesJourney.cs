@@ -44,7 +44,7 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
         "/rules/rule/vote.cell.admit",
         "/designer"
     )]
-    public async Task Every_page_opens_on_PostgreSQL(string userName, params string[] pages)
+    public async Task The_listed_pages_open_on_PostgreSQL(string userName, params string[] pages)
     {
         var page = (await (await Official.CreateAsync(browser, demo.Url, 1280)).SignInAsync(userName)).Page;
         foreach (var address in pages)

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>Nothing that somebody types is lost, and nobody else finds it.</summary>
+/// <summary>Typed text survives expired sessions and lost connections, and is hidden from the next user.</summary>
 [Trait("needs", "browser")]
 [Collection<WithShortInboxes>]
 public sealed partial class TypingJourney(Browser browser, DemoApp app)

@@ -13,7 +13,11 @@ namespace Procedures.Workflows.Tests.Checks;
 /// <summary>tests/Examples/checks: one file for each check, read by the designer's tests too.</summary>
 internal static class CheckExamples
 {
-    /// <summary>The shipped rules, those of a small rating and the competence table, on a date before the reform of 26-7-2026, in a tree whose grassroots committee has no head of the organisation board.</summary>
+    /// <summary>
+    /// The shipped rules and competence table, plus the test rules of <see cref="SampleGrades"/>. The date is before 26
+    /// July 2026, when communes become the grassroots committees. The grassroots committee has no head of the
+    /// organisation board. The template "torn" is malformed on purpose.
+    /// </summary>
     public static readonly CheckFacts Facts = new(
         SampleGrades.Book,
         Shipped.Tables.Competence,

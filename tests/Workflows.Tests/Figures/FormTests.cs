@@ -14,7 +14,7 @@ public sealed class FormTests
         Second = FigurePeriod.HalfYear(2026, 2);
 
     [Fact]
-    public void The_members_add_up_for_every_organisation()
+    public void Member_movements_add_up_for_the_province_and_both_communes()
     {
         var report = new AReport()
             .Members(6, 5)

@@ -14,7 +14,7 @@ public sealed class RegisterFiguresTests
         Small = new(6),
         Enough = new(12);
 
-    /// <summary>A cell of four official members and somebody whose admission was decided in December, and one of five.</summary>
+    /// <summary>A cell of four full members and somebody whose admission was decided in December, and one of five.</summary>
     private static RegisterFigures Register()
     {
         var people = Enumerable

@@ -107,7 +107,7 @@ public sealed partial class FileSchemaTests
     }
 
     [Fact]
-    public void The_format_has_every_property_that_a_reader_asks_for()
+    public void The_format_has_the_properties_that_readers_ask_for_apart_from_the_listed_exceptions()
     {
         // three lists of a campaign share a reader, and each uses only some of what it reads
         var unused = new Regex(@"\.(excluded|results|structure)\[\d+\]\.(of|most|people)$");

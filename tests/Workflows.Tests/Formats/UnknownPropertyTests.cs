@@ -57,7 +57,7 @@ public sealed class UnknownPropertyTests
         In("""{ "id": "a", "type": "Procedures.Task", "quorum": "quorum.cell" }""").ShouldBe(["a quorum"]);
 
     [Fact]
-    public void A_swap_of_two_letters_is_found_at_every_depth()
+    public void Two_swapped_letters_are_reported_in_a_random_sample_of_properties()
     {
         var random = new Random(80);
         var document = WorkflowDocument.Parse(Drawing("every-kind"));

@@ -57,7 +57,7 @@ public class CompetenceTableTests
     [InlineData(8)]
     [InlineData(9)] // the delegation ended with the old rule
     [InlineData(10)]
-    public void Case_d_from_26_7_2026_the_standing_committee_of_the_commune_decides_for_every_cell(int cell)
+    public void Case_d_from_26_7_2026_the_standing_committee_of_the_commune_decides_for_four_kinds_of_cell(int cell)
     {
         var found = table.For("admission", Id(cell), AfterReform, tree);
         (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe(

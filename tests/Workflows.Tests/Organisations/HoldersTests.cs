@@ -48,7 +48,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void The_person_concerned_never_gets_the_work_of_their_own_case()
+    public void The_deputy_gets_the_task_if_the_secretary_or_the_substitute_is_the_subject()
     {
         var holders = Directory().Holders(Roles.CellSecretary, Id(6), Day, new HashSet<PersonId> { Person(101) });
         holders.ShouldBe([new Holder(Person(102), "Đảng viên 102", Roles.CellDeputy, Id(6), "deputy", Person(101))]);
@@ -92,7 +92,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void An_inspection_task_never_goes_to_an_organisation_officer()
+    public void An_inspection_task_without_an_inspector_goes_to_the_secretary_or_the_administrator()
     {
         foreach (var role in new[] { Roles.InspectionHead, Roles.InspectionOfficer })
         {
@@ -108,7 +108,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void A_task_has_an_assignee_for_every_role_organisation_and_absence()
+    public void Every_role_in_every_organisation_has_an_assignee_even_when_everybody_is_absent()
     {
         var concerned = new HashSet<PersonId> { Person(101), Person(106), Person(111) };
         var everybodyAway = Directory(

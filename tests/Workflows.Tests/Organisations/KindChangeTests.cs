@@ -38,7 +38,7 @@ public sealed class KindChangeTests
     }
 
     [Fact]
-    public void A_corrected_or_first_kind_applies_to_all_dates()
+    public void A_corrected_or_first_kind_also_applies_to_earlier_dates()
     {
         Edit(Army, OrganisationKinds.Police, null)
             .Organisations.Single()

@@ -201,7 +201,7 @@ public class MemberHistoryTests
         );
 
     [Fact]
-    public void Only_entering_and_leaving_change_the_headcount()
+    public void Admission_and_striking_off_change_the_headcount_but_a_decision_and_recognition_do_not()
     {
         new BecameProbationary(new(2026, 3, 26), new(2027, 3, 26), Id(6)).Headcount.ShouldBe(1);
         new StruckOffProbationary(new(2026, 3, 26), "8").Headcount.ShouldBe(-1);

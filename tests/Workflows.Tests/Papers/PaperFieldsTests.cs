@@ -3,7 +3,7 @@ using Procedures.Papers;
 
 namespace Procedures.Workflows.Tests.Papers;
 
-/// <summary>The list from which the fields of a template are chosen.</summary>
+/// <summary>The merge fields that the template editor offers. A <c>TemplatePlace</c> is a placeholder.</summary>
 public sealed class PaperFieldsTests
 {
     public static TheoryData<string> Procedures() =>
@@ -31,9 +31,9 @@ public sealed class PaperFieldsTests
         }
     }
 
-    /// <summary>An office can pick every field that the shipped templates use.</summary>
+    /// <summary>Fields inside loops are not checked here.</summary>
     [Theory, MemberData(nameof(Procedures))]
-    public void Every_field_that_a_shipped_template_uses_is_offered(string procedure)
+    public void Fields_that_shipped_templates_use_outside_loops_are_offered(string procedure)
     {
         var definition = Scenarios.Shipped.Definitions.Single(shipped => shipped.Id == procedure);
         var missing =
@@ -75,7 +75,7 @@ public sealed class PaperFieldsTests
     }
 
     [Fact]
-    public void A_shared_template_offers_only_fields_that_all_its_papers_have()
+    public void A_shared_template_does_not_offer_a_field_that_one_of_its_papers_lacks()
     {
         var ofAdmission = Paper("admission", "vote-minutes");
         var ofRecognition = Paper("recognition", "vote-minutes");

@@ -43,7 +43,7 @@ public sealed class TemplateKindTests
             ]);
 
     [Fact]
-    public void A_shared_part_is_checked_with_every_paper_that_includes_it() =>
+    public void A_shared_part_is_refused_if_a_paper_that_includes_it_lacks_its_field() =>
         ErrorsOf("_head", "<p>{{open-dossier.birthDate}}</p>")
             .ShouldContain(error => error.StartsWith("html: Dòng 1: văn bản “", StringComparison.Ordinal));
 

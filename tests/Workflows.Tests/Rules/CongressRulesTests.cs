@@ -28,7 +28,7 @@ public sealed class CongressRulesTests
     public void Each_congress_deadline_falls_on_the_expected_date(string what, string id, string from, string due)
     {
         var limit = Book.At(id, Day(from)).Duration.Duration;
-        // what has to be done before a day is written as a notice of so many days
+        // a deadline before an event is stored as a notice period in days
         var counted = id.StartsWith("congress.notice", StringComparison.Ordinal)
             ? limit with
             {

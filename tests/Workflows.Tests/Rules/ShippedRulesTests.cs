@@ -171,7 +171,7 @@ public sealed class ShippedRulesTests
     }
 
     [Fact]
-    public void Every_rule_has_a_value_for_every_day_since_the_oldest_known_regulation()
+    public void Every_rule_has_a_value_for_each_date_from_25_July_2016_to_the_end_of_2028()
     {
         foreach (var id in Book.All.Select(value => value.Id).Distinct())
             for (var day = Day("25-07-2016"); day <= Day("31-12-2028"); day = day.AddDays(1))

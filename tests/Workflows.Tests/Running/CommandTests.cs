@@ -74,7 +74,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void Only_the_new_assignee_can_complete_a_reassigned_task()
+    public void The_new_assignee_can_complete_a_reassigned_task_and_the_deputy_cannot()
     {
         var @case = Of(Procedure);
         var item = @case.Item("a").Id;

@@ -5,7 +5,7 @@ namespace Procedures.Workflows.Tests.Running;
 public sealed class DisturbanceKindTests
 {
     [Fact]
-    public void Every_kind_of_waiting_thing_is_asked_about_disturbances()
+    public void Every_implementation_of_IWaiting_is_registered_for_disturbances()
     {
         var run = new Run(null, null!, null!, Actor.Clock, default);
         var kinds = typeof(Run)

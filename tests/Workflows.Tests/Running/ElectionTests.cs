@@ -9,7 +9,7 @@ using Procedures.Votes;
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>
-/// A congress and its elections as steps of a case: twenty official members, 101, 102 and 203 to 220, of whom 218, 219 and 220 are excused throughout.
+/// A congress and its elections as steps of a case: twenty full members, 101, 102 and 203 to 220, of whom 218, 219 and 220 are excused throughout.
 /// </summary>
 public sealed class ElectionTests
 {
@@ -193,7 +193,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void A_temporary_member_may_nominate_and_only_the_counting_board_confirms()
+    public void A_temporary_member_is_offered_as_nominator_and_the_counting_board_as_confirmers()
     {
         var @case = Held([203, 204, 205, 206]);
         @case.Roll =

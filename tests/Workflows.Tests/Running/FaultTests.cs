@@ -229,7 +229,7 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void Nobody_but_an_administrator_repairs_and_never_without_a_reason()
+    public void A_repair_is_refused_for_a_secretary_without_a_reason_or_with_an_unknown_step()
     {
         var @case = Refused();
         var token = @case.State.Faults.Single().Id;

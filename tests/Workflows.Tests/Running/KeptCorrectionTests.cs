@@ -6,7 +6,7 @@ using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>No act that restores an earlier state brings a wrong value back.</summary>
+/// <summary>A correction survives reopening and undoing, or the undo is refused.</summary>
 public sealed class KeptCorrectionTests
 {
     private static readonly WorkflowBuilder Procedure = new WorkflowBuilder()
@@ -35,7 +35,7 @@ public sealed class KeptCorrectionTests
     private static string? TextOf(ACase @case) => @case.State.Visits["note"].Data.GetProperty("text").GetString();
 
     [Fact]
-    public void A_correction_outlives_every_reopening_of_a_later_step()
+    public void A_correction_survives_the_reopening_of_two_later_steps()
     {
         var @case = WithMistake();
         @case.Completes("check");

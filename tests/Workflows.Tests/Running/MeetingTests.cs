@@ -6,7 +6,7 @@ using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>A cell meets: twenty official members, of whom eleven must come. It is opened on Monday 2-3-2026 and planned for Thursday 12-3.</summary>
+/// <summary>A cell meets: twenty full members, of whom eleven must come. It is opened on Monday 2-3-2026 and planned for Thursday 12-3.</summary>
 public sealed class MeetingTests
 {
     private const string Drawing = """

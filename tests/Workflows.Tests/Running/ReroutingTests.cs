@@ -208,7 +208,7 @@ public sealed class ReroutingTests
     }
 
     [Fact]
-    public void The_person_concerned_never_gets_their_own_case()
+    public void Rerouting_skips_a_substitute_or_successor_who_is_the_subject()
     {
         // the case is about 103, who stands in for the secretary; and later about the secretary's successor
         var substituteIsConcerned = Of(Procedure, absences: AwayWithSubstitute, subject: 103);

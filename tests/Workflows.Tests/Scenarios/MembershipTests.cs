@@ -35,6 +35,7 @@ public sealed class MembershipTests
         transfer.State.Outcome.ShouldBe("transferred");
     }
 
+    /// <summary>A restricted procedure with the default id, "test".</summary>
     private static Definition Restricted =>
         new AProcedure()
             .Node("start", "Elsa.Start")
@@ -107,7 +108,7 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void A_transfer_by_the_examples_of_its_forms_leads_to_another_cell_of_the_commune()
+    public void A_transfer_with_example_values_completes_and_the_old_cell_no_longer_counts_the_member()
     {
         var province = new AProvince("2027-01-11", null, "transfer");
         var transfer = province.About("transfer", Fifth);
@@ -470,6 +471,7 @@ public sealed class MembershipTests
         var refused = province.Tries(round, "decision", data: Signed("2027-02-18")).ShouldBeOfType<Refused>().Refusal;
         refused.Errors.Keys.ShouldBe(["rows[0].member"]);
         RefusalText(new Refused(refused)).ShouldBe("Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.");
+        // a reprimand delays a badge by six months, although it stays in force for twelve
         province.On("2027-06-16").Does(round, "decision", data: Signed("2027-06-16"));
     }
 }

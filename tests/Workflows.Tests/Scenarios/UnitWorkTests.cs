@@ -117,7 +117,7 @@ public sealed class UnitWorkTests
     }
 
     [Fact]
-    public void Recalling_a_resolution_notifies_only_the_cells_below()
+    public void Recalling_a_resolution_notifies_a_cell_of_the_commune_but_not_one_of_another_commune()
     {
         var province = new AProvince("2027-01-15", null, Everyday);
         var text = Opened(

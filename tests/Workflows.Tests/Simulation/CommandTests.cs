@@ -57,7 +57,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void Only_the_new_assignee_can_claim_a_reassigned_task()
+    public void The_new_assignee_can_claim_a_reassigned_task_and_the_previous_one_cannot()
     {
         var @case = Branched();
         @case.Accepts(
@@ -92,7 +92,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void The_person_concerned_never_gets_or_does_the_work()
+    public void The_subject_can_neither_complete_a_task_nor_have_it_reassigned_to_them()
     {
         var @case = Branched();
         var concerned = new Actor(@case.State.Subject.Person, "Người xin vào Đảng 001");

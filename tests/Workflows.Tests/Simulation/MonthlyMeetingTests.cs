@@ -84,7 +84,7 @@ public sealed class MonthlyMeetingTests
     }
 
     [Fact]
-    public void A_cell_that_is_its_own_grassroots_organisation_meets_like_every_other()
+    public void A_grassroots_cell_gets_a_monthly_meeting_case()
     {
         var province = Province("2026-01-05", new ScenarioScene { Kind = "grassroots-cell" });
         province.Organisations.TypeAt(SceneTree.Cell, Day("2026-01-23")).ShouldBe(OrganisationTypes.GrassrootsCell);

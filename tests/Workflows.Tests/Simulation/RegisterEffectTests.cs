@@ -7,7 +7,7 @@ using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>What a finished step changes in the register. The cell has 20 official members and 2 probationers; number 1 is its secretary, 2 the deputy. Today is 5 January 2026.</summary>
+/// <summary>What a finished step changes in the register. The cell has 20 full members and 2 probationers; number 1 is its secretary, 2 the deputy. Today is 5 January 2026.</summary>
 public sealed class RegisterEffectTests
 {
     private const string People =
@@ -180,7 +180,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void Removal_ends_posts_and_seats_in_every_organisation()
+    public void Removal_ends_both_a_post_in_the_cell_and_a_seat_in_the_committee()
     {
         const string posts =
             """{ "kind": "post-given", "role": { "value": "cell-deputy" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""";

@@ -20,7 +20,7 @@ public sealed class TypedDayTests
     ];
 
     [Fact]
-    public void Every_date_is_parsed_in_every_common_format()
+    public void Random_dates_are_parsed_in_common_formats()
     {
         var days = Gen.Choose(new DateOnly(1900, 1, 1).DayNumber, new DateOnly(2200, 12, 31).DayNumber)
             .Select(DateOnly.FromDayNumber);

@@ -249,7 +249,7 @@ public sealed class MeetingCountingTests
 
     private static IEnumerable<RollMember> Members(MeetingRoll roll) => roll.Rows.Select(row => row.Member);
 
-    /// <summary>Official members who came, then the others; probationary members came too.</summary>
+    /// <summary>Full members who came, then the others; probationary members came too.</summary>
     private static MeetingRoll Roll(
         int came,
         int excused = 0,

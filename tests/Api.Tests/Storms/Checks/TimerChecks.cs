@@ -3,7 +3,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>The day that a case shows as a limit is the day that its timer enforces, and the day that the calendar gives.</summary>
+/// <summary>
+/// Checks the deadlines and written votes of running cases against the clock and the calendar, during a storm (a seeded
+/// run of random user actions). Each message names the fault that is reported if its check fails.
+/// </summary>
 internal sealed class TimerChecks(Turn turn)
 {
     public void Run()

@@ -7,7 +7,7 @@ using Procedures.Workflows.Tests.Rules;
 
 namespace Procedures.Workflows.Tests.Votes.Elections;
 
-/// <summary>A cell on the day of its congress, with the shipped rules of that day. People are numbers; "12" is official member 12.</summary>
+/// <summary>A cell on the day of its congress, with the shipped rules of that day. People are numbers; "12" is full member 12.</summary>
 internal sealed record ACongress
 {
     public static readonly DateOnly Day = ShippedRules.Day("15-05-2027");

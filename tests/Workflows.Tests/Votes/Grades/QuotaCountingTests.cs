@@ -142,7 +142,7 @@ public sealed class QuotaCountingTests
     }
 
     [Fact]
-    public void The_order_of_the_rows_never_matters()
+    public void Shuffling_the_rows_does_not_change_the_result()
     {
         var row =
             from points in Gen.Choose(80, 84)
