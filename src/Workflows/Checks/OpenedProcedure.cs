@@ -66,7 +66,7 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
         Definition target,
         IEnumerable<string> fieldIds
     ) =>
-        FirstForm(target) is not { } form
+        target.FirstHumanStep() is not { } form
             ? []
             : fieldIds
                 .Where(field => form.Field(field) is null)
@@ -202,18 +202,4 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
             is [var step, .. var rest]
         && target.Nodes.GetValueOrDefault(step) is HumanStep human
         && (rest is not [var outcome] || human.Outcome(outcome) is not null);
-
-    private static HumanStep? FirstForm(Definition target)
-    {
-        var node = target[target.First];
-        for (
-            var steps = 0;
-            node is not HumanStep
-                && target.Map.Onward(node.Id).FirstOrDefault() is { } next
-                && steps < target.Nodes.Count;
-            steps++
-        )
-            node = target[next];
-        return node as HumanStep;
-    }
 }

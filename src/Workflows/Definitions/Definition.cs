@@ -107,6 +107,19 @@ public sealed record Definition
 
     public HumanStep Step(string id) => (HumanStep)Nodes[id];
 
+    /// <summary>The first step that a person handles, following the first line out of each node.</summary>
+    public HumanStep? FirstHumanStep()
+    {
+        var node = this[First];
+        for (var steps = 0; node is not HumanStep && steps < Nodes.Count; steps++)
+        {
+            if (Map.Onward(node.Id).FirstOrDefault() is not { } next)
+                break;
+            node = this[next];
+        }
+        return node as HumanStep;
+    }
+
     /// <summary>Checks whether the span with this id limits the work of a step. See <see cref="Span.Covers"/>.</summary>
     public bool SpanCovers(string span, string step) =>
         Spans.Any(candidate => candidate.Id == span && candidate.Covers(step, this));

@@ -94,10 +94,6 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
         if (ends.Length == 0)
             return null;
         var end = ends.First(roundEnd => roundEnd >= day);
-        return new(
-            end.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            ends.Last(roundEnd => roundEnd < day).AddDays(1),
-            end
-        );
+        return new(end.ToIso(), ends.Last(roundEnd => roundEnd < day).AddDays(1), end);
     }
 }

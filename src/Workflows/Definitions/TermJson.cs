@@ -132,7 +132,7 @@ internal static class TermJson
     }
 
     private static (Condition? When, Term Is) Case(JsonElement json, string path) =>
-        json.ValueKind == JsonValueKind.Object && json.TryGetProperty("is", out var value)
+        json.Property("is") is { } value
             ? (
                 json.TryGetProperty("when", out var when) ? ConditionJson.Parse(when, $"{path}.when") : null,
                 Parse(value, $"{path}.is")

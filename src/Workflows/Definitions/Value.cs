@@ -35,15 +35,7 @@ public abstract record Value
     internal bool IsList => this is ListValue;
     public DateOnly? Day =>
         this is DateValue date ? date.Date
-        : this is TextValue text
-        && DateOnly.TryParseExact(
-            text.Text,
-            "yyyy-MM-dd",
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var day
-        )
-            ? day
+        : this is TextValue text && Dates.ParseIsoOrNull(text.Text) is { } day ? day
         : null;
     public decimal? Number =>
         this is NumberValue numeric ? numeric.Amount
@@ -126,10 +118,7 @@ public abstract record Value
         };
 
     private static Value FromText(string text) =>
-        text is [_, _, _, _, '-', ..]
-        && DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            ? Of(day)
-            : Of(text);
+        text is [_, _, _, _, '-', ..] && Dates.ParseIsoOrNull(text) is { } day ? Of(day) : Of(text);
 
     /// <summary>The value at a path of names inside a JSON object; a path into a list gives the values of all rows, without the empty ones.</summary>
     public static Value At(JsonElement json, string path)
@@ -138,18 +127,14 @@ public abstract record Value
         var name = dot < 0 ? path : path[..dot];
         if (json.ValueKind == JsonValueKind.Array)
             return Of([.. json.EnumerateArray().SelectMany(row => At(row, path).Items)]);
-        if (json.ValueKind != JsonValueKind.Object || !json.TryGetProperty(name, out var inner))
+        if (json.Property(name) is not { } inner)
             return Empty;
         return dot < 0 ? From(inner) : At(inner, path[(dot + 1)..]);
     }
 
     /// <summary>The text in a field of a JSON object; null when the field holds no text.</summary>
     public static string? TextAt(JsonElement json, string field) =>
-        json.ValueKind == JsonValueKind.Object
-        && json.TryGetProperty(field, out var value)
-        && value.ValueKind == JsonValueKind.String
-            ? value.GetString()
-            : null;
+        json.Property(field) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
 
     private sealed record EmptyValue : Value
     {
@@ -183,8 +168,7 @@ public abstract record Value
     {
         public override string Print() => Date.Print();
 
-        public override JsonNode? ToJson() =>
-            JsonValue.Create(Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+        public override JsonNode? ToJson() => JsonValue.Create(Date.ToIso());
     }
 
     private sealed record YesNoValue(bool Yes) : Value

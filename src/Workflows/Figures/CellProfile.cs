@@ -45,24 +45,15 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
     public static CellProfile Read(JsonElement data) =>
         new(
             Value.At(data, "cellKind").Print() is { Length: > 0 } kind ? kind : null,
-            data.ValueKind == JsonValueKind.Object
-            && data.TryGetProperty("villages", out var villages)
-            && villages.ValueKind == JsonValueKind.Array
-                ?
-                [
-                    .. villages
-                        .EnumerateArray()
-                        .Select(village => new Village(
-                            IsTrue(village, "headIsMember"),
-                            IsTrue(village, "headIsSecretary")
-                        )
-                        {
-                            Name = Value.TextAt(village, "name"),
-                            Head = Value.TextAt(village, "head"),
-                        }),
-                ]
-                : []
+            [.. data.ItemsOf("villages").Select(ReadVillage)]
         );
+
+    private static Village ReadVillage(JsonElement village) =>
+        new(IsTrue(village, "headIsMember"), IsTrue(village, "headIsSecretary"))
+        {
+            Name = Value.TextAt(village, "name"),
+            Head = Value.TextAt(village, "head"),
+        };
 
     /// <summary>Checks whether a cell belongs to a village or a street group. Uses the cell's profile, or else its name.</summary>
     public static bool IsResidential(CellProfile? profile, string name)
@@ -82,7 +73,5 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
     }
 
     private static bool IsTrue(JsonElement village, string name) =>
-        village.ValueKind == JsonValueKind.Object
-        && village.TryGetProperty(name, out var value)
-        && value.ValueKind == JsonValueKind.True;
+        village.Property(name) is { ValueKind: JsonValueKind.True };
 }

@@ -91,8 +91,8 @@ public sealed class MailKind : OwnKind
         foreach (var text in mail.Texts)
         {
             var wording = new Text(
-                OneLine(Value.At(typed, text.Id).Print()),
-                OneLine(Value.At(typed, text.Id + English).Print()) is { Length: > 0 } english ? english : null
+                Value.At(typed, text.Id).Print().CollapseWhitespace(),
+                Value.At(typed, text.Id + English).Print().CollapseWhitespace().NullIfEmpty()
             );
             if (Fault(mail, text, wording.Vi) is { } fault)
                 errors.Add(new(text.Id, fault));
@@ -159,18 +159,13 @@ public sealed class MailKind : OwnKind
             );
     }
 
-    private static string OneLine(string text) =>
-        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-
     private static string InWords(MailTemplate mail, string words, Language language) =>
         MailTemplate.Merge(words, field =>
             $"[{mail.Fields.FirstOrDefault(candidate => candidate.Id == field)?.Name.In(language) ?? field}]"
         );
 
     private static Text WordingOf(JsonElement content, MailText text) =>
-        content.ValueKind == JsonValueKind.Object
-        && content.TryGetProperty(text.Id, out var entry)
-        && MailTemplate.Words(entry) is { Vi.Length: > 0 } wording
+        content.Property(text.Id) is { } entry && MailTemplate.Words(entry) is { Vi.Length: > 0 } wording
             ? wording with
             {
                 English = wording.English ?? text.Says.English,

@@ -21,10 +21,7 @@ public sealed class MailWords(MailTemplate template, JsonElement? own, Language 
 
     private string WordingOf(MailText text, bool isOne)
     {
-        var changed =
-            own is { ValueKind: JsonValueKind.Object } texts && texts.TryGetProperty(text.Id, out var found)
-                ? MailTemplate.Words(found)
-                : null;
+        var changed = own.Property(text.Id) is { } found ? MailTemplate.Words(found) : null;
         return language switch
         {
             Language.Vietnamese => changed is { Vi.Length: > 0 } vietnamese ? vietnamese.Vi : text.Says.Vi,

@@ -32,18 +32,16 @@ public sealed partial record PaperSummary(
             TextOf(Title().Match(html)),
             TextOf(Subject().Match(html)),
             TextOf(Signature().Matches(html).LastOrDefault()),
-            NullIfBlank(string.Join("; ", to.Where(line => line != filingLine))),
-            NullIfBlank(filingLine?[FilingPrefix.Length..].Trim())
+            string.Join("; ", to.Where(line => line != filingLine)).NullIfBlank(),
+            filingLine?[FilingPrefix.Length..].TrimOrNull()
         );
     }
 
     private static string? TextOf(Match? found) =>
-        found is { Success: true } ? NullIfBlank(Plain(found.Groups["words"].Value)) : null;
+        found is { Success: true } ? Plain(found.Groups["words"].Value).NullIfBlank() : null;
 
     private static string Plain(string html) =>
         Spaces().Replace(WebUtility.HtmlDecode(Tag().Replace(html, " ")), " ").Trim();
-
-    private static string? NullIfBlank(string? words) => string.IsNullOrWhiteSpace(words) ? null : words;
 
     private const RegexOptions Options =
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.Singleline;

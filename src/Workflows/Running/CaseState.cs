@@ -82,11 +82,7 @@ public sealed record CaseState
     public DateOnly? LatestDay(string field) =>
         Visits
             .Values.OrderByDescending(visit => visit.At.Milliseconds)
-            .Select(visit =>
-                visit.Data.ValueKind == JsonValueKind.Object && visit.Data.TryGetProperty(field, out var value)
-                    ? Value.From(value).Day
-                    : null
-            )
+            .Select(visit => visit.Data.Property(field) is { } value ? Value.From(value).Day : null)
             .FirstOrDefault(day => day is not null);
 
     /// <summary>The issued papers, the latest last.</summary>

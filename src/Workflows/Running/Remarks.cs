@@ -15,6 +15,13 @@ public static class Remarks
         FormattableString.Invariant($"Use {Numbers.Of(Longest).En} characters or fewer.")
     );
 
+    /// <summary><see cref="Refusal.ReasonMissing"/>, shown at the field "reason".</summary>
+    public static Refusal NoReason => Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+
+    /// <summary>Refuses a required reason that is too long or blank.</summary>
+    public static Refusal? CheckReason(string? reason) =>
+        TooLong(reason) ?? (string.IsNullOrWhiteSpace(reason) ? NoReason : null);
+
     /// <summary>Refuses a text that is too long, at its field. Null: it fits, or there is none.</summary>
     public static Refusal? TooLong(string? text, string field = "reason") =>
         text?.Length > Longest ? Refusal.At(field, "too-long", TooLongSentence) : null;

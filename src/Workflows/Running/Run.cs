@@ -118,10 +118,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
 
     /// <summary>The day the step happened on paper: its event date field, else today.</summary>
     internal DateOnly EventDateOf(HumanStep step, JsonElement data) =>
-        step.EventDate is { } field
-        && data.ValueKind == JsonValueKind.Object
-        && data.TryGetProperty(field, out var value)
-        && Value.From(value).Day is { } day
+        step.EventDate is { } field && data.Property(field) is { } value && Value.From(value).Day is { } day
             ? day
             : Today;
 

@@ -42,10 +42,7 @@ internal abstract class RunPart(Run run)
 
     protected static void RequireReason(string? reason)
     {
-        RefuseUnless(
-            !string.IsNullOrWhiteSpace(reason),
-            Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)
-        );
+        RefuseUnless(!string.IsNullOrWhiteSpace(reason), Remarks.NoReason);
         if (Remarks.TooLong(reason) is { } tooLong)
             throw new RefusedException(tooLong);
     }
@@ -66,6 +63,4 @@ internal abstract class RunPart(Run run)
         if (!errors.IsEmpty)
             throw new RefusedException(errors.ToRefusal());
     }
-
-    protected static string? TrimOrNull(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

@@ -11,11 +11,11 @@ internal static class ActualValues
         property switch
         {
             "state" => row.State,
-            "joinDate" => IsoDate(row.JoinDate),
-            "probationEnd" => IsoDate(row.ProbationEnd),
-            "officialDate" => IsoDate(row.OfficialDate),
-            "votingFrom" => IsoDate(row.VotingFrom),
-            "decisionDate" => IsoDate(row.DecisionDate),
+            "joinDate" => row.JoinDate.ToIso(),
+            "probationEnd" => row.ProbationEnd.ToIso(),
+            "officialDate" => row.OfficialDate.ToIso(),
+            "votingFrom" => row.VotingFrom.ToIso(),
+            "decisionDate" => row.DecisionDate.ToIso(),
             "decisionNo" => row.RecognitionDecisionNo ?? row.AdmissionDecisionNo,
             "memberNumber" => row.MemberNumber,
             "cell" => row.Cell.ToString(),
@@ -30,8 +30,6 @@ internal static class ActualValues
             "cell" when Value.Of(value).Whole is { } cell => organisations.NameOf(new OrganisationId(cell)),
             _ => ScenarioNames.Value(value),
         };
-
-    public static string? IsoDate(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     public static bool IsLateEntry(SimulatedCase @case)
     {

@@ -55,7 +55,7 @@ internal sealed class ScenarioComparison(SimulatedProvince province, Action<stri
         value switch
         {
             null => "nothing",
-            DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+            DateOnly day => day.ToIso(),
             string[] ids => string.Join(", ", ids),
             _ => value.ToString() ?? "",
         };

@@ -209,7 +209,7 @@ public sealed partial class ScenarioRun
         var field = Current.Definition.Step(step).EventDate;
         JsonElement? typed =
             on is { } day && field is not null
-                ? JsonSerializer.SerializeToElement(new JsonObject { [field] = ActualValues.IsoDate(day) })
+                ? JsonSerializer.SerializeToElement(new JsonObject { [field] = day.ToIso() })
                 : null;
         return Province.Look(Current, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
     }
@@ -310,7 +310,7 @@ public sealed partial class ScenarioRun
                 );
         foreach (var (day, count) in expected.MailsOn ?? ImmutableSortedDictionary<string, int>.Empty)
         {
-            var on = DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture);
+            var on = Dates.ParseIso(day);
             var found = Sent.Where(mail => mail.On == on && mail.Rung is not null).ToArray();
             if (found.Length != count)
                 Fail(

@@ -292,9 +292,7 @@ public sealed record IssuedDocument(
     }
 
     private DateOnly? DateOf(JsonElement row) =>
-        DateField is { } date && row.ValueKind == JsonValueKind.Object && row.TryGetProperty(date, out var day)
-            ? Value.From(day).Day
-            : null;
+        DateField is { } date && row.Property(date) is { } day ? Value.From(day).Day : null;
 
     private static JsonElement With(JsonElement data, string field, JsonNode? value)
     {

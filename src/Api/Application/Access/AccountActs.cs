@@ -62,10 +62,8 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
                 "Đồng chí không tự khóa được tài khoản của mình.",
                 "You cannot disable your own account."
             );
-        if (Remarks.TooLong(Reason) is { } tooLong)
-            return tooLong;
-        if (string.IsNullOrWhiteSpace(Reason))
-            return NoReason;
+        if (Remarks.CheckReason(Reason) is { } invalidReason)
+            return invalidReason;
         if (
             context.Directory.AllPostsOf(Person).Any(post => post.Role == Roles.Administrator && post.To is null)
             && !await context.HasAnotherAdministratorAsync(context.Today)
@@ -98,10 +96,8 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
                     ? NoAccount
                     : new("already-enabled", "Tài khoản này đang mở.", "This account is already enabled.")
             );
-        if (Remarks.TooLong(Reason) is { } tooLong)
-            return new(tooLong);
-        if (string.IsNullOrWhiteSpace(Reason))
-            return new(NoReason);
+        if (Remarks.CheckReason(Reason) is { } invalidReason)
+            return new(invalidReason);
         context.RequestRerouting(
             $"Tài khoản của đồng chí {context.Name} đã mở lại.",
             $"{context.Name}'s account has been re-enabled."

@@ -50,9 +50,6 @@ public abstract record UserAct(PersonId Person)
 
     /// <summary>The API accepts the same years as the forms. A missing date is not valid.</summary>
     private protected static bool IsValidDate(DateOnly date) => TypedDay.Read(date.Print()) is not null;
-
-    private protected static Refusal NoReason =>
-        Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 }
 
 /// <param name="PlainText">the password, to be shown once; null if the user chose it</param>

@@ -62,7 +62,7 @@ public sealed class RequestCommands(
         if (await requests.FindAsync(number) is not { } request || !MayAnswer(viewer, request))
             return Refusal.NotAllowed;
         if (string.IsNullOrWhiteSpace(reason))
-            return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+            return Remarks.NoReason;
         if (reason.Length > LongestReason)
             return Refusal.At(
                 "reason",

@@ -47,7 +47,7 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
                 letter.Unit,
                 referenceData.Current.Directory.NameOf(letter.Unit),
                 [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))],
-                string.IsNullOrWhiteSpace(note) ? null : note.Trim(),
+                note.TrimOrNull(),
                 ahead
             );
         return outbox.QueueAsync(

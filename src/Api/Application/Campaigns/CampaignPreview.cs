@@ -187,7 +187,7 @@ public sealed class CampaignPreview(
     {
         if (current.Definitions.Latest(opens.Procedure) is not { } definition)
             return false;
-        return FirstHumanStep(definition) is { Who: { IsEmpty: false } assignees }
+        return definition.FirstHumanStep() is { Who: { IsEmpty: false } assignees }
             && !assignees.Any(who => IsFilled(who.Role, who.Of));
 
         bool IsFilled(string? role, string? placeName)
@@ -198,21 +198,6 @@ public sealed class CampaignPreview(
             return place is { } unit
                 && current.Directory.Holders(role, unit, today).Any(holder => holder.How != Holder.OnBehalf);
         }
-    }
-
-    /// <summary>The first step of a new case that a person handles.</summary>
-    private static HumanStep? FirstHumanStep(Definition definition)
-    {
-        var node = definition[definition.First];
-        for (
-            var steps = 0;
-            node is not HumanStep
-                && definition.Map.Onward(node.Id).FirstOrDefault() is { } next
-                && steps < definition.Nodes.Count;
-            steps++
-        )
-            node = definition[next];
-        return node as HumanStep;
     }
 
     private static IEnumerable<(OrganisationId Unit, int Count)> SumByChildUnit(

@@ -96,7 +96,7 @@ public sealed class ScopeProposals(
         {
             ["organisation"] = organisation.Value,
             ["change"] = change,
-            ["on"] = on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+            ["on"] = on.ToIso(),
         };
         if (ground is not null)
             row["ground"] = ground;

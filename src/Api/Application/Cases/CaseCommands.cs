@@ -83,7 +83,7 @@ public sealed class CaseCommands(
         var command = new OpenCase(CaseIds.New(), new OrganisationId(organisation), subject!, data)
         {
             By = Actors.At(viewer, new OrganisationId(organisation), context),
-            Period = string.IsNullOrWhiteSpace(request.Period) ? null : request.Period.Trim(),
+            Period = request.Period.TrimOrNull(),
         };
         return Result(await runner.OpenAsync(definition.Id, command, idempotency, request.SamePerson));
     }

@@ -518,7 +518,7 @@ internal sealed class HistorySentences(
     }
 
     private HistoryLineView Line(string kind, string vi, string en, string? note = null, string? step = null) =>
-        new(kind, context.Say(vi, en), string.IsNullOrWhiteSpace(note) ? null : note, step);
+        new(kind, context.Say(vi, en), note.NullIfBlank(), step);
 
     private HistoryLineView? DescribeNewTask(WorkItem item) =>
         item.Assignees.IsEmpty

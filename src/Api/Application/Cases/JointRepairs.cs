@@ -58,7 +58,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
         if (state.Tokens.GetValueOrDefault(token)?.Fault is null)
             return Refusal.AlreadyDone;
         if (string.IsNullOrWhiteSpace(reason))
-            return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+            return Remarks.NoReason;
         var by = Actors.At(viewer, state.Organisation, views.Context(viewer, Language.Vietnamese));
         await faults.RequestRepairAsync(new(id, token, act, to, reason.Trim(), by with { Administrator = false }));
         return null;

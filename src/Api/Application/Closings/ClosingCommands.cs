@@ -76,7 +76,7 @@ public sealed class ClosingCommands(
         foreach (var chosen in request.Cases!)
             marks[new CaseId(Guid.Parse(chosen.Id!))] = chosen.Mark;
         var (visible, _) = await cases.VisibilityAsync(viewer.AsCloser().ForReads(), [.. marks.Keys]);
-        var note = string.IsNullOrWhiteSpace(request.Note) ? null : request.Note.Trim();
+        var note = request.Note.TrimOrNull();
         var close = new CloseInBulk(Guid.CreateVersion7(), request.Reason!) { By = Actor.Clock, Note = note };
         var plan = await planner.PlanAsync(visible, close, marks, context);
         if (plan.Included is not { Length: > 0 } toClose)

@@ -215,10 +215,8 @@ public sealed class PublishingCommands(
         Language language
     )
     {
-        if (Remarks.TooLong(reason) is { } tooLong)
-            return (null, tooLong);
-        if (string.IsNullOrWhiteSpace(reason))
-            return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
+        if (Remarks.CheckReason(reason) is { } invalidReason)
+            return (null, invalidReason);
         if (await definitions.FindAsync(procedure, VersionOptions.Latest) is not { } latest)
             return (null, DefinitionRefusals.NoSuchDefinition);
         if (revision != latest.Version.Revision)
@@ -241,7 +239,7 @@ public sealed class PublishingCommands(
                 previous,
                 versions.Now,
                 viewer.Person,
-                new RequestedMigration(move, mapping, reason.Trim(), total),
+                new RequestedMigration(move, mapping, reason!.Trim(), total),
                 0,
                 [],
                 null

@@ -47,7 +47,7 @@ public sealed class RetirementCommands(
         if (all.FirstOrDefault(version => version.Published) is not { } inForce)
             return NotInUse;
         if (string.IsNullOrWhiteSpace(reason))
-            return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+            return Remarks.NoReason;
         if (reason.Length > MaxReasonLength)
             return Refusal.At(
                 "reason",

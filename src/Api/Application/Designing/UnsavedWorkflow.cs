@@ -25,13 +25,7 @@ public static class UnsavedWorkflow
         document = null;
         if (definition is not { ValueKind: JsonValueKind.Object } json)
             return NoDefinition;
-        if (
-            json.TryGetProperty("root", out var root)
-            && root.ValueKind == JsonValueKind.Object
-            && root.TryGetProperty("activities", out var steps)
-            && steps.ValueKind == JsonValueKind.Array
-            && steps.GetArrayLength() > MaxSteps
-        )
+        if (json.Property("root")?.ItemsOf("activities").Count() > MaxSteps)
             return TooManySteps;
         try
         {

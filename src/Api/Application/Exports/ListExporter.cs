@@ -91,7 +91,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
         CancellationToken cancel
     )
     {
-        purpose = string.IsNullOrWhiteSpace(purpose) ? null : purpose.Trim();
+        purpose = purpose.TrimOrNull();
         if (purpose?.Length > LongestPurpose)
             return (null, PurposeTooLong);
         var now = clock.Now;
@@ -125,7 +125,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
         );
         string?[] nameParts = [(export.Title ?? list.RowNoun).In(fileLanguage), export.Owner?.In(fileLanguage)];
         var fileName = string.Join('_', nameParts.OfType<string>().Select(Slug).Where(part => part.Length > 0));
-        return ($"{fileName}_{DisplayFormat.Iso(now.Day)}.xlsx", null);
+        return ($"{fileName}_{now.Day.ToIso()}.xlsx", null);
     }
 
     /// <summary>The title of the export, such as "Danh sách hồ sơ".</summary>

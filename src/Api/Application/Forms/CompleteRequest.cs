@@ -71,11 +71,11 @@ internal static class CompleteRequests
         return new CompleteWorkItem(
             key.Item,
             request.Version,
-            NullIfBlank(request.Outcome),
+            request.Outcome.NullIfBlank(),
             data,
             dossier,
-            NullIfBlank(request.Comment),
-            NullIfBlank(request.ReturnTo)
+            request.Comment.NullIfBlank(),
+            request.ReturnTo.NullIfBlank()
         )
         {
             By = by,
@@ -110,6 +110,4 @@ internal static class CompleteRequests
             Passages = FormDraft.PassagesIn(stored),
         };
     }
-
-    private static string? NullIfBlank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
 }

@@ -139,11 +139,7 @@ internal static class FieldViews
         };
 
     internal static JsonElement? At(JsonElement? from, string id) =>
-        from is { ValueKind: JsonValueKind.Object } form
-        && form.TryGetProperty(id, out var value)
-        && value.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined)
-            ? value
-            : null;
+        from.Property(id) is { ValueKind: not JsonValueKind.Null } value ? value : null;
 
     /// <summary>Returns the rows of a repeat, or the items of another list. Empty if the field holds no list.</summary>
     internal static JsonElement[] RowsAt(JsonElement? form, string id) =>

@@ -53,9 +53,7 @@ public sealed record FormDraft(
 
     /// <summary>The typed text for free passages of the papers. Null: the draft says nothing about them.</summary>
     public static IReadOnlyDictionary<string, string>? PassagesIn(Draft stored) =>
-        stored.Data.ValueKind == JsonValueKind.Object && stored.Data.TryGetProperty(PassagesKey, out var passages)
-            ? passages.Deserialize<Dictionary<string, string>>()
-            : null;
+        stored.Data.Property(PassagesKey)?.Deserialize<Dictionary<string, string>>();
 
     /// <param name="itemVersion">the task's version, used if the request gives none</param>
     public static JsonElement Write(DraftRequest request, int itemVersion)

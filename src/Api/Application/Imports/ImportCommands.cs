@@ -35,16 +35,6 @@ public sealed class ImportCommands(
     CaseClock clock
 )
 {
-    private static readonly Refusal Empty = new(
-        "no-table",
-        "Tệp này không có bảng dữ liệu.",
-        "There is no table in this file."
-    );
-    public static readonly Refusal TooLarge = new(
-        "too-large",
-        "Tệp quá lớn (trên 50 MB).",
-        "The file is too large (over 50 MB)."
-    );
     private static readonly Refusal StillReading = new(
         "still-reading",
         "Tệp đang được đọc. Đề nghị chờ xong rồi xem trước.",
@@ -85,7 +75,7 @@ public sealed class ImportCommands(
         switch (await files.SaveAsync(content, name, viewer.Person, ListFiles.MaxBytes, anyType: true, cancel))
         {
             case UploadResult.TooLarge:
-                return (0, TooLarge);
+                return (0, ReadRefusals.TooLarge);
             case UploadResult.TooMuch:
                 return (0, UploadAllowances.Spent);
             case UploadResult.Saved { File: { Size: > 0 } file }:
@@ -94,9 +84,9 @@ public sealed class ImportCommands(
                 return (number, null);
             case UploadResult.Saved { File: var empty }:
                 await database.WriteAsync(FileStore.Dropping(empty.Id), cancel);
-                return (0, Empty);
+                return (0, ReadRefusals.NoTable);
             default:
-                return (0, Empty);
+                return (0, ReadRefusals.NoTable);
         }
     }
 

@@ -97,11 +97,7 @@ public sealed class FollowUpCommands(
             return Refusals.NotFound;
         if (!followUp.Figures.All(context.IsResponsibleFor))
             return Refusals.NotFound;
-        var answered = followUp with
-        {
-            Answer = string.IsNullOrWhiteSpace(answer) ? null : answer,
-            PromisedDay = TypedDay.Read(promisedDay),
-        };
+        var answered = followUp with { Answer = answer.NullIfBlank(), PromisedDay = TypedDay.Read(promisedDay) };
         if (answered.PromisedDay is null && !string.IsNullOrWhiteSpace(promisedDay))
             return Refusal.At("day", "invalid", TypedDay.Wrong(promisedDay));
         if (Validate(answered, context.Today) is { } invalid)

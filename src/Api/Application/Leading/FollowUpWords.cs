@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;
@@ -112,7 +111,7 @@ public static class FollowUpWords
                 $"{followUp.LeaderName} is following up on:"
             ),
             Paragraphs = [.. followUp.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
-            Button = new(button, addresses.Of($"/urgings?day={DisplayFormat.Iso(followUp.Day)}")),
+            Button = new(button, addresses.Of($"/urgings?day={followUp.Day.ToIso()}")),
             Footer = language.Say(
                 "Đề nghị trả lời trong hệ thống, không trả lời thư này.",
                 "Please reply in the system, not by email."

@@ -69,7 +69,7 @@ internal sealed record MorningItems(
 
     private MailItem OfNotice(MorningNotice notice) =>
         new(
-            Lead: NoticeContent.OneLine(notice.Title.In(Language)),
+            Lead: notice.Title.In(Language).CollapseWhitespace(),
             Text: Joined("\n", NotesOf(notice), notice.Words.In(Language).Trim().ReplaceLineEndings("\n")),
             Button: ButtonOf(notice),
             // the case may have moved on since

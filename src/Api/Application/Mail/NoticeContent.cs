@@ -17,7 +17,7 @@ internal static class NoticeContent
             : new()
             {
                 Language = context.Language,
-                Subject = OneLine(notice.Subject.In(context.Language)),
+                Subject = notice.Subject.In(context.Language).CollapseWhitespace(),
                 Kind = context.NameOf(notice.Step),
                 Greeting = words.Say("greeting", ("name", context.Name)),
                 Lead = "",
@@ -53,6 +53,4 @@ internal static class NoticeContent
         };
 
     // a filled value may hold what somebody typed over several lines
-    public static string OneLine(string text) =>
-        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -111,13 +111,11 @@ public sealed class SuggestedWork(
     /// <returns>the refusal, or null on success</returns>
     public async Task<Refusal?> DismissAsync(Viewer viewer, long id, string? why, CancellationToken cancel = default)
     {
-        if (Remarks.TooLong(why) is { } tooLong)
-            return tooLong;
-        if (string.IsNullOrWhiteSpace(why))
-            return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+        if (Remarks.CheckReason(why) is { } invalidReason)
+            return invalidReason;
         return
             await FindAsync(viewer, id, cancel) is not null
-            && await suggestions.DismissAsync(id, clock.Now, viewer.Person, why.Trim(), cancel)
+            && await suggestions.DismissAsync(id, clock.Now, viewer.Person, why!.Trim(), cancel)
             ? null
             : Gone;
     }

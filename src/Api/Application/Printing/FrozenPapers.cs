@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -174,7 +173,7 @@ public sealed partial class FrozenPapers(
 
     private static string KeyOf(CasePaper paper) =>
         paper.Definition.List
-            ? $"{paper.Definition.Code} {paper.Definition.Template} {paper.Issuer} {paper.Number} {DisplayFormat.Iso(paper.Date)}"
+            ? $"{paper.Definition.Code} {paper.Definition.Template} {paper.Issuer} {paper.Number} {paper.Date.ToIso()}"
             : FormattableString.Invariant($"{paper.Definition.Code} {paper.Id} {paper.Entry}");
 
     /// <summary>Tags and white space.</summary>

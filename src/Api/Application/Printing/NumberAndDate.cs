@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Printing;
@@ -11,9 +10,7 @@ internal static class NumberAndDate
     /// <summary>The form without its numbers, so that the register gives the next ones.</summary>
     /// <param name="date">null: a typed date stays, and a missing one is today</param>
     public static JsonElement ForNextNumber(HumanStep step, JsonElement form, DateOnly? date, DateOnly today) =>
-        Rewrite(step, form, typed =>
-            date is null && !string.IsNullOrEmpty(typed) ? typed : DisplayFormat.Iso(date ?? today)
-        );
+        Rewrite(step, form, typed => date is null && !string.IsNullOrEmpty(typed) ? typed : (date ?? today).ToIso());
 
     public static JsonElement LeaveOut(HumanStep step, JsonElement form) => Rewrite(step, form, _ => null);
 

@@ -85,7 +85,7 @@ public sealed class ProposalCommands(
             return Refusals.NotFound;
         if (Remarks.TooLong(reason) is { } tooLong)
             return tooLong;
-        var trimmedReason = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim();
+        var trimmedReason = reason.TrimOrNull();
         return await proposals.DeclineAsync(proposal, trimmedReason, by.Person, by.Name, clock.Now)
             ? null
             : AlreadyAnswered;

@@ -151,7 +151,7 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf)
     {
         if (valueOf(field) is not { } text)
             return fallback;
-        return string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+        return text.TrimOrNull();
     }
 
     private bool? ReadFlag(string field) => valueOf(field) is { } text ? text.Trim() is "true" or "yes" or "on" : null;

@@ -161,15 +161,13 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     )
     {
-        if (Remarks.TooLong(reason) is { } tooLong)
-            return (null, tooLong);
-        if (string.IsNullOrWhiteSpace(reason))
-            return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
+        if (Remarks.CheckReason(reason) is { } invalidReason)
+            return (null, invalidReason);
         var current = await referenceData.RefreshAsync(cancel);
         var (plan, refusal) = PlanRemoval(viewer, UnitOf(organisation), day, current);
         if (plan is null)
             return (null, refusal);
-        return (ChangeView(await SaveAsync(viewer, plan, reason.Trim(), current, cancel), language), null);
+        return (ChangeView(await SaveAsync(viewer, plan, reason!.Trim(), current, cancel), language), null);
     }
 
     public async Task<CalendarChangeView?> ChangeAsync(
@@ -291,7 +289,7 @@ public sealed class CalendarCommands(
             errors.Add("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         else if (!MayChange(viewer, unit, current))
             return (null, OutsideOwnOrganisation);
-        if (RuleInput.ParseDate(request.Day) is not { } day)
+        if (Dates.ParseIsoOrNull(request.Day) is not { } day)
             errors.Add("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Enter a date, such as 02/01/2026.");
         else if (!IsEditableYear(day.Year))
             errors.Add(
@@ -334,7 +332,7 @@ public sealed class CalendarCommands(
         return (
             new CalendarEntry(
                 unit,
-                RuleInput.ParseDate(request.Day)!.Value,
+                Dates.ParseIsoOrNull(request.Day)!.Value,
                 kind!.Value,
                 request.Name!.Trim(),
                 request.NameEn?.Trim() ?? "",
@@ -352,7 +350,7 @@ public sealed class CalendarCommands(
     /// <summary>Also checks the document's other fields. Only an assumed entry needs no document.</summary>
     private DateOnly? ReadDocumentDate(CalendarRequest request, Confidence? state, FieldErrors errors)
     {
-        var issued = RuleInput.ParseDate(request.DocumentDate);
+        var issued = Dates.ParseIsoOrNull(request.DocumentDate);
         if (state is not (null or Confidence.Assumed))
         {
             if (IsBlank(request.DocumentType))

@@ -121,7 +121,7 @@ public sealed class OverrideCommands(
         if (key is null ? kind.New is null : item is null)
             return (null, Refusals.NotFound);
         var errors = new FieldErrors();
-        if (RuleInput.ParseDate(request.From) is not { } from)
+        if (Dates.ParseIsoOrNull(request.From) is not { } from)
             return (null, NoFirstDate);
         var to = ReadLastDate(request, from, item, errors);
         if (string.IsNullOrWhiteSpace(request.Reason))
@@ -193,7 +193,7 @@ public sealed class OverrideCommands(
                 $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.",
                 $"The date cannot be more than {YearsAhead} years ahead."
             );
-        DateOnly? to = RuleInput.ParseDate(request.To);
+        DateOnly? to = Dates.ParseIsoOrNull(request.To);
         if (to is null && !string.IsNullOrWhiteSpace(request.To))
             errors.Add(
                 "to",
@@ -386,7 +386,7 @@ public sealed class OverrideCommands(
             errors.Add("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Enter the issuer.");
         if (string.IsNullOrWhiteSpace(typed.Number))
             errors.Add("basis.number", "Đề nghị ghi số văn bản.", "Enter the document number.");
-        if (RuleInput.ParseDate(typed.Date) is not { } issued)
+        if (Dates.ParseIsoOrNull(typed.Date) is not { } issued)
             errors.Add(
                 "basis.date",
                 "Đề nghị ghi ngày văn bản, ví dụ 26/07/2026.",
@@ -403,8 +403,8 @@ public sealed class OverrideCommands(
                 typed.Type?.Trim() ?? "",
                 typed.Issuer?.Trim() ?? "",
                 typed.Number?.Trim() ?? "",
-                RuleInput.ParseDate(typed.Date) ?? default,
-                string.IsNullOrWhiteSpace(typed.Article) ? null : typed.Article.Trim(),
+                Dates.ParseIsoOrNull(typed.Date) ?? default,
+                typed.Article.TrimOrNull(),
                 null
             ),
             state ?? Confidence.Assumed

@@ -105,7 +105,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         if (Remarks.TooLong(reason) is { } tooLong)
             return (0, tooLong);
         if (string.IsNullOrWhiteSpace(reason) && toImport.Any(line => line.Reason.Length == 0))
-            return (0, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
+            return (0, Remarks.NoReason);
         var refusal = await EnterAsync(viewer, toImport, reason, cancel);
         return refusal is null ? (toImport.Length, null) : (0, refusal);
     }

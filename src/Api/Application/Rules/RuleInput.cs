@@ -2,14 +2,9 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>How the requests and views of rules and calendars write a date and a level of confidence.</summary>
+/// <summary>How the requests and views of rules and calendars write a level of confidence.</summary>
 internal static class RuleInput
 {
-    public static DateOnly? ParseDate(string? text) =>
-        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
-            ? date
-            : null;
-
     public static Confidence? ParseConfidence(string? id) =>
         id switch
         {

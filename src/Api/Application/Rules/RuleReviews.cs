@@ -113,7 +113,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
     {
         var (item, period, inForce) = outdated;
         var from = period.From > inForce.FirstDay ? period.From.Value : inForce.FirstDay;
-        var basis = inForce.AsBasis(string.IsNullOrWhiteSpace(article) ? null : article.Trim());
+        var basis = inForce.AsBasis(article.TrimOrNull());
         return new(number, item.Kind.Id, item.Key, from, period.To, period.Content)
         {
             Basis = basis,

@@ -80,7 +80,7 @@ public sealed partial record SearchText(string Words)
     private static Period? DayInWordsOf(Match match) => PeriodOfDay(match.Result("${day}/${month}/${year}"));
 
     private static Period? PeriodOfDay(string typed) =>
-        TypedDay.Read(typed) is { } day ? new(DisplayFormat.Iso(day), day, day) : null;
+        TypedDay.Read(typed) is { } day ? new(day.ToIso(), day, day) : null;
 
     private static Period PeriodOf(Match match, DateOnly today)
     {

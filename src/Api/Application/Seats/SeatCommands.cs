@@ -52,9 +52,7 @@ public sealed class SeatCommands(
                 $"Lý do dài quá {LongestReason} ký tự.",
                 $"The reason cannot be longer than {LongestReason} characters."
             );
-        return !change.Replaced.IsEmpty && string.IsNullOrWhiteSpace(change.Reason)
-            ? Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)
-            : null;
+        return !change.Replaced.IsEmpty && string.IsNullOrWhiteSpace(change.Reason) ? Remarks.NoReason : null;
     }
 
     private static async Task<Refusal?> SaveAsync(

@@ -5,8 +5,6 @@ public static class DisplayFormat
 {
     private static readonly TimeSpan VietnamOffset = TimeSpan.FromHours(7);
 
-    public static string Iso(DateOnly date) => date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-
     public static string Timestamp(DateTimeOffset at) =>
         at.ToOffset(VietnamOffset).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
 

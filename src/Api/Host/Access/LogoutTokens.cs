@@ -63,7 +63,5 @@ internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options
 
     private static bool HasLogoutEvent(JsonWebToken token) =>
         token.TryGetPayloadValue<JsonElement>("events", out var events)
-        && events.ValueKind == JsonValueKind.Object
-        && events.TryGetProperty(LogoutEvent, out var logout)
-        && logout.ValueKind == JsonValueKind.Object;
+        && events.Property(LogoutEvent) is { ValueKind: JsonValueKind.Object };
 }

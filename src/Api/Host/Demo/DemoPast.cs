@@ -49,20 +49,14 @@ internal sealed class DemoPast(
     public async Task SimulateAsync(Action<DateOnly> reached, bool withJobs, CancellationToken cancel)
     {
         var firstDay = clock.FirstDay;
-        var isResumed = DateOnly.TryParseExact(
-            await settings.GetAsync(Setting, cancel),
-            "yyyy-MM-dd",
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var last
-        );
+        var lastReached = Dates.ParseIsoOrNull(await settings.GetAsync(Setting, cancel));
         database.SkipDiskFlush(true);
-        for (var day = isResumed ? last : From; day < firstDay; day = day.AddDays(1))
+        for (var day = lastReached ?? From; day < firstDay; day = day.AddDays(1))
         {
             reached(day);
             // an interrupted day is repeated from its evening, so that new entries come after those already written
-            clock.Backdate(Instant.StartOf(day) + (isResumed && day == last ? Evening : Morning));
-            await settings.SetAsync(Setting, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), cancel);
+            clock.Backdate(Instant.StartOf(day) + (day == lastReached ? Evening : Morning));
+            await settings.SetAsync(Setting, day.ToIso(), cancel);
             await (withJobs ? RunJobsAsync(cancel) : due.HandleDeadlinesAsync(clock.Now, cancel));
             if (referenceData.Current.Calendars.Province.IsWorkingDay(day))
                 await officials.WorkAsync(day, cancel);

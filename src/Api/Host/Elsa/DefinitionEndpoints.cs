@@ -399,10 +399,7 @@ internal static class DefinitionEndpoints
         try
         {
             using var document = JsonDocument.Parse(body, new JsonDocumentOptions { MaxDepth = 64 });
-            if (
-                document.RootElement.ValueKind == JsonValueKind.Object
-                && document.RootElement.TryGetProperty("model", out var model)
-            )
+            if (document.RootElement.Property("model") is { } model)
                 return (
                     model.GetRawText(),
                     document.RootElement.TryGetProperty("publish", out var publish)

@@ -53,14 +53,7 @@ internal sealed record CheckCommand(string Target)
     {
         if (typed is null)
             return null;
-        var isDay = DateOnly.TryParseExact(
-            typed,
-            "yyyy-MM-dd",
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var day
-        );
-        return isDay && day.Year is >= 2000 and < 2100
+        return Dates.ParseIsoOrNull(typed) is { Year: >= 2000 and < 2100 } day
             ? day
             : throw new ConfigurationFaultException(
                 $"{CommandList.Day} must be a date in this century, in the format 2027-03-01."

@@ -3,7 +3,7 @@ using Procedures.Running;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Why nothing of a file can be used, and what to do.</summary>
-internal static class ReadRefusals
+public static class ReadRefusals
 {
     public static readonly Refusal OldExcel = new(
         "old-excel",

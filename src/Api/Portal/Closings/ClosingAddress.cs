@@ -12,8 +12,8 @@ internal static class ClosingAddress
     /// <param name="valueOf">reads a query or a posted form</param>
     public static ClosingFilter Read(Func<string, string?> valueOf) =>
         new(
-            NullIfEmpty(valueOf("reason")),
-            NullIfEmpty(valueOf("procedure")),
+            valueOf("reason").NullIfEmpty(),
+            valueOf("procedure").NullIfEmpty(),
             ParseNumber(valueOf("organisation")),
             ParseNumber(valueOf("idleDays"))
         );
@@ -26,8 +26,6 @@ internal static class ClosingAddress
             ("organisation", $"{filter.Organisation}"),
             ("idleDays", $"{filter.IdleDays}")
         );
-
-    private static string? NullIfEmpty(string? text) => string.IsNullOrEmpty(text) ? null : text;
 
     private static int? ParseNumber(string? text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;

@@ -31,12 +31,7 @@ public abstract class StatisticsPageBase : PortalPage
     private protected Task<StepStatisticsView?> ReadAsync()
     {
         var procedure = Procedure ?? Catalogue.List(Viewer, Language).Select(row => row.Id).FirstOrDefault("");
-        Query = new(
-            procedure,
-            Version ?? StatisticsQuery.AllVersions,
-            Organisation,
-            string.IsNullOrEmpty(Period) ? null : Period
-        );
+        Query = new(procedure, Version ?? StatisticsQuery.AllVersions, Organisation, Period.NullIfEmpty());
         return Statistics.OfAsync(Viewer, Query, Language, Http.RequestAborted);
     }
 }

@@ -91,7 +91,7 @@ internal sealed class SubCaseCount(CaseId parent, string step)
         if (row.Late)
             yield return "late";
         else if (row.NextDue is { } next)
-            yield return $"next.{Text(next)}";
+            yield return $"next.{next.ToIso()}";
         if (row.State == SubCaseRow.Done && row.Structure is { } structure)
             yield return string.Create(CultureInfo.InvariantCulture, $"s.{structure}");
         if (row.State != SubCaseRow.Done && row.UndoneBy is { } step)
@@ -102,11 +102,9 @@ internal sealed class SubCaseCount(CaseId parent, string step)
             if (reached is not null)
                 yield return $"m.{n}";
             else if (due is { } day)
-                yield return $"w.{n}.{Text(day)}";
+                yield return $"w.{n}.{day.ToIso()}";
             if (reached > due)
                 yield return $"l.{n}";
         }
     }
-
-    private static string Text(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

@@ -137,7 +137,7 @@ public sealed class SubCaseStore(IDatabase database)
             condition += $" and {SubCaseStatements.Has(only)}";
         var (afterDue, afterPath, afterRow) =
             Cursor.Read(filter.Cursor, 3) is [var due, var unit, var number]
-            && DateOnly.TryParseExact(due, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            && Dates.ParseIsoOrNull(due) is { } day
             && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
                 ? (day, unit, last)
                 : (DateOnly.MinValue, "", -1L);
@@ -162,14 +162,7 @@ public sealed class SubCaseStore(IDatabase database)
         if (rows.Count <= Size)
             return ([.. rows], null);
         var end = rows[Size - 1].Row;
-        return (
-            [.. rows.Take(Size)],
-            Cursor.Write(
-                (end.NextDue ?? Never).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-                end.UnitPath,
-                end.Row
-            )
-        );
+        return ([.. rows.Take(Size)], Cursor.Write((end.NextDue ?? Never).ToIso(), end.UnitPath, end.Row));
     }
 
     /// <summary>Counts a unit below the grassroots organisations from its rows.</summary>

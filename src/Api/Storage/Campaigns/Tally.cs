@@ -198,8 +198,7 @@ public sealed class Tally(DateOnly today, int? opens = null)
         }
     }
 
-    private bool IsPast(ReadOnlySpan<char> day) =>
-        DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture) < today;
+    private bool IsPast(ReadOnlySpan<char> day) => Dates.ParseIso(day) < today;
 
     private static int MilestoneIndex(ReadOnlySpan<char> number) => int.Parse(number, CultureInfo.InvariantCulture) - 1;
 }

@@ -11,22 +11,22 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
 {
     public static readonly UnitFilter None = new();
 
-    public string? Kind { get; init; } = NullIfEmpty(Kind);
-    public string? Area { get; init; } = NullIfEmpty(Area);
-    public string? Mark { get; init; } = NullIfEmpty(Mark);
+    public string? Kind { get; init; } = Kind.NullIfEmpty();
+    public string? Area { get; init; } = Area.NullIfEmpty();
+    public string? Mark { get; init; } = Mark.NullIfEmpty();
 
     /// <summary>The procedure to count if the campaign opens several; null for the first.</summary>
     public string? Procedure
     {
         get;
-        init => field = NullIfEmpty(value);
+        init => field = value.NullIfEmpty();
     }
 
     /// <summary>Id of a milestone that only some have: "đại hội điểm".</summary>
     public string? Only
     {
         get;
-        init => field = NullIfEmpty(value);
+        init => field = value.NullIfEmpty();
     }
 
     public bool Matches(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
@@ -38,8 +38,6 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
     /// <summary>Checks whether an organisation has a mark. A commune's mark applies to everything in it.</summary>
     public static bool IsMarked(OrganisationId id, string mark, OrganisationDirectory directory, DateOnly today) =>
         directory.AncestorsAt(id, today).Prepend(id).Any(organisation => directory.HasFlag(organisation, mark, today));
-
-    private static string? NullIfEmpty(string? word) => string.IsNullOrEmpty(word) ? null : word;
 
     /// <summary>The milestone's place in the workflow; null: all sub-cases are counted.</summary>
     public int? MilestoneIn(Campaign campaign) =>

@@ -92,10 +92,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         Query[] entryQueries = [.. ReadFirst.Of(cases.Keys, row =>
             {
                 foreach (var done in Entries.Read(row).Events.OfType<WorkItemCompleted>())
-                    if (
-                        done.Data.ValueKind == JsonValueKind.Object
-                        && done.Data.TryGetProperty("education", out var education)
-                    )
+                    if (done.Data.Property("education") is { } education)
                         formData[cases[row.Case(8)]] = new(
                             Value.At(done.Data, "youthUnion").YesNo,
                             Value.From(education).Print(),

@@ -18,11 +18,7 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
                     .Select(item => int.Parse(item, NumberStyles.None, CultureInfo.InvariantCulture))
                     .Order(),
             ],
-            [
-                .. Items(rules, JoinedRule, day, province)
-                    .Select(item => DateOnly.ParseExact(item, "yyyy-MM-dd", CultureInfo.InvariantCulture))
-                    .Order(),
-            ]
+            [.. Items(rules, JoinedRule, day, province).Select(item => Dates.ParseIso(item)).Order()]
         );
 
     private static ImmutableArray<string> Items(RuleBook rules, string id, DateOnly day, string? province) =>

@@ -128,9 +128,9 @@ public static class Comparison
         if (was.Born != now.Born)
             yield return new(BirthDate, was.Born?.ToString(), now.Born?.ToString());
         if (was.Sex != now.Sex)
-            yield return new(Sex, NullIfEmpty(was.Sex), now.Sex);
+            yield return new(Sex, was.Sex.NullIfEmpty(), now.Sex);
         if (was.Ethnicity != now.Ethnicity)
-            yield return new(Ethnicity, NullIfEmpty(was.Ethnicity), now.Ethnicity);
+            yield return new(Ethnicity, was.Ethnicity.NullIfEmpty(), now.Ethnicity);
         if (was.State != now.State)
             yield return new(State, was.State, now.State);
         if (was.Cell != now.Cell)
@@ -192,6 +192,4 @@ public static class Comparison
             return new("Cùng số nhưng ngày sinh khác.", "Same number, but a different date of birth.");
         return null;
     }
-
-    private static string? NullIfEmpty(string text) => text.Length == 0 ? null : text;
 }

@@ -157,8 +157,7 @@ public static class MemberActs
         born is { } day && otherBorn is { } other && day.Agrees(other) && Matching.SameWords.Are(name, otherName);
 
     /// <summary>A typed name with composed letters and single spaces.</summary>
-    public static string Tidy(string? typed) =>
-        string.Join(' ', Spelling.Of(typed ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    public static string Tidy(string? typed) => Spelling.Of(typed ?? "").CollapseWhitespace();
 
     private static MemberDecision Add(AddMember add, MemberFacts facts)
     {

@@ -85,20 +85,13 @@ internal readonly record struct RuleInput(JsonElement Data, string Path = "")
 
     public string? TextOf(string field) => Value.TextAt(Data, field);
 
-    public ImmutableArray<string> TextsOf(string field) => [.. Items(field).Select(item => item.GetString()!)];
+    public ImmutableArray<string> TextsOf(string field) => [.. Data.ItemsOf(field).Select(item => item.GetString()!)];
 
     public ImmutableArray<RuleInput> Rows(string field)
     {
         var parentPath = Path;
-        return [.. Items(field).Select((row, at) => new RuleInput(row, $"{parentPath}{field}[{at}]."))];
+        return [.. Data.ItemsOf(field).Select((row, at) => new RuleInput(row, $"{parentPath}{field}[{at}]."))];
     }
-
-    private JsonElement[] Items(string field) =>
-        Data.ValueKind == JsonValueKind.Object
-        && Data.TryGetProperty(field, out var list)
-        && list.ValueKind == JsonValueKind.Array
-            ? [.. list.EnumerateArray()]
-            : [];
 
     public RuleInputException ErrorAt(string field, string vi, string en) => new(Path + field, vi, en);
 }

@@ -148,11 +148,11 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var paper = State.Papers.LastOrDefault(issued => issued.Is(correct.Code, correct.Number, correct.Date));
         RefuseUnless(paper is not null && Rights.MayCorrect(paper), Refusal.NotAllowed);
         var errors = new Errors([]);
-        if (TrimOrNull(correct.Wrong) is null)
+        if (correct.Wrong.TrimOrNull() is null)
             errors.Add("wrong", new("Đề nghị chép lại chỗ đã ghi sai.", "Enter the incorrect text."));
-        if (TrimOrNull(correct.Right) is null || TrimOrNull(correct.Right) == TrimOrNull(correct.Wrong))
+        if (correct.Right.TrimOrNull() is null || correct.Right.TrimOrNull() == correct.Wrong.TrimOrNull())
             errors.Add("right", new("Đề nghị ghi nội dung đúng.", "Enter the correct text."));
-        if (TrimOrNull(correct.Reason) is null)
+        if (correct.Reason.TrimOrNull() is null)
             errors.Add("reason", Refusal.ReasonMissing.Sentence);
         if (SameCorrection(paper!, correct) is { Number: var earlier })
             errors.Add(
@@ -189,8 +189,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
     private IssuedPaper? SameCorrection(IssuedPaper paper, CorrectPaper correct)
     {
         var issuedSince = Run.EventsSince(1).OfType<PaperIssued>().Reverse().TakeWhile(issued => issued.Paper != paper);
-        var wrong = TrimOrNull(correct.Wrong);
-        var right = TrimOrNull(correct.Right);
+        var wrong = correct.Wrong.TrimOrNull();
+        var right = correct.Right.TrimOrNull();
         return issuedSince
             .Where(issued => issued.Corrects(paper))
             .TakeWhile(issued => issued.Amends!.Wrong != right)

@@ -70,7 +70,7 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
             tick.State,
             tick.PaperDate,
             tick.ValidUntil,
-            TrimOrNull(tick.KeptAt),
+            tick.KeptAt.TrimOrNull(),
             tick.State == DossierState.Checked ? By.Person : null,
             tick.Scan ?? known?.Scan
         );

@@ -58,9 +58,9 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     {
         var row = JsonNode.Parse(record.Data.GetRawText())!.AsObject();
         row["id"] ??= record.Id;
-        row["from"] ??= record.From.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        row["from"] ??= record.From.ToIso();
         if (record.To is { } to)
-            row["to"] ??= to.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+            row["to"] ??= to.ToIso();
         if (record.State is { } state)
             row["state"] ??= state;
         return new ObjectValue(JsonSerializer.SerializeToElement(row));

@@ -74,7 +74,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
         if (sitting.Holding is null)
             return null;
         RequireReason(reason);
-        return TrimOrNull(reason);
+        return reason.TrimOrNull();
     }
 
     internal Sitting? SittingOf(CaseId id)

@@ -115,12 +115,12 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                     $"Đồng chí {member.Name} đề nghị thảo luận. Việc này chờ hội nghị gần nhất.",
                     $"{member.Name} requested a discussion. The item will go to the next sitting."
                 ),
-                TrimOrNull(answer.Remark)
+                answer.Remark.TrimOrNull()
             );
             return Accept(Nothing);
         }
 
-        var answered = member with { Answer = answer.Answer, Remark = TrimOrNull(answer.Remark), OnPaper = onPaper };
+        var answered = member with { Answer = answer.Answer, Remark = answer.Remark.TrimOrNull(), OnPaper = onPaper };
         if (answered == member)
             return Accept(Nothing);
         round = round with { Members = round.Members.Replace(member, answered) };
@@ -142,7 +142,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             return Decision.Refuse(AnswersOver);
         RefuseUnless(round.IsKeptBy(By.Person), Refusal.NotYours);
         RequireReason(stop.Reason);
-        EndRound(item, new("Thôi xin ý kiến bằng văn bản.", "Cancelled the written vote."), TrimOrNull(stop.Reason));
+        EndRound(item, new("Thôi xin ý kiến bằng văn bản.", "Cancelled the written vote."), stop.Reason.TrimOrNull());
         return Accept(Nothing);
     }
 

@@ -58,5 +58,5 @@ internal sealed class Talk(Run run) : RunPart(run)
         ?? throw new RefusedException(TalkRefusals.NoSuchQuestion);
 
     private static string Required(string text, Text missing) =>
-        TrimOrNull(text) ?? throw new RefusedException(Refusal.At("text", "invalid", missing));
+        text.TrimOrNull() ?? throw new RefusedException(Refusal.At("text", "invalid", missing));
 }

@@ -73,7 +73,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
 
     private void Name(string typed)
     {
-        var words = string.Join(' ', typed.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        var words = typed.CollapseWhitespace();
         if (words.Length > MaxTitleLength)
             words = words[..MaxTitleLength].TrimEnd() + "…";
         if (words.Length > 0 && words != State.Title)

@@ -96,7 +96,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             : [];
         if (!string.IsNullOrWhiteSpace(reason))
             data["reason"] = reason.Trim();
-        data["on"] = on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        data["on"] = on.ToIso();
         if (organisation is { } place)
             data["organisation"] = place.Value;
         return JsonSerializer.SerializeToElement(data);

@@ -33,7 +33,7 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
             RefuseUnless(!HasPapersOrRegisterChanges(), ClosingRefusals.HasTraces);
         }
 
-        Emit(new ClosedInBulk(close.Closing, close.Reason, TrimOrNull(close.Note)));
+        Emit(new ClosedInBulk(close.Closing, close.Reason, close.Note.TrimOrNull()));
         // The usual end of a work item would also end its sub-cases for good. Here each of them is closed by its own command.
         foreach (var item in State.WorkItems.Values)
             Emit(new WorkItemClosed(item.Id, item.Step, Closed));

@@ -37,7 +37,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
         if (rights.NeedsReason)
             RequireReason(discard.Reason);
 
-        Emit(new CaseDiscarded(TrimOrNull(discard.Reason)));
+        Emit(new CaseDiscarded(discard.Reason.TrimOrNull()));
         UndoRegister(since: 1);
         Run.Lapse(OwnPaperCodes(State.Papers), [.. State.Visits.Keys], "Hồ sơ đã hủy.");
         Run.Finish(CaseEnds.Discarded, withdrawn: true);

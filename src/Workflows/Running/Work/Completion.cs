@@ -154,7 +154,7 @@ internal sealed class Completion(Run run) : RunPart(run)
                 By.Person ?? default,
                 how,
                 token.From,
-                TrimOrNull(done.Comment),
+                done.Comment.TrimOrNull(),
                 target,
                 settled.Vote
             )

@@ -52,7 +52,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                     By.Name,
                     second,
                     done.Data.GetRawText(),
-                    TrimOrNull(done.Comment),
+                    done.Comment.TrimOrNull(),
                     item.Assignees
                 )
                 {

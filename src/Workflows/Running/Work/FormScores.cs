@@ -233,8 +233,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
 
     /// <summary>Reads the points typed in a scores field. Values that are not numbers are left out.</summary>
     private static JsonElement Read(Field field, JsonElement typed) =>
-        typed.ValueKind == JsonValueKind.Object
-        && typed.TryGetProperty(field.Id, out var sent)
+        typed.Property(field.Id) is { } sent
         && TypedScores.Read(field, sent, field.Id, ImmutableArray.CreateBuilder<FieldError>()) is { } read
             ? JsonSerializer.SerializeToElement(read[Scores.Given])
             : CaseJson.Empty;

@@ -30,7 +30,7 @@ public sealed record SheetRow(string Sheet, OrganisationId Organisation)
         value switch
         {
             { IsEmpty: true } => null,
-            { Day: { } day } => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+            { Day: { } day } => day.ToIso(),
             // the offset makes every possible number positive, so that none has a sign
             { Number: { } number } => (number + 1_000_000_000_000m).ToString(
                 "0000000000000.######",
@@ -71,17 +71,7 @@ public readonly record struct SheetKey(string Sheet, OrganisationId Organisation
         return rest switch
         {
             [] => key,
-            [var day]
-                when DateOnly.TryParseExact(
-                    day,
-                    "yyyy-MM-dd",
-                    CultureInfo.InvariantCulture,
-                    DateTimeStyles.None,
-                    out var on
-                ) => key with
-            {
-                On = on,
-            },
+            [var day] when Dates.ParseIsoOrNull(day) is { } on => key with { On = on },
             _ => null,
         };
     }

@@ -301,8 +301,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     /// <summary>One row for each name, in the order of the form; null while one is missing.</summary>
     private ImmutableArray<NameCount>? Counts(JsonElement data)
     {
-        var counts = ElectionForm
-            .Rows(data, ElectionFields.Counts)
+        var counts = data.ItemsOf(ElectionFields.Counts)
             .Select(row =>
                 (
                     Who: ElectionForm.Person(row, "member"),

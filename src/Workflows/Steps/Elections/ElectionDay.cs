@@ -244,13 +244,6 @@ internal static class ElectionForm
     public static bool Yes(JsonElement data, string field) =>
         Value.At(data, field) is var value && (value.YesNo ?? value.Print() == "true");
 
-    public static IEnumerable<JsonElement> Rows(JsonElement data, string field) =>
-        data.ValueKind == JsonValueKind.Object
-        && data.TryGetProperty(field, out var rows)
-        && rows.ValueKind == JsonValueKind.Array
-            ? rows.EnumerateArray()
-            : [];
-
     /// <summary>Returns the people in a value: one person, several, or rows that each name one.</summary>
     public static ImmutableArray<PersonId> People(Value value) =>
         [
@@ -266,7 +259,7 @@ internal static class ElectionForm
 
     public static ImmutableArray<RollChange> Changes(JsonElement data) =>
         [
-            .. Rows(data, ElectionFields.RollChanges)
+            .. data.ItemsOf(ElectionFields.RollChanges)
                 .Select(row => (Who: Person(row, "member"), Now: Value.At(row, "now").Print()))
                 .Where(row => row.Who is not null && row.Now.Length > 0)
                 .Select(row => new RollChange(row.Who!.Value, row.Now == ElectionFields.Came)),

@@ -244,7 +244,7 @@ internal sealed class ElectionListWork : IElectionWork
         var list = ReadList(context.Typed);
         foreach (var problem in list.Problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
-        foreach (var (index, row) in ElectionForm.Rows(context.Typed, ElectionFields.Board).Index())
+        foreach (var (index, row) in context.Typed.ItemsOf(ElectionFields.Board).Index())
             if (ElectionForm.Person(row, "member") is { } teller && day.AbsenceError(teller) is { } absent)
                 errors.Add($"{ElectionFields.Board}[{index}].member", absent);
         if (!errors.IsEmpty)
@@ -344,7 +344,7 @@ internal sealed class ElectionListWork : IElectionWork
 
     private static IEnumerable<(PersonId Member, JsonElement Json)> MemberRows(JsonElement data, string field)
     {
-        foreach (var row in ElectionForm.Rows(data, field))
+        foreach (var row in data.ItemsOf(field))
             if (ElectionForm.Person(row, "member") is { } member)
                 yield return (member, row);
     }

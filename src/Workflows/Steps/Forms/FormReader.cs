@@ -152,7 +152,7 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
         ?? @case.Latest(paths);
 
     private static Value? Find(JsonElement row, string path) =>
-        row.ValueKind == JsonValueKind.Object && row.TryGetProperty(path, out var value) ? Value.From(value) : null;
+        row.Property(path) is { } value ? Value.From(value) : null;
 
     public Text? NameOf(string path) =>
         step.Field(WithoutStepId(path)) is { } field ? DayNames.InSentence(field.Label) : @case.NameOf(path);

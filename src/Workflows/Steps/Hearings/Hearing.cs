@@ -141,8 +141,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     private JsonObject ExampleInvitation(StepContext context, DateOnly day)
     {
-        var sent = Iso(context.Before(day, Notice).AddDays(-7));
-        var invitedFor = Iso(day);
+        var sent = context.Before(day, Notice).AddDays(-7).ToIso();
+        var invitedFor = day.ToIso();
         return new()
         {
             [HearingFields.SentOn] = sent,
@@ -152,8 +152,6 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             [HearingFields.ProofKeptAt] = "Mẫu",
             [HearingFields.Answer] = "comes",
         };
-
-        static string Iso(DateOnly on) => on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
     }
 
     /// <summary>Removes the statement when the person declined or was absent, even if one was typed earlier.</summary>

@@ -409,13 +409,9 @@ internal static class MeetingForm
         string repeat,
         string key
     ) =>
-        data.ValueKind == JsonValueKind.Object
-        && data.TryGetProperty(repeat, out var rows)
-        && rows.ValueKind == JsonValueKind.Array
-            ? rows.EnumerateArray()
-                .Select((row, number) => (Key: KeyOf(Value.At(row, key)), row, number))
-                .Where(row => row.Key.Length > 0)
-            : [];
+        data.ItemsOf(repeat)
+            .Select((row, number) => (Key: KeyOf(Value.At(row, key)), row, number))
+            .Where(row => row.Key.Length > 0);
 
     // Print() would put thousands separators into a number
     private static string KeyOf(Value value) =>

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Simulation;
@@ -14,14 +13,14 @@ internal static class SampleScenario
         var isDaily = definition.Start.Daily is not null;
         var subject = new JsonObject();
         if (isDaily)
-            subject["joinDate"] = DisplayFormat.Iso(today.AddMonths(-11));
+            subject["joinDate"] = today.AddMonths(-11).ToIso();
         else if (definition.SubjectKind == Subject.Member)
             subject["official"] = 5;
         var opening = isDaily ? WaitUntil(today.AddMonths(1)) : new JsonObject { ["do"] = "open" };
         var variant = new JsonObject
         {
             ["name"] = "preview",
-            ["given"] = new JsonObject { ["clock"] = DisplayFormat.Iso(today), ["subject"] = subject },
+            ["given"] = new JsonObject { ["clock"] = today.ToIso(), ["subject"] = subject },
             ["steps"] = new JsonArray([opening, .. steps.Select(step => step.DeepClone())]),
         };
         var scenario = new JsonObject
@@ -52,5 +51,5 @@ internal static class SampleScenario
             ["outcome"] = outcome,
         };
 
-    public static JsonObject WaitUntil(DateOnly day) => new() { ["at"] = DisplayFormat.Iso(day) };
+    public static JsonObject WaitUntil(DateOnly day) => new() { ["at"] = day.ToIso() };
 }

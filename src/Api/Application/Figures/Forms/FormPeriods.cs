@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Rules;
 using Procedures.Figures;
 
 namespace Procedures.Api.Application.Figures.Forms;
@@ -18,7 +17,7 @@ public static class FormPeriods
     /// <summary>Returns null if the id is not a period.</summary>
     public static FigurePeriod? Parse(string id)
     {
-        if (Array.ConvertAll(id.Split(".."), RuleInput.ParseDate) is [{ } from, { } to])
+        if (Array.ConvertAll(id.Split(".."), Dates.ParseIsoOrNull) is [{ } from, { } to])
             return FigurePeriod.Of(from, to);
         if (
             id.Length < 4

@@ -113,7 +113,7 @@ internal sealed class PaperBookEdit(
                 new(
                     Organisation: ledger.Book.Issuer,
                     Other: audit.Value.Number,
-                    Reason: string.IsNullOrWhiteSpace(audit.Value.Reason) ? null : audit.Value.Reason.Trim(),
+                    Reason: audit.Value.Reason.TrimOrNull(),
                     Detail: audit.Value.Detail
                 ),
                 idempotency

@@ -135,7 +135,7 @@ public sealed partial class PaperCommands(
         {
             if (await signing.IssuesNationallyAsync(place.Issuer))
                 return NumberedNationally;
-            if (ValidateReason(reason) is { } invalid)
+            if (Remarks.CheckReason(reason) is { } invalid)
                 return invalid;
             if (book.Ledger.Shut is { } bookClosed)
                 return bookClosed;
@@ -169,7 +169,7 @@ public sealed partial class PaperCommands(
     {
         if (!viewer.ManagesPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
-        if (ValidateReason(reason) is { } invalid)
+        if (Remarks.CheckReason(reason) is { } invalid)
             return (null, invalid);
         var query = new PaperQuery(place.Issuer.Value, place.Series, place.Book);
         if (
@@ -227,7 +227,7 @@ public sealed partial class PaperCommands(
     ) => ChangeAsync(viewer, place, number, version, idempotency, (book, row) =>
         {
             if (string.IsNullOrWhiteSpace(correction.Reason))
-                return (row, ReasonMissing);
+                return (row, Remarks.NoReason);
             if (
                 TooLong(
                     ("about", correction.About),
@@ -306,7 +306,7 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     ) => WriteAsync(viewer, place, number, idempotency, async book =>
         {
-            if (ValidateReason(reason) is { } invalid)
+            if (Remarks.CheckReason(reason) is { } invalid)
                 return invalid;
             if (await book.FindAsync(number) is not { } row)
                 return NoSuchNumber;
@@ -384,9 +384,6 @@ public sealed partial class PaperCommands(
             Step = "",
             Entry = book.Entry,
         };
-
-    private static Refusal? ValidateReason(string? reason) =>
-        Remarks.TooLong(reason) ?? (string.IsNullOrWhiteSpace(reason) ? ReasonMissing : null);
 
     private static Refusal? SetStartingNumber(PaperBookEdit book, ImmutableArray<BookNumber> numbers)
     {
@@ -486,9 +483,6 @@ public sealed partial class PaperCommands(
     }
 
     private Task Read(Query[] read) => database.ReadAsync(default, read);
-
-    private static Refusal ReasonMissing { get; } =
-        Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 
     [GeneratedRegex(@"^\p{L}{1,6}(/[\p{L}\d.-]{1,12})?$", RegexOptions.CultureInvariant)]
     private static partial Regex SeriesPattern();

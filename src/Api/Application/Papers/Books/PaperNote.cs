@@ -93,8 +93,5 @@ internal static class PaperLineInput
             : null;
 
     /// <summary>Removes extra white space. Returns null for blank text.</summary>
-    public static string? Tidy(string? text) =>
-        string.IsNullOrWhiteSpace(text)
-            ? null
-            : string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    public static string? Tidy(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.CollapseWhitespace();
 }

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Steps;
 
@@ -77,7 +76,7 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
     }
 
     private static string? DayIn(string text, DateOnly latest) =>
-        TypedDay.Read(text) is { } day && day <= latest ? DisplayFormat.Iso(day) : null;
+        TypedDay.Read(text) is { } day && day <= latest ? day.ToIso() : null;
 
     /// <summary>Lists also write a grade without "nhiệm vụ", or by its initials: "HTTNV".</summary>
     private static bool MatchesOption(string text, FieldOption option)

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
@@ -127,7 +126,7 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
     {
         var latest = input.Type == EarlierFieldType.Day ? today.AddYears(YearsAhead) : today;
         if (input.IsDay && DayCells.Read(cell, latest) is { } day)
-            return DisplayFormat.Iso(day);
+            return day.ToIso();
         return cell.Text is "" or "-" or "–" ? null : cell.Text;
     }
 

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Forms;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Definitions;
 using Procedures.Steps;
@@ -26,7 +25,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             return null;
         return column.Type switch
         {
-            FieldType.Date when DayOf(cell) is { } day => DisplayFormat.Iso(day),
+            FieldType.Date when DayOf(cell) is { } day => day.ToIso(),
             FieldType.YesNo when Yes.Contains(CellText.Key(text)) => true,
             FieldType.YesNo when No.Contains(CellText.Key(text)) => false,
             FieldType.Choice or FieldType.Member or FieldType.Organisation => ReadChoice(text),

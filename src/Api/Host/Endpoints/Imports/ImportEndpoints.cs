@@ -93,7 +93,7 @@ internal static class ImportEndpoints
         if (KindOf(kind) is not { } listKind)
             return caller.Refuse(UnknownKind);
         if (caller.Http.Request.ContentLength > ListFiles.MaxBytes)
-            return caller.Refuse(ImportCommands.TooLarge);
+            return caller.Refuse(ReadRefusals.TooLarge);
         var (number, refusal) = await commands.UploadAsync(
             caller.Viewer,
             listKind,

@@ -59,7 +59,7 @@ internal static class CalendarEndpoints
         Caller caller,
         CalendarCommands calendars
     ) =>
-        DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
+        Dates.ParseIsoOrNull(day) is { } date
             ? ResultOf(
                 await calendars.RemoveAsync(caller.Viewer, organisation, date, reason, caller.Language),
                 caller.Http

@@ -82,7 +82,7 @@ internal static partial class ClockEndpoints
 
     private static Instant? ParseTime(string to, Instant now)
     {
-        if (DateOnly.TryParseExact(to, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day))
+        if (Dates.ParseIsoOrNull(to) is { } day)
         {
             var morning = Instant.StartOf(day) + TimeSpan.FromHours(MorningHour);
             return day == now.Day && morning < now ? now : morning;

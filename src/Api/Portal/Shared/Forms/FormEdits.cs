@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
@@ -16,11 +15,7 @@ public static class FormEdits
                 path,
                 index
             ),
-            ["day", var path, var typed] when TypedDay.Read(typed) is { } day => Put(
-                data,
-                path,
-                DisplayFormat.Iso(day)
-            ),
+            ["day", var path, var typed] when TypedDay.Read(typed) is { } day => Put(data, path, day.ToIso()),
             ["fill-down", var path, var column] => FillDown(data, path, column),
             _ => data,
         };

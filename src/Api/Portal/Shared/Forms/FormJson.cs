@@ -42,8 +42,5 @@ public static class FormJson
         value.ValueKind == JsonValueKind.Array ? value.EnumerateArray() : new[] { value };
 
     /// <summary>A property as plain text; empty if the row does not have it.</summary>
-    public static string TextAt(JsonElement? row, string name) => Property(row, name) is { } value ? ToText(value) : "";
-
-    public static JsonElement? Property(JsonElement? row, string name) =>
-        row is { ValueKind: JsonValueKind.Object } known && known.TryGetProperty(name, out var value) ? value : null;
+    public static string TextAt(JsonElement? row, string name) => row.Property(name) is { } value ? ToText(value) : "";
 }

@@ -11,8 +11,8 @@ internal static class InputSummary
             .. fields.Select(field =>
                 field with
                 {
-                    Value = FormJson.Property(typed, field.Id),
-                    ValueWords = FormJson.Property(typed, field.Id) is { } value ? Words(field, value, language) : null,
+                    Value = typed.Property(field.Id),
+                    ValueWords = typed.Property(field.Id) is { } value ? Words(field, value, language) : null,
                 }
             ),
         ];
@@ -27,9 +27,7 @@ internal static class InputSummary
             JsonValueKind.Object => string.Join(
                 ", ",
                 (field.Fields ?? [])
-                    .Select(column =>
-                        FormJson.Property(value, column.Id) is { } part ? Words(column, part, language) : ""
-                    )
+                    .Select(column => value.Property(column.Id) is { } part ? Words(column, part, language) : "")
                     .Where(words => words.Length > 0)
             ),
             JsonValueKind.True => language == Language.English ? "Yes" : "Có",

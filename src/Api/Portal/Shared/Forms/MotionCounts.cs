@@ -13,7 +13,7 @@ internal static class MotionCounts
 
     public static JsonElement WithNobodyAgainst(JsonElement data)
     {
-        foreach (var (number, motion) in RowsOf(FormJson.Property(data, Motions)).Index())
+        foreach (var (number, motion) in RowsOf(data.Property(Motions)).Index())
             if (FormJson.TextAt(motion, Motion).Length > 0 && !HasCount(motion))
                 data = FormEdits.Put(data, FieldPath.Under(FieldPath.Row(Motions, number), Against), "0");
         return data;

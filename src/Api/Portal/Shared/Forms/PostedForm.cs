@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Forms;
-using Procedures.Api.Application.Shared;
 using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
@@ -51,7 +50,7 @@ public static class PostedForm
         return field.Type switch
         {
             FieldType.YesNo when text is "true" or "false" => JsonValue.Create(text == "true"),
-            FieldType.Date when ParseDate(text) is { } day => JsonValue.Create(DisplayFormat.Iso(day)),
+            FieldType.Date when ParseDate(text) is { } day => JsonValue.Create(day.ToIso()),
             FieldType.Member
             or FieldType.Organisation when int.TryParse(text, CultureInfo.InvariantCulture, out var id) =>
                 JsonValue.Create(id),

@@ -38,7 +38,7 @@ internal static class RowErrors
     }
 
     private static Text NameOf(JsonElement rows, int row) =>
-        FormJson.Property(rows.EnumerateArray().ElementAtOrDefault(row), RowImport.FileRow) is { } inFile
+        rows.EnumerateArray().ElementAtOrDefault(row).Property(RowImport.FileRow) is { } inFile
             ? new($"Dòng {row + 1} (dòng {inFile} của tệp)", $"Row {row + 1} (row {inFile} of the file)")
             : new($"Dòng {row + 1}", $"Row {row + 1}");
 

@@ -72,9 +72,7 @@ internal sealed class RowUploads(CaseClock clock)
         if (form.Files.GetFile(File(list.Id)) is not { } file)
             return (null, form["act"] == $"read-rows:{list.Id}" ? new("Đề nghị chọn tệp.", "Choose a file.") : null);
         var present =
-            FormJson.Property(data, list.Id) is { } rows && !form.ContainsKey(Replaces(list.Id))
-                ? JsonArray.Create(rows)!
-                : [];
+            data.Property(list.Id) is { } rows && !form.ContainsKey(Replaces(list.Id)) ? JsonArray.Create(rows)! : [];
         await using var content = file.OpenReadStream();
         return await RowImport.ReadAsync(list, present, content, clock.Today);
     }

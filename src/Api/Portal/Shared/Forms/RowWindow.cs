@@ -31,7 +31,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
     {
         var lists = fields
             .Where(field => field.Fields is not null)
-            .Select(field => field with { Value = FormJson.Property(data, field.Id) })
+            .Select(field => field with { Value = data.Property(field.Id) })
             .Where(IsLong)
             .ToArray();
         var act = form["act"].ToString().Split(':');
@@ -50,7 +50,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
         var found =
             from row in list.Value!.Value.EnumerateArray().Index()
             let cells = list.Fields!.Select(column =>
-                    Folded.Of(CellWords.Of(column, FormJson.Property(row.Item, column.Id), Language.Vietnamese))
+                    Folded.Of(CellWords.Of(column, row.Item.Property(column.Id), Language.Vietnamese))
                 )
                 .ToArray()
             let isExact = cells.Contains(wanted) || $"{row.Index + 1}" == wanted

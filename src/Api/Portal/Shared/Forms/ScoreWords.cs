@@ -60,9 +60,7 @@ internal static class ScoreWords
             return "";
         if (stored.ValueKind != JsonValueKind.Object)
             return Plain(stored);
-        return FormJson.Property(FormJson.Property(stored, "given") ?? stored, line.Id) is { } points
-            ? Plain(points)
-            : "";
+        return (stored.Property("given") ?? stored).Property(line.Id) is { } points ? Plain(points) : "";
     }
 
     private static string Plain(JsonElement value) =>

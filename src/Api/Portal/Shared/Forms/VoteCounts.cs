@@ -89,7 +89,5 @@ internal static class VoteCounts
 
     /// <summary>Enters the count that the main button named, unless the user has typed another.</summary>
     public static JsonElement WithAllInFavour(JsonElement data, IEnumerable<FieldView> fields, string all) =>
-        PresetIn(fields) is { } count && FormJson.Property(data, count.Id) is null
-            ? FormEdits.Put(data, count.Id, all)
-            : data;
+        PresetIn(fields) is { } count && data.Property(count.Id) is null ? FormEdits.Put(data, count.Id, all) : data;
 }

@@ -113,7 +113,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     {
         var typed = PostedForm.ReadAt(sheet.Own, form, line.Key.ToString());
         return sheet.Own.Any(field =>
-            line.Field(field.Id) is { } own && Plain(FormJson.Property(typed, field.Id)) != Plain(own.Value)
+            line.Field(field.Id) is { } own && Plain(typed.Property(field.Id)) != Plain(own.Value)
         );
 
         static string Plain(JsonElement? value) => value is { } known ? FormJson.ToText(known) : "";
@@ -237,7 +237,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         var shared = PostedForm.Read(sheet.Shared, form);
         return sheet with
         {
-            Shared = [.. sheet.Shared.Select(field => field with { Value = FormJson.Property(shared, field.Id) })],
+            Shared = [.. sheet.Shared.Select(field => field with { Value = shared.Property(field.Id) })],
             Lines = [.. sheet.Lines.Select(Filled)],
         };
     }
@@ -252,7 +252,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             sheet.Own.Concat(line.More).Any(own => own.Id == field.Id) && !IsLeftOut(line, field.Id)
                 ? field with
                 {
-                    Value = FormJson.Property(typed, field.Id),
+                    Value = typed.Property(field.Id),
                 }
                 : field;
         return line with

@@ -54,7 +54,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         field.Id == MeetingFields.Lines && item.Lines.Any(line => !line.IsAlone)
         || field is { Type: FieldType.Repeat, Value: { ValueKind: JsonValueKind.Array } rows }
             && rows.GetArrayLength() > 0
-            && rows.EnumerateArray().All(row => FormJson.Property(row, field.Fields![0].Id) is not null)
+            && rows.EnumerateArray().All(row => row.Property(field.Fields![0].Id) is not null)
             && field.Fields?.Any(column => column.Id == MeetingFields.Done) == true;
 
     /// <summary>Fields that must be written or corrected are shown open, and so are attached files. The others are folded.</summary>

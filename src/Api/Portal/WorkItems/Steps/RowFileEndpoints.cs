@@ -32,7 +32,7 @@ internal static class RowFileEndpoints
         )
             return Problems.Of(Refusals.NotFound, http);
 
-        var typed = list with { Value = FormJson.Property(PostedForm.Read([list], form), list.Id) };
+        var typed = list with { Value = PostedForm.Read([list], form).Property(list.Id) };
         using var file = new MemoryStream();
         var (name, refusal) = await export.WriteAsync(caller.Viewer, key, typed, caller.Language, file);
         return refusal is null

@@ -4,8 +4,6 @@ namespace Procedures.Steps;
 
 internal sealed class DateFieldKind : FieldKind
 {
-    private const string StoredFormat = "yyyy-MM-dd";
-
     public override Text Name => new("Ngày", "Date");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
@@ -15,14 +13,14 @@ internal sealed class DateFieldKind : FieldKind
     {
         var typed = sent.Json.ValueKind == JsonValueKind.String ? FieldConversion.Raw(sent.Json) : null;
         if (TypedDay.Read(typed) is { } day)
-            return day.ToString(StoredFormat, CultureInfo.InvariantCulture);
+            return day.ToIso();
         var error = TypedDay.Wrong(typed);
         return sent.Refuse(error.Vi, error.En);
     }
 
     internal override void Check(JsonNode value, CheckedField input)
     {
-        var day = DateOnly.ParseExact(value.GetValue<string>(), StoredFormat, CultureInfo.InvariantCulture);
+        var day = Dates.ParseIso(value.GetValue<string>());
         var today = input.Form.Today;
         if (!input.Field.Future && day > today)
             input.RefuseAsSubject(
@@ -48,6 +46,6 @@ internal sealed class DateFieldKind : FieldKind
         var first = field.NotBefore.Select(term => term.Of(sources.Values).Day).Max();
         var last = field.NotAfter.Select(term => term.Of(sources.Values).Day).Min();
         var day = first > sources.Today ? first.Value : sources.Today;
-        return (last < day ? last.Value : day).ToString(StoredFormat, CultureInfo.InvariantCulture);
+        return (last < day ? last.Value : day).ToIso();
     }
 }
