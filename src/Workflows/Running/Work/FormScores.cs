@@ -132,7 +132,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                 path,
                 new(
                     $"Mục {line.Label.Vi} tối đa {Numbers.Of(line.Max).Vi} điểm, đồng chí đã nhập {Numbers.Of(points).Vi}.",
-                    $"The maximum score is {Numbers.Of(line.Max).En}."
+                    $"The maximum score for “{line.Label.En}” is {Numbers.Of(line.Max).En}. You entered {Numbers.Of(points).En}."
                 )
             );
         else if (line.Kind == "points" && !Scoring.Fits(points, line.Step))
@@ -140,7 +140,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                 path,
                 new(
                     $"Điểm ghi đến {Numbers.Of(line.Step).Vi}, đồng chí sửa {Numbers.Of(points).Vi}.",
-                    $"Enter a multiple of {Numbers.Of(line.Step).En}."
+                    $"Enter a multiple of {Numbers.Of(line.Step).En}. You entered {Numbers.Of(points).En}."
                 )
             );
     }
