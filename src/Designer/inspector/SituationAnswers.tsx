@@ -1,11 +1,11 @@
 import { isMultipleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
-import { objectsOf, stringOf } from '../model/json';
+import { objectOf, objectsOf, stringOf } from '../model/json';
 import { text, textOf } from '../model/text';
-import { localise, t } from '../words/locale';
-import type { Edits } from './context';
-import { asObject, at, useInspector } from './context';
+import { t, localise } from '../words/locale';
 import { SelectField } from './fields';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { fieldOptions } from './suggestions';
 
 const chosenMember = {
@@ -16,7 +16,11 @@ const chosenMember = {
 /** The choices of the first form that a situation answers beforehand. Other values of the file stay as they are. */
 export function SituationAnswers({ fields, edits }: { readonly fields: readonly JsonObject[]; readonly edits: Edits }) {
   const inspector = useInspector();
-  const answers = asObject(edits);
+  const answers: Edits<JsonObject> = {
+    ...edits,
+    value: objectOf(edits.value),
+    change: (next) => edits.change(Object.keys(next ?? {}).length === 0 ? undefined : next),
+  };
   return fields.map((field) => {
     const id = stringOf(field['id']);
     const answer = at(answers, id);
