@@ -67,7 +67,7 @@ try
     builder.Services.AddPortal();
     builder.AddTelemetry();
 
-    using var stopDeadline = line.Command is null ? new StopDeadline() : null;
+    using var shutdownTimeout = line.Command is null ? new ShutdownTimeout() : null;
     await using var app = builder.Build();
     app.CheckSettings(serves: line.Command is null);
     if (line.Command is not null)

@@ -99,7 +99,7 @@ public static class StorageRegistration
         services.AddSingleton<AccountStore>();
         services.AddSingleton<SessionStore>();
         services.AddSingleton<SignInLogStore>();
-        services.AddSingleton<DraftStore>();
+        services.AddSingleton<TaskDraftStore>();
         services.AddSingleton<SheetDraftStore>();
         services.AddSingleton<Outbox>();
         services.AddSingleton<MailServerStore>();

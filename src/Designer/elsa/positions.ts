@@ -6,6 +6,7 @@ export const ColumnWidth = StepSize.width + 72;
 export const RowHeight = 190;
 const MaxSpread = 4;
 
+/** A step's position in Elsa, and how many columns and rows of cards it takes with its nested steps. */
 interface Spot {
   readonly at: Point;
   readonly columns: number;
@@ -23,7 +24,8 @@ export function runsAcross(lines: readonly (readonly [Point, Point])[]): boolean
 
 /**
  * Computes positions that keep the arrangement of Elsa's workflow. A workflow that ran from left to right now runs from top to bottom,
- * because lines leave a card at its bottom. Our cards are larger than Elsa's boxes, so the workflow is stretched as far as needed.
+ * because lines leave a card at its bottom. Our cards are larger than Elsa's boxes, so the workflow is stretched, up to `MaxSpread` times.
+ * Cards that still overlap are pushed to the right.
  */
 export function computePositions(spots: readonly Spot[], across: boolean): readonly Point[] {
   const turned = spots.map(({ at }) => (across ? { x: at.y, y: at.x } : at));

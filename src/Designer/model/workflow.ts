@@ -36,14 +36,14 @@ export interface Activity {
   readonly [property: string]: Json | undefined;
 }
 
-interface End {
+interface Endpoint {
   readonly activity: string;
   readonly port?: string;
   readonly [property: string]: Json | undefined;
 }
 export interface Connection {
-  readonly source: End;
-  readonly target: End;
+  readonly source: Endpoint;
+  readonly target: Endpoint;
   readonly [property: string]: Json | undefined;
 }
 
@@ -62,7 +62,7 @@ export const withProcedure = (workflow: Workflow, procedure: JsonObject): Workfl
   customProperties: { ...objectOf(workflow.customProperties), procedure },
 });
 
-/** Drops the rules and templates of a bundle that wait for the publication of this workflow. */
+/** Drops the rules and templates that were imported with this workflow and would take effect when it is published. */
 export function withoutOverrides(workflow: Workflow): Workflow {
   const { overrides, ...procedure } = procedureOf(workflow);
   return overrides === undefined ? workflow : withProcedure(workflow, procedure);

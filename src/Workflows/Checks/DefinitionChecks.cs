@@ -95,7 +95,7 @@ public static class DefinitionChecks
             return [new("", Elsa2.Sentence, Severity.Error) { Check = new Unreadable().Id }];
         var drawing = new Drawing(document, facts);
         var paths = new JsonPaths(document);
-        // Other checks follow the references of terms, so they run only when no term is endless.
+        // Other checks expand named terms (expressions), so they run only if no term is circular or too large.
         DefinitionProblem[] endless = [.. new EndlessTerm().Find(drawing)];
         var problems = endless.Length > 0 ? endless : checks.SelectMany(check => check.Find(drawing));
         return

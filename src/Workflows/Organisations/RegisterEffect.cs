@@ -59,7 +59,7 @@ public abstract record MemberEffect : RegisterEffect
     [JsonIgnore]
     public virtual int Headcount => 0;
 
-    /// <summary>The refusal message, or null when the record is in a state from which the change can happen.</summary>
+    /// <summary>Returns why the change may not apply to the record. Null means that it may.</summary>
     public abstract string? MayApply(MemberRecord record);
 
     /// <summary>The record after the change. Refuses what <see cref="MayApply"/> refuses.</summary>

@@ -26,7 +26,7 @@ public sealed class PasswordTests
     [InlineData("con trâu đi trước")]
     [InlineData("xk7-pq2w-mm4t-9")]
     [InlineData("mua rao thang sau")]
-    public void A_short_sentence_is_good(string password) =>
+    public void A_passphrase_or_a_random_password_is_accepted(string password) =>
         Passwords.FaultOf(password, "bithu.thon1", "Nguyễn Văn An").ShouldBeNull();
 
     [Fact]

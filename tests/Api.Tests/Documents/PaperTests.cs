@@ -69,7 +69,7 @@ public sealed class PaperTests
 
     public static TheoryData<string, string> DefinedPapers() =>
         [
-            .. ScenarioPapers.Definitions.SelectMany(definition =>
+            .. ScenarioPapers.AdmissionAndRecognition.SelectMany(definition =>
                 definition.Papers.Select(paper => (definition.Id, paper.Code)).Distinct()
             ),
         ];

@@ -26,7 +26,7 @@ internal static class ScenarioPapers
         Files.Calendar
     );
 
-    public static readonly ImmutableArray<Definition> Definitions = Read("admission", "recognition");
+    public static readonly ImmutableArray<Definition> AdmissionAndRecognition = Read("admission", "recognition");
     public static readonly ImmutableArray<Definition> All = Read([.. ShippedProcedure.Ids]);
 
     public sealed record ScenarioPaper(
@@ -45,7 +45,7 @@ internal static class ScenarioPapers
     )
     {
         /// <summary>False for the letter of an interrupt: nobody is asked for its blanks.</summary>
-        public bool HasCheckPage => All.First(definition => definition.Id == Procedure).Nodes.ContainsKey(Step);
+        public bool HasReviewPage => All.First(definition => definition.Id == Procedure).Nodes.ContainsKey(Step);
     }
 
     /// <summary>Every paper of every case of the scenario.</summary>
@@ -80,7 +80,7 @@ internal static class ScenarioPapers
         return [.. runs.SelectMany(run => Printed(run.Province))];
     }
 
-    /// <summary>The papers of a scenario file. A case that its scenario leaves open goes on with the examples of its forms.</summary>
+    /// <summary>The papers of a scenario file. A case left open goes on with example values, until a refusal or for up to 40 steps.</summary>
     public static IEnumerable<ScenarioPaper> ToTheEnd(string file)
     {
         var scenario = Scenario.Read(File.ReadAllText(file));

@@ -146,7 +146,7 @@ public sealed class ShippedTemplateTests
         var printed = ScenarioPapers.Templates.PrintMarked(paper.Template, paper.Writer.Build());
         var blanks = BlankMarks
             .In(printed)
-            .Where(place => place.IsBlank && paper.HasCheckPage)
+            .Where(place => place.IsBlank && paper.HasReviewPage)
             .Where(place => place.IsLiteral || MayBeAsked.IsMatch(place.Name));
         foreach (var place in blanks.Reverse())
             printed = $"{printed[..place.Start]}lời điền thêm{printed[place.End..]}";

@@ -159,7 +159,8 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var clerk = (await host.Get<Api.Storage.Access.AccountStore>().FindAsync(TheOffice.Clerk))!.Person;
         var words = string.Concat(Enumerable.Repeat("a\n", 60_000)) + "hết";
         var stored = new JsonObject { ["$passages"] = Passage(OfNotice, words) };
-        await host.Get<DraftStore>().SaveAsync(key.Case, key.Item, clerk, JsonSerializer.SerializeToElement(stored));
+        await host.Get<TaskDraftStore>()
+            .SaveAsync(key.Case, key.Item, clerk, JsonSerializer.SerializeToElement(stored));
 
         var page = await host.ScreenAsync(TheOffice.Clerk, $"/work-items/{item}");
         await page.ActAsync("preview");

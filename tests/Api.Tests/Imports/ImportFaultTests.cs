@@ -24,11 +24,11 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
         using var folder = new TemporaryFolder();
         var file = folder.File("office.db");
         var image = folder.File("image.db");
-        File.Copy(await installations.OrganisedFileAsync(), file);
+        File.Copy(await installations.DatabaseWithOrganisationsAsync(), file);
         var diskImage = new ImageBefore(file, image);
         await using (var office = await Installation.StartAsync(new() { ["Database:Sqlite"] = file }, watch: diskImage))
         {
-            diskImage.At = before;
+            diskImage.SqlPrefix = before;
             await office.ImportAsync(ListKind.Members, "members.xlsx");
         }
         diskImage.Happened.ShouldBeTrue(before);
@@ -45,15 +45,15 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
         (await after.MembersAsync()).Count.ShouldBe(40);
     }
 
-    /// <summary>Keeps what the disk holds before the first command that begins so.</summary>
+    /// <summary>Copies the database files before the first command that starts with <see cref="SqlPrefix"/>.</summary>
     private sealed class ImageBefore(string database, string into) : ICommandWatch
     {
-        public string? At { get; set; }
+        public string? SqlPrefix { get; set; }
         public bool Happened { get; private set; }
 
         public void Before(string sql)
         {
-            if (Happened || At is null || !sql.TrimStart().StartsWith(At, StringComparison.Ordinal))
+            if (Happened || SqlPrefix is null || !sql.TrimStart().StartsWith(SqlPrefix, StringComparison.Ordinal))
                 return;
             Happened = true;
             File.Copy(database, into);

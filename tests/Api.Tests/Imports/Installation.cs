@@ -193,7 +193,7 @@ public sealed class Installations : IDisposable
 
     public Task<Installation> WithMembersAsync() => CopyAsync(full);
 
-    public Task<string> OrganisedFileAsync() => organised.Value;
+    public Task<string> DatabaseWithOrganisationsAsync() => organised.Value;
 
     public void Dispose() => folder.Dispose();
 

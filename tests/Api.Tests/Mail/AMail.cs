@@ -2,7 +2,7 @@ using Procedures.Api.Application.Mail;
 
 namespace Procedures.Api.Tests.Mail;
 
-/// <summary>A reminder as the product sends it; a test says only what matters to it.</summary>
+/// <summary>Builds a sample reminder email, so that a test sets only what matters to it.</summary>
 internal static class AMail
 {
     public const string Subject =

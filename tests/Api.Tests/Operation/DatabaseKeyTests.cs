@@ -195,7 +195,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
 
         var @case = new CaseId(Guid.Parse(id));
         var typed = JsonSerializer.SerializeToElement(Denouncer);
-        await host.Get<DraftStore>().SaveAsync(@case, 1, account.Person, typed);
+        await host.Get<TaskDraftStore>().SaveAsync(@case, 1, account.Person, typed);
         await host.Get<SheetDraftStore>().SaveAsync(account.Person, Sheet, typed, seen: null);
         await host.Get<FrozenPaperStore>()
             .AddAsync(new(@case, "notice", 0, false, Denouncer), host.Get<CaseClock>().Now, default);
@@ -264,7 +264,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         var person = (await host.AccountAsync(Inspector)).Person;
         (await inspector.GetStringAsync($"/api/cases/{work.Case}/content")).ShouldContain(Denouncer);
         (await inspector.GetStringAsync($"/api/files/{work.File}")).ShouldBe(Letter);
-        (await host.Get<DraftStore>().FindAsync(work.Case, 1, person))!.Data.GetString().ShouldBe(Denouncer);
+        (await host.Get<TaskDraftStore>().FindAsync(work.Case, 1, person))!.Data.GetString().ShouldBe(Denouncer);
         (await host.Get<SheetDraftStore>().FindAsync(person, Sheet))!.Data.GetString().ShouldBe(Denouncer);
         (await host.Get<SigningStore>().FindAsync($"{work.Case}"))!.Draft.Subject.ShouldBe(Denouncer);
         (await host.Get<SignedFileStore>().ContentAsync($"{work.Case}", SignedFileStore.Original)).ShouldBe(

@@ -14,24 +14,24 @@ public abstract class OwnRecordKindTests(AHost host)
     private static readonly int Committee = DemoProvince.MainCommittee.Value;
 
     [Fact]
-    public async Task An_open_kind_is_summed_for_the_unit_and_above_and_not_for_another_cell()
+    public async Task An_unrestricted_kind_is_summed_for_the_province_and_hidden_from_another_cell()
     {
         await (await AdministratorAsync()).PostAsJsonAsync(NewKind, Kind("Học tập")).JsonAsync();
         await WriteAsync("hoc-tap", await MemberAsync(0), new JsonObject { ["so-gio"] = 7.5 });
         await WriteAsync("hoc-tap", await MemberAsync(1), new JsonObject { ["so-gio"] = 4 });
 
-        var leader = await host.AsAsync(host.UserWith(Roles.ProvincialOrganisationOfficer));
-        var list = await leader.GetAsync("/api/units/1/records/hoc-tap?figure=0").JsonAsync();
+        var officer = await host.AsAsync(host.UserWith(Roles.ProvincialOrganisationOfficer));
+        var list = await officer.GetAsync("/api/units/1/records/hoc-tap?figure=0").JsonAsync();
 
         list.GetProperty("figure").Text("words").ShouldBe("11,5");
         list.Items().Select(row => row.Items("values")[0].GetString()).ShouldBe(["4", "7,5"]);
-        (await leader.GetAsync("/api/units/1/records/hoc-tap?period=2025").JsonAsync()).Items().ShouldBeEmpty();
+        (await officer.GetAsync("/api/units/1/records/hoc-tap?period=2025").JsonAsync()).Items().ShouldBeEmpty();
         var neighbour = await host.AsAsync(host.UserWith(Roles.CellSecretary, notAt: host.Cell));
         await neighbour.GetAsync($"/api/units/{host.Cell}/records/hoc-tap").ProblemAsync(404, "not-found");
     }
 
     [Fact]
-    public async Task Only_its_readers_see_a_plan_and_a_sanction_silently_ends_an_entry()
+    public async Task Only_its_readers_see_a_personnel_plan_and_a_sanction_silently_ends_an_entry()
     {
         var member = await MemberAsync(2);
         await WriteAsync(

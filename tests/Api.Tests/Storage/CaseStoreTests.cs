@@ -1066,7 +1066,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_draft_is_kept_until_the_work_is_done()
     {
         var @case = await store.OpenAsync();
-        var drafts = store.Get<DraftStore>();
+        var drafts = store.Get<TaskDraftStore>();
         var item = @case.WorkItems.Keys.Single();
         var person = Secretary.Person!.Value;
 

@@ -53,7 +53,7 @@ public abstract class PageReadsTests(AHost host)
     public Task A_page_sees_the_draft_that_it_has_saved_and_keeps_its_other_reads() =>
         PageReads.RunAsync(async () =>
         {
-            var drafts = host.Factory.Services.GetRequiredService<DraftStore>();
+            var drafts = host.Factory.Services.GetRequiredService<TaskDraftStore>();
             var @case = new CaseId(Guid.NewGuid());
             var author = new PersonId(1);
             await ReadTwiceAsync();

@@ -155,24 +155,24 @@ public abstract class MorningMailTests
     {
         await using var host = await StartAsync();
         await host.OpenCeremonyAsync(ReceivedOn);
-        var queries = host.Get<DigestQueries>();
+        var digests = host.Get<LeaderDigests>();
         foreach (var reader in new[] { CommitteeSecretary, TimersHost.Secretary })
-            await queries.SwitchAsync(host.ViewerOf(reader), on: false);
+            await digests.SwitchAsync(host.ViewerOf(reader), on: false);
         await host.MoveToAsync("2026-02-24T08:00");
 
         TimesSentTo(await MorningsAsync(host), CommitteeSecretary).ShouldBeEmpty();
         TimesSentTo(await MorningsAsync(host), TimersHost.Secretary)[^1].ShouldBe("23/02 07:45");
-        var view = await queries.ViewAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese);
+        var view = await digests.ViewAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese);
         (view.Leader, view.On, view.SentAt).ShouldBe((true, false, null));
         view.Sections.ShouldHaveSingleItem()
             .Lines.ShouldHaveSingleItem()
             .Words.ShouldBe("Quá hạn 2 ngày làm việc, hạn thứ Sáu 13/02/2026");
 
-        await queries.SwitchAsync(host.ViewerOf(CommitteeSecretary), on: true);
+        await digests.SwitchAsync(host.ViewerOf(CommitteeSecretary), on: true);
         await host.MoveToAsync("2026-03-02T08:00");
         TimesSentTo(await MorningsAsync(host), CommitteeSecretary).ShouldBe(["02/03 07:45"]);
         (
-            await queries.ViewAsync(
+            await digests.ViewAsync(
                 host.ViewerOf(TimersHost.As(Roles.Clerk, DemoProvince.MainCommittee)),
                 Language.Vietnamese
             )
@@ -203,7 +203,7 @@ public abstract class MorningMailTests
                 )
         ).Items.ShouldNotContain(mail => mail.Kind == MailKinds.Restricted, "its reader's own");
         (
-            await host.Get<DigestQueries>().ViewAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese)
+            await host.Get<LeaderDigests>().ViewAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese)
         ).Sections.ShouldBeEmpty();
     }
 

@@ -8,21 +8,21 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Ways;
 
-/// <summary>What must hold on every paper that the walker makes. It fills each blank that a page asks for, and leaves none.</summary>
+/// <summary>What must hold on every paper that the <see cref="Walker"/> makes. The walker fills in every blank that a page asks for.</summary>
 internal static partial class PaperRules
 {
     public static void Check(CasePaper paper, string html, FoundCase found, WalkLog log)
     {
         var name = paper.Definition.Template;
         var text = WithoutHandwriting(html);
-        if (DottedLine().Match(text) is { Success: true } gap)
-            log.Fault($"{name} has a gap that nobody chose", gap.Value);
+        if (DottedLine().Match(text) is { Success: true } blank)
+            log.Fault($"{name} has an unfilled blank", blank.Value);
         if (
             paper.Number is { } number
             && html.Contains("class=\"heads\"", StringComparison.Ordinal)
             && !text.Contains(number, StringComparison.Ordinal)
         )
-            log.Fault($"{name} lacks the number of its case", number);
+            log.Fault($"{name} does not print its own number", number);
         if (paper.Definition.List)
             return;
         var recorded = RecordedNumbers(found);

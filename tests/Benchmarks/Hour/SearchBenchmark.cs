@@ -3,7 +3,7 @@ using Procedures.Benchmarks.Running;
 
 namespace Procedures.Benchmarks.Hour;
 
-/// <summary>The searches and the first page of the province's officials, at one province and at ten, in turns.</summary>
+/// <summary>Times an officer's searches and a leader's home page, with the data of one province and of ten in turn.</summary>
 internal static class SearchBenchmark
 {
     private const int Rounds = 15;
@@ -54,8 +54,7 @@ internal static class SearchBenchmark
         }
     }
 
-    /// <param name="Officer">the officer's cookies</param>
-    private sealed record Side(Uri Host, string Officer, string Leader)
+    private sealed record Side(Uri Host, string OfficerCookies, string LeaderCookies)
     {
         public Tally Times { get; } = new();
 
@@ -76,8 +75,13 @@ internal static class SearchBenchmark
         public async Task VisitAsync(Tally tally)
         {
             foreach (var (what, words) in Searches)
-                await Visits.SearchAsync(new Tab(() => Host, tally) { Cookies = Officer }, "province", what, words);
-            await new Tab(() => Host, tally) { Cookies = Leader }.OpenAsync("first page", "/");
+                await Visits.SearchAsync(
+                    new Tab(() => Host, tally) { Cookies = OfficerCookies },
+                    "province",
+                    what,
+                    words
+                );
+            await new Tab(() => Host, tally) { Cookies = LeaderCookies }.OpenAsync("first page", "/");
         }
     }
 }

@@ -33,11 +33,11 @@ internal static class ListBenchmark
                 ImmutableDictionary<string, string>.Empty
             );
             IListFile? file = null;
-            Measure("looked through", () =>
+            Measure("opened", () =>
                 (file = ListFiles.Open(path, "", ListKind.Members, context)).Head.Refusal?.Code
                 ?? $"{file.Head.Notes.Length} notes"
             );
-            Measure("lines taken", () =>
+            Measure("rows parsed", () =>
                 file!.Members().Count(line => line.Faults.IsEmpty).ToString("N0", CultureInfo.InvariantCulture)
             );
         }
@@ -114,7 +114,7 @@ internal static class ListBenchmark
         var before = process.WorkingSet64;
         var peak = 0L;
         var ended = false;
-        var watch = new Thread(() =>
+        var memorySampler = new Thread(() =>
         {
             while (!Volatile.Read(ref ended))
             {
@@ -122,14 +122,14 @@ internal static class ListBenchmark
                 Thread.Sleep(20);
             }
         });
-        watch.Start();
-        var clock = Stopwatch.StartNew();
+        memorySampler.Start();
+        var stopwatch = Stopwatch.StartNew();
         var result = act();
-        clock.Stop();
+        stopwatch.Stop();
         Volatile.Write(ref ended, true);
-        watch.Join();
+        memorySampler.Join();
         Console.WriteLine(
-            $"  {what, -16}{clock.Elapsed.TotalSeconds, 6:0.0} s  +{Math.Max(0, peak - before) / 1_000_000, 4} MB  {result}"
+            $"  {what, -16}{stopwatch.Elapsed.TotalSeconds, 6:0.0} s  +{Math.Max(0, peak - before) / 1_000_000, 4} MB  {result}"
         );
     }
 

@@ -24,7 +24,7 @@ internal static class PortalActions
     public static Task AnswerAsync(this CountingUser user, string pattern, ILocator? container = null) =>
         user.PressAsync((container ?? user.Content()).GetByRole(AriaRole.Radio, new() { NameRegex = new(pattern) }));
 
-    /// <summary>Submits a step, and confirms it if a review page follows.</summary>
+    /// <summary>Submits a step. If a review page follows, chooses to leave its blanks for handwriting, and confirms.</summary>
     public static async Task SendAsync(this CountingUser user)
     {
         var page = user.Page;

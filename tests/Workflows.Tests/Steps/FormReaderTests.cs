@@ -105,7 +105,7 @@ public sealed class FormReaderTests
     [InlineData("repeat", "\"x\"", "Trường: cần một danh sách các dòng.")]
     [InlineData("date", "\"2026-03-03\"", "Trường không được ở tương lai (hôm nay 02/03/2026).")]
     [InlineData("choice", "\"x\"", "Trường: không có lựa chọn “x”.")]
-    public void A_value_of_the_wrong_kind_is_refused_with_a_message(string type, string sent, string sentence) =>
+    public void An_invalid_value_is_refused_with_a_message(string type, string sent, string sentence) =>
         Refused(
             $$"""{ "id": "f", "type": "{{type}}", "vi": "Trường", "en": "Field" }""",
             $$"""{ "f": {{sent}} }""",
@@ -155,7 +155,7 @@ public sealed class FormReaderTests
     }
 
     [Fact]
-    public void A_required_field_is_asked_for_unless_the_outcome_goes_back()
+    public void A_required_field_is_asked_for_unless_the_outcome_goes_back_or_leaves_the_step_unfinished()
     {
         const string Fields = """{ "id": "number", "type": "text", "vi": "Số", "en": "Number", "required": true }""";
         Refused(Fields, """{ "number": "  " }""", "number", "Đề nghị nhập: Số.");

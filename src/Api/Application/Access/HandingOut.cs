@@ -32,7 +32,7 @@ public sealed record PostHolder(
     DateOnly? From = null
 )
 {
-    /// <summary>One date is entered for many posts, and no post is older than its organisation.</summary>
+    /// <summary>The post's start date: the requested date, or the organisation's founding date if it was founded since.</summary>
     internal DateOnly FirstDay(OrganisationDirectory directory, DateOnly today)
     {
         var wanted = From ?? today;
@@ -54,7 +54,7 @@ public sealed record HandedOut(
 );
 
 /// <param name="Kept">the people who already had their own password; their accounts were not changed</param>
-/// <param name="On">the case clock's day</param>
+/// <param name="On">the date of the hand-out, by <c>CaseClock</c></param>
 /// <param name="LastDay">the last day on which the one-time passwords are valid</param>
 /// <param name="Repeated">the same request was answered before; nothing was done again</param>
 public sealed record HandingOutResult(
@@ -67,7 +67,7 @@ public sealed record HandingOutResult(
     bool Repeated = false
 )
 {
-    /// <summary>The people of an approved request who got nothing, because they had changed since it was made.</summary>
+    /// <summary>The names of the people in an approved request who got nothing, because they had changed since it was made.</summary>
     public ImmutableArray<string> Skipped { get; init; } = [];
 
     public static HandingOutResult Refused(Refusal refusal) => new(refusal, "", [], [], default, default);

@@ -23,7 +23,7 @@ public sealed class DemoClock(
     public Task<ClockRun> MoveOnAsync() => advance.MoveToAsync(clock.Now + TimeSpan.FromDays(Days));
 
     /// <summary>The page of the newest reminder that is not restricted. Null: there is none to read.</summary>
-    public async Task<string?> NewestReminderAsync()
+    public async Task<string?> NewestReminderUrlAsync()
     {
         var reader = views.ProvinceReader() with { Administrator = true };
         var reminders = new OutboxSearch(Receiver: null, MailKinds.Reminder, Day: null);

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Designing;
 /// <param name="Html">the paper of a simulated case; null if its text cannot be printed</param>
 public sealed record DraftPaperView(string Template, string? Html, IReadOnlyList<TemplateFieldView> Fields);
 
-/// <summary>Previews the papers of a draft while the administrator edits their text. Nothing is written.</summary>
+/// <summary>Previews the papers of a draft workflow while the administrator edits their text. Nothing is written.</summary>
 public sealed class DraftPapers(
     Simulations simulations,
     SimulatedPapers simulated,
@@ -43,7 +43,7 @@ public sealed class DraftPapers(
 
         var canRun = checks.Errors(document).All(error => error.Check is "unknown-template" or "unknown-bracket");
         var values = canRun ? await simulated.SimulateAsync(draft, paper, clock.Today, cancel) : null;
-        // the name of a congress would replace the issuer in the letterhead
+        // The letterhead prints paper.congress instead of the issuer, so that field gets no placeholder.
         values ??= TemplatePreviews.PlaceholderValues([.. fields.Where(field => field.Path != "paper.congress")]);
         TemplateFieldView[] views = [.. fields.Select(field => TemplatePreviews.View(field, values, language))];
         NameEmptyFields(views, text, values);
@@ -70,8 +70,8 @@ public sealed class DraftPapers(
         foreach (var field in fields.Where(field => field.Example is null))
         {
             var isPrinted = text.Contains("{{" + field.Path + "}}", StringComparison.Ordinal);
-            var isTested = text.Contains($" {field.Path}}}", StringComparison.Ordinal);
-            if (isPrinted && !isTested && values.ContainsKey(field.Path.Split('.')[0]))
+            var isInCondition = text.Contains($" {field.Path}}}", StringComparison.Ordinal);
+            if (isPrinted && !isInCondition && values.ContainsKey(field.Path.Split('.')[0]))
                 MergeFieldBuilder.Put(values, field.Path, $"[{field.Name}]");
         }
     }

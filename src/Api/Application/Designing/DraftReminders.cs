@@ -13,7 +13,7 @@ public sealed record DraftReminderView(IReadOnlyList<DraftEmailView> Emails, str
 
 public sealed record DraftEmailView(DateOnly On, string To, string Subject, string Html);
 
-/// <param name="Of">a step or a span</param>
+/// <param name="Of">the id of a step or a span</param>
 /// <param name="Row">its place in the schedule or the preset</param>
 /// <param name="Outcomes">the outcomes, by step, that lead a case there</param>
 public sealed record DraftReminder(string Of, int Row, IReadOnlyDictionary<string, string>? Outcomes);
@@ -21,7 +21,7 @@ public sealed record DraftReminder(string Of, int Row, IReadOnlyDictionary<strin
 /// <summary>Previews a reminder of a draft by letting a simulated case wait for it. Nothing is written.</summary>
 public sealed class DraftReminders(
     Simulations simulations,
-    MailLinks addresses,
+    MailLinks links,
     CaseClock clock,
     IServiceScopeFactory scopes,
     ILoggerFactory loggers,
@@ -76,8 +76,8 @@ public sealed class DraftReminders(
                 .ToArray();
             if (sent.Length == 0)
                 continue;
-            var writer = new SimulatedEmails(runToReminder.Province, simulations.DataFor(draft), addresses, language);
-            // sentences and leaders are named last, and they are what the author wants to see first
+            var writer = new SimulatedEmails(runToReminder.Province, simulations.DataFor(draft), links, language);
+            // Emails with custom wording and emails to leaders come last, but the author wants to see them first.
             var emails = sent.SelectMany(writer.Of).Reverse().ToArray();
             return emails.Length == 0 ? None(NoRecipient) : new(await RenderAsync(emails, day), null);
         }

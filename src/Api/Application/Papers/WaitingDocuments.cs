@@ -88,7 +88,7 @@ public sealed class WaitingDocuments(
     )
     {
         if (items.Count is 0 or > PickedItems.Most)
-            return ([], PickedItems.TooMany);
+            return ([], PickedItems.CountOutOfRange);
         var assigned = await AssignedToAsync(viewer);
         var picked = new List<WaitingDocument>();
         foreach (var item in items)

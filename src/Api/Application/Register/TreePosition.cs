@@ -10,21 +10,21 @@ namespace Procedures.Api.Application.Register;
 /// </summary>
 internal static class TreePosition
 {
-    private static readonly DirectoryCache<OrganisationId, int[]> Places = new(
+    private static readonly DirectoryCache<OrganisationId, int[]> Positions = new(
         (directory, day, id) => [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(unit => unit.Value)]
     );
 
     public static int[] Of(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
-        Places.Get(directory, day, id);
+        Positions.Get(directory, day, id);
 
     public static IComparer<OrganisationId> OrderIn(OrganisationDirectory directory, DateOnly day) =>
         Comparer<OrganisationId>.Create(
             (a, b) => Of(a, directory, day).AsSpan().SequenceCompareTo(Of(b, directory, day))
         );
 
-    public static bool IsAfter(this int[] place, int[] other) => place.AsSpan().SequenceCompareTo(other) > 0;
+    public static bool IsAfter(this int[] position, int[] other) => position.AsSpan().SequenceCompareTo(other) > 0;
 
-    public static string Write(int[] place) => Cursor.Write(string.Join('/', place));
+    public static string Write(int[] position) => Cursor.Write(string.Join('/', position));
 
     /// <summary>Returns null for a missing or invalid cursor, which means the first page.</summary>
     public static int[]? Read(string? cursor)
@@ -32,10 +32,10 @@ internal static class TreePosition
         if (Cursor.Read(cursor, 1) is not [var path])
             return null;
         var ids = path.Split('/');
-        var place = new int[ids.Length];
-        for (var i = 0; i < place.Length; i++)
-            if (!int.TryParse(ids[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out place[i]))
+        var position = new int[ids.Length];
+        for (var i = 0; i < position.Length; i++)
+            if (!int.TryParse(ids[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out position[i]))
                 return null;
-        return place;
+        return position;
     }
 }

@@ -33,7 +33,7 @@ internal static class CasesRegistration
             .AddSingleton<FixCommands>()
             .AddSingleton<QuestionQueries>()
             .AddSingleton<QuestionCommands>()
-            .AddSingleton<CaseAccessQueries>()
+            .AddSingleton<RestrictedCaseAccess>()
             .AddSingleton<JointRepairs>()
             .AddSingleton<StrandedWork>()
             .AddSingleton<AnchorQueries>()

@@ -11,7 +11,7 @@ internal static class DigestsRegistration
         services.AddSingleton<MorningWriter>();
         services.AddSingleton<MailChoices>();
         services.AddSingleton<CalendarFeeds>();
-        services.AddSingleton<DigestQueries>();
+        services.AddSingleton<LeaderDigests>();
         services.AddSingleton<NoticeQueries>();
         return services;
     }

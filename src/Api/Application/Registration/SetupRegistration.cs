@@ -7,7 +7,7 @@ public static class SetupRegistration
     /// <summary>Registers the initial setup of an office.</summary>
     public static IServiceCollection AddSetup(this IServiceCollection services) =>
         services
-            .AddSingleton<SetupQueries>()
+            .AddSingleton<SetupWizard>()
             .AddSingleton<AccountSteps>()
             .AddSingleton<StaffingQueries>()
             .AddSingleton<StaffingCommands>()

@@ -8,7 +8,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>Lists what is missing, before it stops a case. It reads no case, so it reveals none.</summary>
+/// <summary>Lists missing prerequisites ("gaps" in the API) before they stop a case. It reads no case, so it reveals none.</summary>
 public sealed class GapQueries(
     ReferenceDataCache referenceData,
     AccountStore accounts,

@@ -48,7 +48,7 @@ public sealed class ApprovalCommands(
         )
     );
 
-    /// <param name="reason">only a differing file from the national system needs one</param>
+    /// <param name="reason">needed only to accept a signed file from the national system that differs from the draft</param>
     public Task<Refusal?> ApproveAsync(Viewer viewer, IReadOnlyList<string?> ids, string? reason = null) =>
         AnswerAsync(viewer, ids, SigningStates.Approved, reason?.Trim());
 
@@ -63,7 +63,7 @@ public sealed class ApprovalCommands(
     private async Task<Refusal?> AnswerAsync(Viewer viewer, IReadOnlyList<string?> ids, string state, string? reason)
     {
         if (ids.Count is 0 or > PickedItems.Most)
-            return PickedItems.TooMany;
+            return PickedItems.CountOutOfRange;
         var requests = (await queries.RequestsAsync(viewer)).FindAll(request => ids.Contains(request.Id));
         if (requests.Count < ids.Distinct().Count())
             return NotWaiting;

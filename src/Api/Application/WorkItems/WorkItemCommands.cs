@@ -24,7 +24,7 @@ public sealed class WorkItemCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
     CaseStore cases,
-    DraftStore drafts,
+    TaskDraftStore drafts,
     WorkGuards guards,
     SittingCommands sittings,
     ViewContexts views

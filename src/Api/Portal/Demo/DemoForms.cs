@@ -34,7 +34,9 @@ public static class DemoForms
         var address = door switch
         {
             DemoDoor.Clock when clock.IsMovable => ClockPage.AddressAfter(await clock.MoveOnAsync()),
-            DemoDoor.Reminder => await escalations.NewestAsync() ?? await clock.NewestReminderAsync() ?? seat.Address,
+            DemoDoor.Reminder => await escalations.NewestAsync()
+                ?? await clock.NewestReminderUrlAsync()
+                ?? seat.Address,
             _ => seat.Address,
         };
         return await SignInAsync(http, seat with { Address = address });

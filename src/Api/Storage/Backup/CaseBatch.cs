@@ -81,7 +81,7 @@ internal static class CaseBatch
         "work_item_assignees",
         "item, person, role, organisation, how, box, returned"
     );
-    private static readonly Statement ReadKnowers = InRange(
+    private static readonly Statement ReadAccessList = InRange(
         "circle",
         "number, person, name, role, organisation, part, step, since, until, why, \"by\""
     );
@@ -116,7 +116,7 @@ internal static class CaseBatch
             Of(ReadFrozenPapers, (@case, row) => @case.AddPaper(row)),
             Of(ReadItems, (@case, row) => @case.Tables.Put(WorkItemOf(@case, row))),
             Of(ReadAssignees, (@case, row) => @case.Tables.Put(AssigneeOf(@case.Id, row))),
-            Of(ReadKnowers, (@case, row) => @case.Tables.Put(KnowerOf(@case.Id, row))),
+            Of(ReadAccessList, (@case, row) => @case.Tables.Put(KnowerOf(@case.Id, row))),
             Of(ReadDeadlines, (@case, row) => @case.Tables.Put(DeadlineOf(@case, row))),
             Of(ReadPapers, (@case, row) => @case.Tables.Put(PaperOf(@case.Id, row))),
             Of(ReadMeetings, (@case, row) => @case.Tables.Put(MeetingOf(@case.Id, row))),

@@ -43,7 +43,7 @@ internal static class RelatedCases
         IReadOnlyList<RelatedFact> facts
     )
     {
-        var found = facts.Select(_ => new List<(CaseId? Id, RelatedCase Case)>()).ToArray();
+        var found = facts.Select(_ => new List<(CaseId? Id, RelatedCase Related)>()).ToArray();
         await read([
             .. facts.Zip(found, (fact, rows) =>
                 new Query(CallOf(fact), row =>
@@ -80,11 +80,11 @@ internal static class RelatedCases
             .. facts.Zip(found, (fact, rows) =>
                 rows.Select(row =>
                         fact.WithStates && row.Id is { } id && states.TryGetValue(id, out var state)
-                            ? row.Case with
+                            ? row.Related with
                             {
                                 Case = state,
                             }
-                            : row.Case
+                            : row.Related
                     )
                     .ToImmutableArray()
             ),

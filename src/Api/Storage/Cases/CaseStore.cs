@@ -81,7 +81,12 @@ public sealed record CaseListing(ImmutableArray<CaseListRow> Items, string? Next
 public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 
 /// <summary>Reads cases through the gate.</summary>
-public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceData, DraftStore drafts, CaseClock clock)
+public sealed class CaseStore(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    TaskDraftStore drafts,
+    CaseClock clock
+)
 {
     private static readonly Statement ReadWork = new(
         """

@@ -12,12 +12,12 @@ public sealed record AccessLogEntry(PersonId Person, Instant First, Instant Last
 public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, string? Next);
 
 /// <summary>What the head of the handling body knows of a case without opening it.</summary>
-public sealed record HeadedCase(CaseId Id, string Number, Instant OpenedAt, Instant? ClosedAt);
+public sealed record OverseenCase(CaseId Id, string Number, Instant OpenedAt, Instant? ClosedAt);
 
 /// <summary>Reads who is or was in the circle of a restricted case, and who has opened it. The caller checks the permission first.</summary>
 public sealed class CircleStore(IDatabase database)
 {
-    private static readonly Statement ReadKnowers = new(
+    private static readonly Statement ReadAccessList = new(
         """select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1:case order by since desc, number"""
     );
 
@@ -47,11 +47,11 @@ public sealed class CircleStore(IDatabase database)
         """
     );
 
-    /// <summary>Every row that the circle has had, with the moment at which it ended; newest first.</summary>
+    /// <summary>Every past and present row of the access list, newest first. Some rows exclude an involved person.</summary>
     public async Task<ImmutableArray<Knower>> PeopleAsync(CaseId id, CancellationToken cancel = default) =>
         [
             .. await database.ListAsync(
-                ReadKnowers.With(id),
+                ReadAccessList.With(id),
                 row => new Knower(
                     row.Int(0),
                     row.RevealedPersonOrNull(1),
@@ -95,7 +95,7 @@ public sealed class CircleStore(IDatabase database)
     /// <summary>
     /// Returns the cases whose handling body a person heads through this post, except those in which that person is involved.
     /// </summary>
-    public async Task<IEnumerable<HeadedCase>> HeadedByAsync(
+    public async Task<IEnumerable<OverseenCase>> HeadedByAsync(
         PersonId head,
         string role,
         OrganisationId organisation,
@@ -104,7 +104,7 @@ public sealed class CircleStore(IDatabase database)
     )
     {
         var rows = await database.ListAsync(ReadHandled.With(organisation, now, head, Concealed.Alias(head)), row =>
-            (Case: new HeadedCase(row.Case(0), row.Text(1), row.Instant(2), row.InstantOrNull(3)), Role: row.Text(4))
+            (Case: new OverseenCase(row.Case(0), row.Text(1), row.Instant(2), row.InstantOrNull(3)), Role: row.Text(4))
         );
         return rows.Where(row => roles.Heads(role, row.Role)).Select(row => row.Case);
     }
@@ -113,7 +113,7 @@ public sealed class CircleStore(IDatabase database)
     /// Checks whether the case is open at or below one of these organisations. The engine decides whether somebody there may take it over.
     /// </summary>
     /// <param name="paths">the paths of the organisations, such as "/1/12/"</param>
-    public async Task<bool> IsBelowAsync(
+    public async Task<bool> IsOpenWithinAsync(
         CaseId id,
         IReadOnlyCollection<string> paths,
         CancellationToken cancel = default

@@ -23,7 +23,7 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
     );
 
     public async Task<Draft?> FindAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) =>
-        await database.OneAsync(Read.With(person, sheet.ToString()), DraftStore.DraftOf, cancel);
+        await database.OneAsync(Read.With(person, sheet.ToString()), TaskDraftStore.DraftOf, cancel);
 
     /// <summary>Saves a draft over the expected version. 0 expects no draft; null overwrites any version.</summary>
     /// <param name="seen">the expected version</param>

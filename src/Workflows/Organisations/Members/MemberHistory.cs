@@ -78,16 +78,19 @@ public static class MemberHistory
                 ? first
                 : from;
         var added = ImmutableArray.CreateBuilder<MemberRow>();
-        MemberRecord? firstBefore = null;
+        MemberRecord? recordBeforeChange = null;
         foreach (var (record, begins, ends) in Stretches(known, start, recordedAt, effect.Last))
         {
             if (begins > effect.Last)
                 break;
             // a change that is dated too early holds from the first day on which it is possible
-            if (firstBefore is null && effect.MayApply(record) is not null)
+            var isTooEarly = recordBeforeChange is null && effect.MayApply(record) is not null;
+            if (isTooEarly)
                 continue;
-            var changed = firstBefore is null ? effect.Apply(record) : effect.CarryInto(record, firstBefore);
-            firstBefore ??= record;
+            var changed = recordBeforeChange is null
+                ? effect.Apply(record)
+                : effect.CarryInto(record, recordBeforeChange);
+            recordBeforeChange ??= record;
             // A new state may start before the first known day (the person applied earlier). A change of a detail, such as the helper, does
             // not extend the state backwards. Nor does a recognition: nothing says that this cell counted the member then.
             var staysMember = record.IsMember && changed.IsMember;
@@ -162,7 +165,7 @@ public static class MemberHistory
             .RowsSince(before, now, cause);
     }
 
-    /// <summary>Checks whether a cell counts the person on a day or on any later day.</summary>
+    /// <summary>Checks whether a cell counts the person on at least one day from the given date on.</summary>
     public static bool IsCountedSince(IReadOnlyList<MemberRow> rows, OrganisationId cell, DateOnly day, Instant now) =>
         Known(rows, now).Any(known => known.Record.IsMember && known.Record.Cell == cell && !(known.To < day));
 

@@ -60,8 +60,8 @@ public sealed class PostBook
             );
 
     /// <summary>
-    /// Returns the book with the office's overrides. Posts and bodies are not dated: the last entry applies. If the office withdraws one of
-    /// its own, it stays known as retired, for the people who hold it.
+    /// Applies the office's overrides: the layer wins over this book. Posts and bodies are not dated, so the last entry applies.
+    /// If the office withdraws one of its own, it stays known as retired, for the people who hold it.
     /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
     public PostBook Over(OwnLayer layer)

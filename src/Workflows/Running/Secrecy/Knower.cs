@@ -3,15 +3,15 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>A dated row of a circle, which is the access list of a restricted case. It grants or denies access.</summary>
+/// <summary>A dated row of a circle, which is the access list of a restricted case. Despite the name, it may also deny access.</summary>
 /// <param name="Person">
 /// null: whoever holds an inspection post of the organisation, or with <see cref="Keeps"/> a post of its organisation board
 /// </param>
 /// <param name="Role">the post through which the person joined the circle; losing it ends the access</param>
 /// <param name="Organisation">the organisation for which the person acts in the case</param>
 /// <param name="As">
-/// the person's part: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/> or <see cref="Inspects"/>; with
-/// <see cref="Involved"/> the person learns nothing
+/// why the person is listed: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/> (requested access),
+/// <see cref="Inspects"/> or <see cref="Keeps"/>; with <see cref="Involved"/> the person learns nothing
 /// </param>
 /// <param name="Step">the step for which the person has access; null: the whole case</param>
 public sealed record Knower(

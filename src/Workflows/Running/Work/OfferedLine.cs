@@ -4,7 +4,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// What a long list shows for one row: enough to decide whether somebody should check it. The rest of its offer is
+/// What a long list shows for one row: enough to decide whether somebody should check it. The rest of its <see cref="Offer"/> is
 /// computed when the row is opened or sent.
 /// </summary>
 /// <param name="Values">what its fields start with, by field</param>
@@ -21,6 +21,7 @@ public sealed record OfferedLine(JsonElement Values, ImmutableArray<string> Mark
 /// <summary>Computes what a row of a shared sheet shows, without changing anything.</summary>
 public static class RowWork
 {
+    /// <summary>Computes the <see cref="OfferedLine"/> of an open task.</summary>
     /// <param name="typed">the form's current values; null: its initial values</param>
     public static OfferResult Look(
         CaseState @case,

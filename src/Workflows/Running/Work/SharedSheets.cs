@@ -37,7 +37,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
             Emit(new SheetRowMoved(item.Id, item.Step, row));
     }
 
-    /// <summary>Where the rules name nobody, the row stays on its sheet.</summary>
+    /// <summary>Recomputes the task's row for today. If the rules name nobody, the row stays on its sheet.</summary>
     internal SheetRow? RowToday(WorkItem item)
     {
         try
@@ -50,15 +50,25 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Puts one row off to another day. Its work stays open, and no deadline is paused.</summary>
-    internal Decision PutOff(PutOff put)
+    /// <summary>Postpones one row to another date. Its work stays open, and no deadline is paused.</summary>
+    internal Decision PutOff(PutOff command)
     {
-        var item = Run.WorkItems.Require(put.WorkItem);
-        RefuseUnless(put.Version is null || put.Version == item.Version, Refusal.StaleVersion);
+        var item = Run.WorkItems.Require(command.WorkItem);
+        RefuseUnless(command.Version is null || command.Version == item.Version, Refusal.StaleVersion);
         Run.Rights.RequireRightTo(item, Definition.Step(item.Step));
         RefuseUnless(item.Together is not null, NotOnASheet);
-        CheckPutOff(item, put.Reason, put.NewDate);
-        Emit(new SheetRowMoved(item.Id, item.Step, item.Together! with { PutOff = put.NewDate }, put.Reason.Trim()));
+        CheckPutOff(item, command.Reason, command.NewDate);
+        Emit(
+            new SheetRowMoved(
+                item.Id,
+                item.Step,
+                item.Together! with
+                {
+                    PutOff = command.NewDate,
+                },
+                command.Reason.Trim()
+            )
+        );
         return Accept(Nothing);
     }
 

@@ -26,7 +26,7 @@ public sealed record PaperQuery(
     DateOnly? To = null
 );
 
-/// <summary>Reads registers of papers for the people who manage them.</summary>
+/// <summary>Reads registers of papers for the people who manage them. A first read also stores <see cref="PaperSummaries"/>.</summary>
 public sealed class PaperRegisterQueries(
     IDatabase database,
     ReferenceDataCache referenceData,

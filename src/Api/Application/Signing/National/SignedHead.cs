@@ -19,7 +19,7 @@ internal sealed partial class SignedHead
 
     public SignedHead(string draftHtml, IEnumerable<PdfWord> file)
     {
-        var head = new DraftWords(draftHtml).Words.TakeWhile(word => word.Part == PaperPart.Frame).ToArray();
+        var head = new TokenisedDraft(draftHtml).Words.TakeWhile(word => word.Part == PaperPart.Frame).ToArray();
         var firstWords = file.Take(head.Length + MostAddedWords);
         draft = Joined(head.Select(word => word.Text));
         signed = Joined(firstWords.Select(word => word.IsCovered ? Covered : word.Text));

@@ -19,7 +19,7 @@ internal sealed partial class TextComparison
 
     public TextComparison(string draftHtml)
     {
-        var read = new DraftWords(draftHtml);
+        var read = new TokenisedDraft(draftHtml);
         draft = [.. read.Words.Where(word => IsWord(word.Text))];
         tableHeads = [.. read.TableHeads.Select(Normalise).Where(head => head.Length > 0)];
     }

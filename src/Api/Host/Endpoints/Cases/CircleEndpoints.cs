@@ -26,7 +26,7 @@ internal static class CircleEndpoints
         string id,
         string? cursor,
         Caller caller,
-        CaseAccessQueries circles
+        RestrictedCaseAccess circles
     ) =>
         CaseEndpoints.ParseId(id) is { } @case
         && await circles.FindAsync(caller.Viewer, @case, cursor, caller.Language) is { } circle
@@ -37,7 +37,7 @@ internal static class CircleEndpoints
         string id,
         AskRequest request,
         Caller caller,
-        CaseAccessQueries circles
+        RestrictedCaseAccess circles
     )
     {
         if (CaseEndpoints.ParseId(id) is not { } @case)

@@ -11,7 +11,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>The published procedures over HTTP.</summary>
+/// <summary>Lists and reads published procedures, and downloads the description of a published version or a draft.</summary>
 internal static class ProcedureEndpoints
 {
     public static void MapProcedures(this IEndpointRouteBuilder routes)
@@ -30,10 +30,10 @@ internal static class ProcedureEndpoints
             .MapGet("{id}/flowchart", GetFlowchart)
             .Describe("GetProcedureFlowchart", "Get a procedure's diagram");
         procedures
-            .MapGet("{id}/word", Description)
+            .MapGet("{id}/word", DownloadAsync)
             .Describe("DownloadProcedure", "Download a procedure's description as a Word file");
         procedures
-            .MapGet("{id}/pdf", Description)
+            .MapGet("{id}/pdf", DownloadAsync)
             .WithMetadata(PaperFormat.Pdf)
             .Describe("DownloadProcedureAsPdf", "Download a procedure's description as a PDF");
 
@@ -41,11 +41,11 @@ internal static class ProcedureEndpoints
             .MapGroup("/procedures/{id}")
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
-        pages.MapGet("word", Description);
-        pages.MapGet("pdf", Description).WithMetadata(PaperFormat.Pdf);
+        pages.MapGet("word", DownloadAsync);
+        pages.MapGet("pdf", DownloadAsync).WithMetadata(PaperFormat.Pdf);
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Description(
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> DownloadAsync(
         string id,
         Caller caller,
         ProcedureDescriptions descriptions,

@@ -15,14 +15,14 @@ internal static class DigestEndpoints
     {
         var digest = routes.MapGroup("/api/digest").RequireAuthorization(Policies.SignedIn).WithTags("Email");
         digest
-            .MapGet("", async (Caller caller, DigestQueries digests) =>
+            .MapGet("", async (Caller caller, LeaderDigests digests) =>
                 TypedResults.Ok(await digests.ViewAsync(caller.Viewer, caller.Language))
             )
             .Describe("GetDigest", "Get today's digest for a leader");
         digest.MapPut("", SwitchAsync).Describe("SwitchDigest", "Turn your digest on or off");
     }
 
-    private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch request, Caller caller, DigestQueries digests)
+    private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch request, Caller caller, LeaderDigests digests)
     {
         await digests.SwitchAsync(caller.Viewer, request.On);
         return TypedResults.Ok(await digests.ViewAsync(caller.Viewer, caller.Language));

@@ -25,14 +25,14 @@ internal static class SetupEndpoints
     {
         var setup = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Setup");
         setup
-            .MapGet("", async (Caller caller, SetupQueries queries) =>
-                TypedResults.Ok(await queries.StepsAsync(caller.Viewer, caller.Language))
+            .MapGet("", async (Caller caller, SetupWizard wizard) =>
+                TypedResults.Ok(await wizard.StepsAsync(caller.Viewer, caller.Language))
             )
             .Describe("GetSetup", "List the setup steps and their status");
         setup
-            .MapPost("later", async (SetupQueries queries) =>
+            .MapPost("later", async (SetupWizard wizard) =>
             {
-                await queries.PostponeAsync();
+                await wizard.PostponeAsync();
                 return TypedResults.NoContent();
             })
             .Describe("PutSetupOff", "Postpone setup");

@@ -38,21 +38,21 @@ internal static class BulkEndpoints
             ? TypedResults.Ok(
                 await commands.CompleteAsync(caller.Viewer, request, caller.Idempotency(), caller.Language)
             )
-            : caller.Refuse(PickedItems.TooMany);
+            : caller.Refuse(PickedItems.CountOutOfRange);
 
     private static async Task<Answer> Claim(ReleaseRequest request, Caller caller, BulkCommands commands) =>
         IsAllowedCount(request.Items?.Count)
             ? TypedResults.Ok(
                 await commands.ClaimAsync(caller.Viewer, request.Items!, caller.Idempotency(), caller.Language)
             )
-            : caller.Refuse(PickedItems.TooMany);
+            : caller.Refuse(PickedItems.CountOutOfRange);
 
     private static async Task<Answer> Release(ReleaseRequest request, Caller caller, BulkCommands commands) =>
         IsAllowedCount(request.Items?.Count)
             ? TypedResults.Ok(
                 await commands.ReleaseAsync(caller.Viewer, request.Items!, caller.Idempotency(), caller.Language)
             )
-            : caller.Refuse(PickedItems.TooMany);
+            : caller.Refuse(PickedItems.CountOutOfRange);
 
     private static async Task<Answer> HandOver(
         HandOverRequest request,
@@ -62,7 +62,7 @@ internal static class BulkEndpoints
     )
     {
         if (!IsAllowedCount(request.Items?.Count))
-            return caller.Refuse(PickedItems.TooMany);
+            return caller.Refuse(PickedItems.CountOutOfRange);
         if (await people.FindAsync(request.To) is not { } to)
             return caller.Refuse(PersonLookup.Unknown);
         var key = caller.Idempotency();

@@ -25,7 +25,7 @@ internal sealed class ProposalRow
     public PersonId? AnsweredBy { get; init; }
     public string? AnsweredByName { get; init; }
 
-    /// <summary>Why it was declined.</summary>
+    /// <summary>Only the reason for declining. The verdict is in <see cref="State"/>.</summary>
     public string? Answer { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<ProposalRow>

@@ -36,7 +36,7 @@ public sealed record DigestLineView(
 );
 
 /// <summary>Shows a leader's own digest, and switches it on or off.</summary>
-public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenceData, CaseClock clock)
+public sealed class LeaderDigests(DigestStore store, ReferenceDataCache referenceData, CaseClock clock)
 {
     private static readonly DirectoryCache<OrganisationId, Dictionary<PersonId, Leader>> Leaders = new(
         (directory, day, _) => Leader.Of(directory, day).ToDictionary(leader => leader.Person)

@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Cases;
 /// handling body, who also reads the access log. That head, or a person who can take the case over, may request access.
 /// For everybody else the case does not exist.
 /// </summary>
-public sealed class CaseAccessQueries(
+public sealed class RestrictedCaseAccess(
     CaseStore cases,
     CircleStore circles,
     CaseDryRun dryRuns,
@@ -76,9 +76,9 @@ public sealed class CaseAccessQueries(
     }
 
     /// <summary>The cases whose access log the viewer may read, the newest first.</summary>
-    public async Task<IReadOnlyList<HeadedCase>> HeadedAsync(Viewer viewer)
+    public async Task<IReadOnlyList<OverseenCase>> HeadedAsync(Viewer viewer)
     {
-        var headed = new HashSet<HeadedCase>();
+        var headed = new HashSet<OverseenCase>();
         foreach (var (role, organisation) in PostKeysOf(viewer))
             headed.UnionWith(
                 await circles.HeadedByAsync(viewer.Person, role, organisation, RolesOf(viewer), viewer.ForReads().Now)
@@ -119,7 +119,7 @@ public sealed class CaseAccessQueries(
     }
 
     private Task<bool> MayTakeOverAsync(Viewer viewer, CaseId id) =>
-        circles.IsBelowAsync(
+        circles.IsOpenWithinAsync(
             id,
             [.. PostsOf(viewer).Where(post => post.Role == Roles.InspectionHead).Select(post => post.Path)]
         );

@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Operation;
 /// Ends the process if it still runs 20 seconds after it was asked to stop. Requests, jobs and Quartz wait for an unresponsive database much
 /// longer. Nothing is lost, because every write is atomic and all unfinished work is in the tables.
 /// </summary>
-internal sealed class StopDeadline : IDisposable
+internal sealed class ShutdownTimeout : IDisposable
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(20);
 

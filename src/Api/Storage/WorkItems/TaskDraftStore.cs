@@ -11,7 +11,7 @@ public sealed record Draft(JsonElement Data, int Version, Instant At)
 
     public static bool Fits(string json) => Encoding.UTF8.GetByteCount(json) <= MostBytes;
 
-    /// <summary>The text that a store writes. Both stores take it from here, so that no draft passes the limit.</summary>
+    /// <summary>The text that <see cref="TaskDraftStore"/> and <see cref="SheetDraftStore"/> write, checked against the size limit.</summary>
     internal static string TextOf(JsonElement data)
     {
         var json = data.GetRawText();
@@ -22,7 +22,8 @@ public sealed record Draft(JsonElement Data, int Version, Instant At)
 /// <summary>A draft is larger than <see cref="Draft.MostBytes"/>, and nothing was stored.</summary>
 public sealed class DraftTooLargeException() : Exception("The draft exceeds the size limit.");
 
-public sealed class DraftStore(IDatabase database, TimeProvider time)
+/// <summary>Stores what a person has typed into a task's form and not yet submitted.</summary>
+public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(
         "select data, version, at from drafts where case_id = $1:case and item = $2:int and person = $3:int"

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Signing.National;
 
 internal enum PaperPart
 {
-    /// <summary>The head and the recipients. The other system fills them in, so they are not compared.</summary>
+    /// <summary>The letterhead and the recipients. The other system fills them in, so they are not compared.</summary>
     Frame,
 
     Text,
@@ -17,8 +17,8 @@ internal enum PaperPart
 
 internal sealed record DraftWord(string Text, PaperPart Part);
 
-/// <summary>The words of a draft, in the order in which its Word file prints them.</summary>
-internal sealed class DraftWords
+/// <summary>The words of a draft paper, in the order in which its Word file prints them.</summary>
+internal sealed class TokenisedDraft
 {
     private static readonly string[] WithinLine = ["strong", "b", "em", "i", "u", "span", "sup", "sub", "small"];
 
@@ -26,13 +26,13 @@ internal sealed class DraftWords
     private readonly StringBuilder line = new();
     private bool isBeforeTitle;
 
-    public DraftWords(string html)
+    public TokenisedDraft(string html)
     {
         using var document = new HtmlParser().ParseDocument(html);
         isBeforeTitle = document.QuerySelector("h1") is not null;
         Read(document.Body!, PaperPart.Text);
-        var heads = document.QuerySelectorAll("tr").Where(IsHeadRow).GroupBy(row => row.ParentElement);
-        TableHeads = [.. heads.Select(rows => string.Concat(rows.Select(row => row.TextContent)))];
+        var headerRows = document.QuerySelectorAll("tr").Where(IsHeadRow).GroupBy(row => row.ParentElement);
+        TableHeads = [.. headerRows.Select(rows => string.Concat(rows.Select(row => row.TextContent)))];
     }
 
     public IReadOnlyList<DraftWord> Words => words;
@@ -46,7 +46,7 @@ internal sealed class DraftWords
         if (isBlock)
             EndLine(around);
         isBeforeTitle &= element.LocalName != "h1";
-        // a công văn does not print its kind
+        // an official letter (công văn) is printed without a title
         if (element.Matches(".letter > h1"))
             return;
 

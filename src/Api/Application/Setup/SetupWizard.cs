@@ -27,7 +27,7 @@ public sealed record SetupStepView(
 /// Guides the first administrator through the setup, until it is finished or postponed. The progress is read from the register, not ticked
 /// by hand.
 /// </summary>
-public sealed class SetupQueries(
+public sealed class SetupWizard(
     SettingStore settings,
     ReferenceDataCache referenceData,
     MemberStore members,
@@ -45,6 +45,7 @@ public sealed class SetupQueries(
 
     public Task PostponeAsync() => settings.SetAsync(SetupState.Setting, SetupState.Later);
 
+    /// <summary>Lists the steps. If all are done, it marks a setup in progress as finished.</summary>
     public async Task<IReadOnlyList<SetupStepView>> StepsAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
