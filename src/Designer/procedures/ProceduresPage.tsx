@@ -194,7 +194,10 @@ export function ProceduresPage() {
       <p className="soft">
         {t('Dành cho kỹ sư: ', 'For engineers: ')}
         <a href="/studio">Elsa Studio</a>
-        {t(', trình soạn gốc của định dạng này, giao diện tiếng Anh.', ', the original editor of this format.')}
+        {t(
+          ', trình soạn gốc của định dạng này, giao diện tiếng Anh.',
+          ', the editor that this file format comes from.',
+        )}
       </p>
       {isCreating && (
         <NewProcedure

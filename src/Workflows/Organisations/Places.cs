@@ -25,7 +25,7 @@ public static class Places
         (Decider, new("Tập thể quyết định theo bảng thẩm quyền", "Deciding body in the competence table")),
         (Commune, new("Đảng ủy xã, phường hoặc tương đương", "The commune, ward or equivalent committee")),
         (Province, new("Tỉnh ủy", "The province")),
-        (Former, new("Chi bộ cũ, nơi chuyển đi trong kỳ", "The member’s former cell in the period")),
+        (Former, new("Chi bộ cũ, nơi chuyển đi trong kỳ", "The cell that the member left during the period")),
         (Handler, new("Tổ chức đã làm bước trước", "The organisation that handled the previous step")),
     ];
 

@@ -41,7 +41,7 @@ public sealed class MailWordingTests
         "morning.footer",
         2,
         "Nút chỉ mở trang, chưa quyết định gì. Thư chỉ gửi vào ngày làm việc, khi có việc. Đổi thư này: /d",
-        "Buttons only open a page; they do not make a decision. Emails are only sent on working days when there is something to report. Email settings: /d"
+        "The buttons open a page where you can review the task before you decide. Emails are only sent on working days when there is something to report. Email settings: /d"
     )]
     [InlineData("reminder.greeting", 2, "Kính gửi đồng chí An,", "Dear An,")]
     [InlineData("reminder.subject", 2, "S: Họp – Bình (KN-1)", "S: Họp – Bình (KN-1)")]

@@ -12,7 +12,7 @@ public sealed class RatingRulesTests
 
     [Theory]
     [InlineData("the former cell comments", "sla.rating.former-cell", "05-11-2026", "12-11-2026")]
-    [InlineData("the cell of residence answers", "rating.residence.answer", "09-11-2026", "23-11-2026")]
+    [InlineData("the local cell answers", "rating.residence.answer", "09-11-2026", "23-11-2026")]
     [InlineData("one may complain", "rating.complaint", "13-12-2026", "25-01-2027")]
     [InlineData("the complaint is answered", "rating.complaint.answer", "05-01-2027", "23-02-2027")]
     [InlineData("a quarter is decided", "leader.quarter.due", "30-09-2026", "14-10-2026")]

@@ -15,7 +15,7 @@ internal static class AssignmentReasons
         if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } assignment)
             return Waiting(assignees.Select(assignee => assignee.Role), context);
         return confirms
-            ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were chosen to confirm it")
+            ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were chosen to confirm the result")
             : Of(assignment.Role, assignment.How, context);
     }
 
@@ -49,7 +49,7 @@ internal static class AssignmentReasons
     /// <summary>"đang chờ bí thư đảng ủy".</summary>
     public static string Waiting(IEnumerable<string> roles, ViewContext context)
     {
-        var names = string.Join(", ", roles.Distinct().Select(context.RoleInSentence));
-        return names.Length == 0 ? "" : context.Say($"đang chờ {names}", $"waiting for {names}");
+        var names = string.Join(context.Say(", ", " or the "), roles.Distinct().Select(context.RoleInSentence));
+        return names.Length == 0 ? "" : context.Say($"đang chờ {names}", $"waiting for the {names}");
     }
 }

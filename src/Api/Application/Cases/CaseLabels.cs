@@ -28,7 +28,7 @@ internal static class CaseLabels
             return null;
         if (definition.Nodes.Values.OfType<FinishNode>().FirstOrDefault(node => node.Result == outcome) is { } finish)
             return context.Say(finish.Label)
-                + (@case.EnteredLater ? context.Say(" (nhập sau)", " (entered later)") : "");
+                + (@case.EnteredLater ? context.Say(" (nhập sau)", " (entered retrospectively)") : "");
         return PeriodEnds.NameOf(outcome) is { } ended ? context.Say(ended) : State(@case.Status, context);
     }
 

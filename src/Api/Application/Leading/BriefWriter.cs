@@ -110,7 +110,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         var count = Numbers.Of(group.Items.Count).Vi;
         var state = context.Say(
             $"{count} việc quá hạn, lâu nhất {group.Days} ngày làm việc",
-            $"{Plural.Of(group.Items.Count, "task")} overdue by up to {Plural.Of(group.Days, "working day")}"
+            $"{Plural.Of(group.Items.Count, "overdue task")} (longest delay: {Plural.Of(group.Days, "working day")})"
         );
         var followUp = group.Filter.Unit == overview.Unit ? null : situation.FollowUps.NoteOn(group.Filter.Unit);
         return new(

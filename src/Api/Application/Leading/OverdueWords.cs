@@ -44,7 +44,7 @@ internal static class OverdueWords
         var count = listed.Items.Count(item => item.IsAssignedTo(largest.Person));
         var sentence = context.Say(
             $"{largest.Assignee.Name} giữ {count} việc",
-            $"{largest.Assignee.Name} has {Plural.Of(count, "task")}"
+            $"{Plural.Of(count, "task")} assigned to {largest.Assignee.Name}"
         );
         return count == largest.Items.Count
             ? sentence

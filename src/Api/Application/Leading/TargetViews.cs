@@ -78,7 +78,7 @@ internal static class TargetViews
         {
             null => new(
                 $"Chỉ tiêu {overview.Context.Number(target)} người",
-                $"The target is {overview.Context.Number(target)}"
+                $"Target: {overview.Context.Number(target)}"
             ),
             0 => new("Đúng tiến độ", "On track"),
             > 0 when overview.PaceSignal == Signal.Fine => new(

@@ -23,7 +23,7 @@ internal sealed class OverdueUnitItems(MorningItems morning)
                 ? $"{NameAndPostOf(mainAssignee)} {Say($"giữ {count} việc", $"has {Plural.Of(count, "task")}")}"
                 : "",
             Button: new(Say("Xem", "View"), morning.Addresses.Of(list.Address)),
-            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Up to {Plural.Of(unit.Days, "working day")} overdue"),
+            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Longest delay: {Plural.Of(unit.Days, "working day")}"),
             Pressing: true
         );
     }

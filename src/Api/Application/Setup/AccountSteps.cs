@@ -67,7 +67,7 @@ public sealed class AccountSteps(
         var blocking = (await gaps.TodayAsync()).Count(gap => gap.Kind.Blocks);
         return new(
             "gaps",
-            context.Say("Cấp ủy viên, những gì còn thiếu", "Committee members and other gaps"),
+            context.Say("Cấp ủy viên, những gì còn thiếu", "Committee members and missing information"),
             blocking > 0
                 ? context.Say(
                     $"{blocking} chỗ thiếu sẽ làm hồ sơ dừng lại",

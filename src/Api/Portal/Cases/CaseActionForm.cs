@@ -71,7 +71,7 @@ internal sealed record CaseActionForm(
             new("Nhập sau", "Make a late entry"),
             new(
                 "Kỳ này đã hết hạn nhập mà chưa có thông tin. Hồ sơ mở lại để đồng chí nhập; lịch sử ghi “nhập sau”.",
-                "The deadline for this period passed with nothing entered. The case will reopen, and its history will show “entered later”."
+                "The deadline for this period passed with nothing entered. The case will reopen, and its history will show “entered retrospectively”."
             ),
             new("Mở lại để nhập", "Reopen"),
             may => may.Reopen

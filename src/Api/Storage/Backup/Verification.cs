@@ -141,9 +141,11 @@ public sealed class Verification(
     private static async Task WriteAsync(VerifyReport report, TextWriter log)
     {
         await log.WriteLineAsync(
-            $"{report.Cases} cases, {report.Entries} entries, {report.WorkItems} work items, {report.Deadlines} deadlines, "
-                + $"{report.Mails} mails, {report.Papers} papers, {report.Meetings} meetings, "
-                + $"{report.MemberRows} register rows replayed, {report.Anchors} anchors"
+            $"{Plural.Of(report.Cases, "case")}, {Plural.Of(report.Entries, "entry", "entries")}, "
+                + $"{Plural.Of(report.WorkItems, "task")}, {Plural.Of(report.Deadlines, "deadline")}, "
+                + $"{Plural.Of(report.Mails, "email")}, {Plural.Of(report.Papers, "paper")}, "
+                + $"{Plural.Of(report.Meetings, "meeting")}, "
+                + $"{Plural.Of(report.MemberRows, "register row")} replayed, {Plural.Of(report.Anchors, "anchor")}"
         );
         foreach (var fault in report.Faults)
             await log.WriteLineAsync(fault);

@@ -109,7 +109,7 @@ public sealed class Roles
     {
         if (labels.TryGetValue(PostOf(role), out var label))
             return label;
-        return role == Confirmer ? new("Người xác nhận", "Confirmer") : new("Đảng viên", "Member");
+        return role == Confirmer ? new("Người xác nhận", "Person confirming the result") : new("Đảng viên", "Member");
     }
 
     public string NameOfHolder(string role, bool english = false) =>

@@ -20,7 +20,7 @@ public static class Sanctions
     private static readonly ImmutableArray<(string Id, Text Name)> Grades =
     [
         (Expulsion, new("Khai trừ", "Expulsion")),
-        (Removal, new("Cách chức", "Removal from post")),
+        (Removal, new("Cách chức", "Removal from office")),
         (Warning, new("Cảnh cáo", "Warning")),
         (Reprimand, new("Khiển trách", "Reprimand")),
         (Dissolution, new("Giải tán", "Dissolution")),

@@ -64,7 +64,7 @@ public static class GradedFields
             Ballot(step, Field.Count(Valid, "Số phiếu hợp lệ", "Valid ballots")),
             Ballot(
                 step,
-                new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes per grade"))
+                new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes for each option"))
                 {
                     Fields =
                     [

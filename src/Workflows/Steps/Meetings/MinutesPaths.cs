@@ -44,7 +44,7 @@ internal static class MinutesPaths
     public static readonly RecordPath Removal = new(
         "minutes.removal",
         RecordPath.YesNo,
-        new("Khi hình thức đạt phiếu là cách chức", "If the result is removal from post")
+        new("Khi hình thức đạt phiếu là cách chức", "If the result is removal from office")
     );
 
     /// <summary>Only minutes that list many cases fill them.</summary>

@@ -28,7 +28,7 @@ internal static class AskSystemKind
 {
     public static readonly StepKind Kind = new(
         "Procedures.AskSystem",
-        new("Hỏi hệ thống khác", "Ask another system"),
+        new("Hỏi hệ thống khác", "Query another system"),
         new(
             "Gửi thông tin đã chọn, rồi đợi hệ thống kia điền biểu mẫu trong thời hạn. Người xử lý theo dõi và có thể nhập thay.",
             "Sends the selected fields and waits until the deadline for the other system to fill in the "

@@ -41,10 +41,13 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         );
         words +=
             answered == 0
-                ? context.Say(", chưa ai trả lời", ", no replies yet")
-                : context.Say($", {context.Number(answered)} đã trả lời", $", {context.Number(answered)} replied");
+                ? context.Say(", chưa ai trả lời", "; no replies yet")
+                : context.Say(
+                    $", {context.Number(answered)} đã trả lời",
+                    $"; {Plural.Of(answered, "reply", "replies")} received"
+                );
         if (missed > 0)
-            words += context.Say($", {missed} lỡ hẹn", $", {Plural.Of(missed, "promised date")} missed");
+            words += context.Say($", {missed} lỡ hẹn", $"; {Plural.Of(missed, "promised date")} missed");
         return new(results.Length, answered, missed, words, AddressOf(unit)) { LatestAnswers = LatestAnswersIn(unit) };
     }
 

@@ -37,7 +37,7 @@ internal sealed partial class HeatMap
         [
             .. from unit in units
             let name = Context.OrganisationName(unit.Id)
-            let label = KindOfUnit().Replace(Context.Organisations.NameOf(unit.Id), "")
+            let label = KindOfUnit().Replace(name, "")
             select new TileView(unit.Id.Value, name, label, unit.Signal),
         ];
 
@@ -150,7 +150,9 @@ internal sealed partial class HeatMap
         FollowUpView Offer(string address) => new(Context.Say("Đôn đốc", "Follow up"), address) { IsOffer = true };
     }
 
-    [GeneratedRegex("^(Đảng bộ|Chi bộ)( bộ phận| xã| phường| đặc khu)? ")]
+    [GeneratedRegex(
+        "^(Đảng bộ|Chi bộ)( bộ phận| xã| phường| đặc khu)? |^Party Organisation of (the )?| (Party Organisation|Commune|Ward)\\b"
+    )]
     private static partial Regex KindOfUnit();
 
     /// <param name="Cells">one for each indicator</param>

@@ -72,7 +72,7 @@ internal abstract class Indicator(Overview top)
         if (worst.Count is not > 1)
             return null;
         var place = $"{Context.Organisation(worst.Unit).Name} ({Number(worst.Count)})";
-        return Context.Say($"nhiều nhất ở {place}", $"the largest number is in {place}");
+        return Context.Say($"nhiều nhất ở {place}", $"{place} has the most");
     }
 
     protected string Number(long? number) => Context.Number(number ?? 0);

@@ -60,7 +60,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
             signal,
             Context.Say(
                 $"{count} việc quá hạn, lâu nhất {overdue.Days} ngày làm việc",
-                $"{Plural.Of(overdue.Items.Count, "task")} overdue by up to {Plural.Of(overdue.Days, "working day")}"
+                $"{Plural.Of(overdue.Items.Count, "overdue task")} (longest delay: {Plural.Of(overdue.Days, "working day")})"
             ),
             OverdueWords.CauseOf(overdue, Top.Late, Context),
             Context.Say("Xem ai giữ", "View assignees"),

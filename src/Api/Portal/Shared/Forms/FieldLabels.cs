@@ -26,7 +26,7 @@ internal static class FieldLabels
             labels.Index().Count(label => string.Join(", ", labels[..(label.Index + 1)]).Length <= LongestTitle)
         );
         var ellipsis = namedCount < labels.Length ? "…" : "";
-        return $"{new Text("Thêm", "More").In(language)}: {string.Join(", ", labels[..namedCount])}{ellipsis}";
+        return $"{new Text("Thêm", "Optional details").In(language)}: {string.Join(", ", labels[..namedCount])}{ellipsis}";
     }
 
     /// <summary>The value for a summary. A long list is only counted.</summary>
