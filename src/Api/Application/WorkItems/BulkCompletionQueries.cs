@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Viewing;
@@ -122,6 +123,7 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
     public IReadOnlyList<OutcomeView> Outcomes { get; init; } = [];
 
     /// <summary>The default outcome when the line chooses none: the first outcome, unless the work is a decision.</summary>
+    [JsonPropertyName("straight")]
     public OutcomeView? DefaultOutcome =>
         Item is { FindsOutcome: false, Decides: false } && Outcomes is [var first, ..] ? first : null;
 
