@@ -203,7 +203,7 @@ public sealed class CaseShapeTests(AHost host)
         item.Text("why").ShouldBe("because you are the cell secretary");
         (await client.GetAsync("/api/cases/00000000-0000-0000-0000-000000000001").ProblemAsync(404, "not-found"))
             .Text("title")
-            .ShouldStartWith("This item does not exist");
+            .ShouldStartWith("Case not found");
     }
 
     [Theory]

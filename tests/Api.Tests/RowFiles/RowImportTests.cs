@@ -88,11 +88,11 @@ public sealed class RowImportTests
     [InlineData("PK damaged", "damaged")]
     [InlineData("Tên;Tuổi\nA;3", "No header row was found with these columns: Mã; Ngày sinh")]
     [InlineData("Mã;Điểm", "no rows below")]
-    [InlineData("Mã;Điểm;Điểm\nA;1;2", "two columns “Điểm”")]
+    [InlineData("Mã;Điểm;Điểm\nA;1;2", "two “Điểm” columns")]
     [InlineData("Mã,Điểm\nA,70\nB,72,5", "Row 3 has more columns")]
     [InlineData("Mã;Ngày sinh\nA;3/5/1998\nB;3/25/1998", "Row 3 of the file has the month first")]
     [InlineData("Mã;Điểm\n#N/A;1", "Row 2 of the file, column “Mã”")]
-    [InlineData("MẬT\nMã;Điểm\nA;1", "secrecy")]
+    [InlineData("MẬT\nMã;Điểm\nA;1", "classified")]
     public async Task A_file_that_could_be_misread_is_refused(string csv, string reason) =>
         (await ReadAsync(csv)).Refusal!.En.ShouldContain(reason);
 

@@ -24,12 +24,13 @@ public sealed class TourJourney(Browser browser)
 
         await EnterAsync(DemoDoor.Leader);
         await page.GotoAsync("/cases?procedure=admission&state=finished");
-        await ClickAsync("main a:has-text('KN 2025/')");
+        await ClickAsync("tr:has-text('Admitted') a[href^='/cases/']");
         await ClickAsync("a[href*='tab=papers']");
         await ClickAsync("main a[href*='/papers/']:has-text('decision')");
         await ShouldShowAsync(".paper", picture: "paper");
 
         await EnterAsync(DemoDoor.Designer);
+        await Assertions.Expect(page.Locator(".problems-bar")).Not.ToContainTextAsync("Checking");
         await ShouldShowAsync(".react-flow__node", picture: "designer");
         await page.GotoAsync("/designer/admission/simulator");
         for (var step = 1; step <= 3; step++)

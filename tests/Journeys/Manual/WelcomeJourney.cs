@@ -65,6 +65,8 @@ public sealed class WelcomeJourney(Browser browser)
             await addFrame();
             if (await page.GetByText(tutorial["Fill in an example"]).IsVisibleAsync())
                 await PressAsync(page, "Fill in an example");
+            // the main button is red only while no other outcome is open
+            await Assertions.Expect(page.Locator(".ending[open]")).ToHaveCountAsync(0);
             await official.SubmitAsync();
             (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
             var isOver = await bar.GetByText("This case is finished").IsVisibleAsync();

@@ -58,7 +58,9 @@ public sealed class ScanTests
         new AddScans(new("2-KNĐ"), ["a"]) { By = Secretary }
             .FitsIn(@case.State)
             .ShouldBeFalse();
-        @case.RefusesAt("files", new AddScans(Minutes, []) { By = Secretary }).ShouldContain("30 files");
-        @case.RefusesAt("files", new AddScans(Minutes, ["a", "a"]) { By = Secretary }).ShouldContain("30 files");
+        @case.RefusesAt("files", new AddScans(Minutes, []) { By = Secretary }).ShouldContain("30 photos or scans");
+        @case
+            .RefusesAt("files", new AddScans(Minutes, ["a", "a"]) { By = Secretary })
+            .ShouldContain("30 photos or scans");
     }
 }

@@ -59,7 +59,7 @@ public sealed class VoteCountingTests
     {
         var missed = VoteCounting.Count(Ballot(17, 13), Cell(20), TwoThirds, TwoThirds);
         missed.Vi.ShouldBe("Cần 14/20 phiếu (ít nhất 2/3 đảng viên chính thức); được 13, thiếu 1: không đạt");
-        missed.En.ShouldBe("Needs 14 of 20 votes (at least 2/3 of full members); 13 in favour, 1 short: not passed");
+        missed.En.ShouldBe("14 of 20 votes needed (at least 2/3 of full members); 13 in favour, 1 short: not passed");
 
         VoteCounting
             .Count(Ballot(9, 5), Committee(9), Half, Half)

@@ -482,7 +482,7 @@ internal sealed class HistorySentences(
     private static DateOnly LastDay(Instant until) => new Instant(until.Milliseconds - 1).Day;
 
     /// <summary>Describes a change of scope: who was added or removed, why, from which day and by which paper.</summary>
-    private Text DescribeScope(ScopeChange change)
+    private static Text DescribeScope(ScopeChange change)
     {
         var ground = ScopeGrounds.NameOf(change.Ground);
         var paper = change.DocumentNo is { } number ? $", {number}" : "";
