@@ -19,9 +19,9 @@ public sealed record RowChoice(string Id, Text Words)
     /// <summary>Takes the list's values.</summary>
     public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Use the file’s data"));
 
-    public static RowChoice Of(PersonId person, Text choices) => new($"person/{person}", choices);
+    public static RowChoice Of(PersonId person, Text words) => new($"person/{person}", words);
 
-    public static RowChoice Of(OrganisationId cell, Text choices) => new($"cell/{cell}", choices);
+    public static RowChoice Of(OrganisationId cell, Text words) => new($"cell/{cell}", words);
 }
 
 /// <summary>A member's record with the other data that the register has about the member.</summary>
