@@ -58,7 +58,10 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
     }
 }
 
-/// <summary>Whether an organisation is another one or is below it today: <c>{"within": ["request.toCell", "place.grassroots"]}</c>. Empty when one of them is not known.</summary>
+/// <summary>
+/// Whether an organisation is another one or is below it today: <c>{"within": ["request.toCell",
+/// "place.grassroots"]}</c>. Empty when one of them is not known.
+/// </summary>
 public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
 {
     internal override string Name => "within";

@@ -6,7 +6,10 @@ namespace Procedures.Definitions;
 /// <param name="Type">text, number, date, yesNo, organisation or member: what it holds</param>
 public sealed record SystemPath(string Path, string Type, Text Label);
 
-/// <summary>What a designer offers in conditions, terms and emails beside the fields of the workflow; docs/reference/format/terms-and-conditions.md explains them.</summary>
+/// <summary>
+/// What a designer offers in conditions, terms and emails beside the fields of the workflow;
+/// docs/reference/format/terms-and-conditions.md explains them.
+/// </summary>
 public static class SystemPaths
 {
     /// <summary>The prefix of a post in an organisation's path. Such a path gives the holder of the post.</summary>

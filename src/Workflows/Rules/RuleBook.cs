@@ -56,7 +56,10 @@ public sealed class RuleBook
     /// <summary>Returns the value that a case recorded as "id@version", even if it was replaced. Null if it is unknown.</summary>
     public RuleValue? Find(string used) => valuesByRecordedId.GetValueOrDefault(used);
 
-    /// <summary>Reads rule files: <c>{"rules": [{id, version, content: {kind, …}, basis, from, to, scope, state, vi, en, note?}]}</c>. The competence table, an object with "rows", is ignored.</summary>
+    /// <summary>
+    /// Reads rule files: <c>{"rules": [{id, version, content: {kind, …}, basis, from, to, scope, state, vi, en,
+    /// note?}]}</c>. The competence table, an object with "rows", is ignored.
+    /// </summary>
     /// <exception cref="FormatException">
     /// A file is neither a rule file nor the competence table, a property is unknown or missing, or two values of one id and scope share a
     /// day or a version.

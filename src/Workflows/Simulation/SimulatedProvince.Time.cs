@@ -14,7 +14,10 @@ public sealed partial class SimulatedProvince
 
     private DateOnly lastOpening;
 
-    /// <summary>Moves the clock forward and does everything that falls due on the way, in order: deadlines, reminders, waits, daily openings. Throws for an earlier time.</summary>
+    /// <summary>
+    /// Moves the clock forward and does everything that falls due on the way, in order: deadlines, reminders, waits,
+    /// daily openings. Throws for an earlier time.
+    /// </summary>
     public SimulatedRun AdvanceTo(Instant to)
     {
         if (to < Now)

@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Own;
 
 /// <summary>
-/// Two thirds become three quarters for one vote, from Monday 12-1-2026. The cell counts twenty full members: fourteen were enough until then, fifteen are needed after it, whenever the vote is typed.
+/// Two thirds become three quarters for one vote, from Monday 12-1-2026. The cell counts twenty full members: fourteen
+/// were enough until then, fifteen are needed after it, whenever the vote is typed.
 /// </summary>
 public abstract class NewShareTests(AHost host)
 {

@@ -7,7 +7,10 @@ using Procedures.Running;
 
 namespace Procedures.Benchmarks.Running;
 
-/// <summary>A leader's first page and the board of a whole province, from the published build: all its members, a year of meetings of every cell, open cases and overdue tasks.</summary>
+/// <summary>
+/// A leader's first page and the board of a whole province, from the published build: all its members, a year of
+/// meetings of every cell, open cases and overdue tasks.
+/// </summary>
 internal static class BoardBenchmark
 {
     private const int WarmUpRounds = 10,

@@ -198,7 +198,10 @@ internal sealed class ForkedGraph
         return new Piece(fork, [(join, "Done")], steps);
     }
 
-    /// <summary>Before a WaitAll join, a branch ends in one step and one line. Other branches may end early, and then never return outside themselves.</summary>
+    /// <summary>
+    /// Before a WaitAll join, a branch ends in one step and one line. Other branches may end early, and then never
+    /// return outside themselves.
+    /// </summary>
     private Piece Branch(
         string fork,
         string port,

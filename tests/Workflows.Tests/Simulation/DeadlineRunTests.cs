@@ -3,7 +3,10 @@ using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>Deadlines of a running case: passing, side paths, waits, loops. 5 January 2026 is a Monday; a deadline of five working days ends on Saturday 10 January, a make-up day.</summary>
+/// <summary>
+/// Deadlines of a running case: passing, side paths, waits, loops. 5 January 2026 is a Monday; a deadline of five
+/// working days ends on Saturday 10 January, a make-up day.
+/// </summary>
 public sealed class DeadlineRunTests
 {
     private const string FiveDays =

@@ -8,7 +8,10 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>The regular meeting of every cell: automatic opening and closing, and late entry. Cells meet on the 3rd; Tết is from 5 to 11 February 2027.</summary>
+/// <summary>
+/// The regular meeting of every cell: automatic opening and closing, and late entry. Cells meet on the 3rd; Tết is from
+/// 5 to 11 February 2027.
+/// </summary>
 public sealed class PeriodTests
 {
     private const string Meeting = """

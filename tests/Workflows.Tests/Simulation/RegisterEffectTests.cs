@@ -7,7 +7,10 @@ using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>What a finished step changes in the register. The cell has 20 full members and 2 probationers; number 1 is its secretary, 2 the deputy. Today is 5 January 2026.</summary>
+/// <summary>
+/// What a finished step changes in the register. The cell has 20 full members and 2 probationers; number 1 is its
+/// secretary, 2 the deputy. Today is 5 January 2026.
+/// </summary>
 public sealed class RegisterEffectTests
 {
     private const string People =

@@ -42,7 +42,10 @@ public sealed record RuleValueView(
     public ImmutableArray<LadderRung>? Rungs { get; init; }
 }
 
-/// <summary>Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths. The designer caches it under its ETag.</summary>
+/// <summary>
+/// Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths.
+/// The designer caches it under its ETag.
+/// </summary>
 public sealed record Vocabulary(
     ImmutableArray<WordView> Roles,
     ImmutableArray<WordView> Places,

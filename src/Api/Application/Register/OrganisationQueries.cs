@@ -109,7 +109,10 @@ public sealed class OrganisationQueries(
     public async Task<OrganisationView?> FindWithCountAsync(Viewer viewer, OrganisationId id, Language language) =>
         Find(viewer, id, language) is { } view ? view with { Members = await members.CountAsync(id) } : null;
 
-    /// <summary>The children of <paramref name="parent"/>, or those whose name holds <paramref name="query"/>, or else the viewer's own and all below, in the order of the tree.</summary>
+    /// <summary>
+    /// The children of <paramref name="parent"/>, or those whose name holds <paramref name="query"/>, or else the
+    /// viewer's own and all below, in the order of the tree.
+    /// </summary>
     public Page<OrganisationView> List(Viewer viewer, int? parent, string? query, string? cursor, Language language)
     {
         var context = views.Context(viewer, language);

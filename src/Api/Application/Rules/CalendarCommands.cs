@@ -9,7 +9,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of their own organisation and below.</summary>
+/// <summary>
+/// Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of their
+/// own organisation and below.
+/// </summary>
 public sealed class CalendarCommands(
     CalendarStore store,
     DeadlineMoves deadlineMoves,

@@ -4,7 +4,10 @@ using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>Reads the body of a POST that carries an Idempotency-Key before it is bound, so that the key and the body's hash are stored in the same commit.</summary>
+/// <summary>
+/// Reads the body of a POST that carries an Idempotency-Key before it is bound, so that the key and the body's hash are
+/// stored in the same commit.
+/// </summary>
 internal static class IdempotencyKeys
 {
     public const string Header = "Idempotency-Key";

@@ -8,7 +8,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Projecting;
 
-/// <summary>The SQL that writes circles (the people with access to a case) with a step, and the one condition that decides whether a person may know of a case.</summary>
+/// <summary>
+/// The SQL that writes circles (the people with access to a case) with a step, and the one condition that decides
+/// whether a person may know of a case.
+/// </summary>
 internal static class CircleStatements
 {
     /// <summary>

@@ -146,7 +146,10 @@ public sealed class CaseRunner
         CancellationToken cancel = default
     ) => await FollowUpAsync(await blocks.RunUnrelatedAsync(commands, cancel), cancel);
 
-    /// <summary>Runs any number of commands in order. Each sees the changes of the earlier ones, as if it had its own commit. A refusal does not affect the others.</summary>
+    /// <summary>
+    /// Runs any number of commands in order. Each sees the changes of the earlier ones, as if it had its own commit. A
+    /// refusal does not affect the others.
+    /// </summary>
     public async Task<ImmutableArray<RunResult>> RunInOrderSkippingRefusedAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default

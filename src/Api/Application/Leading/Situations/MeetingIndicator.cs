@@ -5,7 +5,10 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>The cells that met in the latest month that is over, or in a later month with overdue meetings. A meeting that nobody entered counts as missed.</summary>
+/// <summary>
+/// The cells that met in the latest month that is over, or in a later month with overdue meetings. A meeting that
+/// nobody entered counts as missed.
+/// </summary>
 internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicator(top)
 {
     public override Text NameInSentence => new("sinh hoạt chi bộ", "cell meetings");
