@@ -152,6 +152,9 @@ public sealed class ContentTests(AHost host)
             .ShouldBe(["", TimersHost.Secretary.Name, "Hộ ông Tâm", "Hộ ông Tâm"]);
         masked.Select(value => value.Text("words")).ShouldBe(["••••", "••••", "••••", "••••"]);
         masked[0].Items("files").ShouldBeEmpty();
+        (await secretary.GetStringAsync($"/api/files/{scan}")).ShouldBe("%PDF-1.7 scan");
+        var onlooker = await host.AsAsync("quantri");
+        await onlooker.GetAsync($"/api/files/{scan}").ProblemAsync(404, "not-found");
 
         async Task CompleteAsync(string step, object form)
         {

@@ -62,7 +62,7 @@ public sealed class ImportReader(
     {
         if (
             import.File is not { } id
-            || await files.FindAsync(new ReadScope(import.By, [], false), id, cancel) is not { } file
+            || await files.FindAsync(new ReadScope(import.By, [], false), id, cancel: cancel) is not { } file
         )
             return false;
         // A private folder, so that no other user of the machine can read the file.

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
@@ -34,7 +35,11 @@ public sealed class FileCommands(FileStore files, IConfiguration configuration)
     /// <summary>Returns the names of a case's files. The caller has already checked that its viewer may see the case.</summary>
     public Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case) => files.NamesAsync(@case);
 
-    public Task<StoredFile?> FindAsync(Viewer viewer, string id) => files.FindAsync(viewer.ForReads(), id);
+    /// <summary>Finds a file that the viewer may read. A file in a private field is as private as the field.</summary>
+    public Task<StoredFile?> FindAsync(Viewer viewer, string id) =>
+        files.FindAsync(viewer.ForReads(), id, (@event, found) =>
+            PrivateFields.Visible(@event, found.Definition, viewer.Person, found.State)
+        );
 
     /// <summary>Writes the content of a file that was found for its viewer.</summary>
     public Task CopyToAsync(StoredFile file, Stream to, CancellationToken cancel) =>

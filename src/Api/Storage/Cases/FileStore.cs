@@ -109,7 +109,13 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     }
 
     /// <summary>Returns a file of a case that the reader may see, or the reader's own upload that no step has linked yet.</summary>
-    public async Task<StoredFile?> FindAsync(ReadScope scope, string id, CancellationToken cancel = default)
+    /// <param name="redact">removes the values of an event that the reader may not see, and so the files that they name</param>
+    public async Task<StoredFile?> FindAsync(
+        ReadScope scope,
+        string id,
+        Func<CaseEvent, FoundCase, CaseEvent>? redact = null,
+        CancellationToken cancel = default
+    )
     {
         StoredFile? file = null;
         CaseId? @case = null;
@@ -123,12 +129,14 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             return null;
         if (@case is not { } linked)
             return by == scope.Person ? file : null;
-        // whoever may read the entry that names the file may read the file
-        return
-            await cases.FindAsync(scope, linked, cancel) is { } found
-            && found.Entries.Any(entry => CaseJson.Write(entry.Events).Contains(id, StringComparison.Ordinal))
-            ? file
-            : null;
+        if (await cases.FindAsync(scope, linked, cancel) is not { } found)
+            return null;
+        // whoever may read the event that names the file may read the file
+        var isNamed = found
+            .Entries.SelectMany(entry => entry.Events)
+            .Select(@event => redact?.Invoke(@event, found) ?? @event)
+            .Any(@event => CaseJson.Write([@event]).Contains(id, StringComparison.Ordinal));
+        return isNamed ? file : null;
     }
 
     /// <summary>Returns a scan from a register of papers. The caller checks first who may read the register.</summary>

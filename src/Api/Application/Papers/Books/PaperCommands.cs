@@ -28,7 +28,7 @@ public sealed partial class PaperCommands(
     CaseCommands cases,
     PaperSummaries summaries,
     PaperRegisterQueries queries,
-    FileStore files,
+    FileCommands files,
     SigningStore signing,
     CaseClock clock
 )
@@ -351,7 +351,7 @@ public sealed partial class PaperCommands(
                     "Bản chụp của số này đã có, hoặc nằm trong hồ sơ. Bản đã ký không thay được.",
                     "A scan already exists here or in the case. A signed copy cannot be replaced."
                 );
-            if (file is null || await files.FindAsync(viewer.ForReads(), file) is not { } scan)
+            if (file is null || await files.FindAsync(viewer, file) is not { } scan)
                 return Refusal.Invalid("file", "Đề nghị chọn tệp bản chụp.", "Choose the scanned file.");
             book.Add([PaperLedgerStore.Attaching(row, scan.Id, book.Entry)]);
             book.Audit(PaperAuditActs.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);

@@ -209,7 +209,7 @@ public sealed class PaperRegisterQueries(
             return [];
         var scans = new List<PaperScanView>();
         foreach (var scan in printed.Scans)
-            if (await files.FindAsync(viewer.ForReads(), scan.Id, cancel) is { } file)
+            if (await files.FindAsync(viewer.ForReads(), scan.Id, cancel: cancel) is { } file)
                 scans.Add(new(file.Name, file.Sha256, $"/files/{file.Id}"));
         return scans;
     }
