@@ -138,16 +138,14 @@ const stateWords = {
 const ruleChoices = (vocabulary: Vocabulary, rules: readonly Rule[]): readonly Choice[] =>
   rules.map((rule) => {
     const now = inForce(rule, vocabulary.today);
+    const label = localise(rule.label);
+    if (now === undefined) return { id: rule.id, label, detail: rule.id };
+    const details = [now.basis ?? t('chưa có căn cứ', 'no source'), stateWords[now.state]];
+    if (now.short) details.unshift(localise(now.short));
     // two rules may read the same: their ids tell them apart
-    const hasTwin = rules.some((other) => other !== rule && localise(other.label) === localise(rule.label));
-    return {
-      id: rule.id,
-      label: localise(rule.label),
-      detail:
-        now === undefined
-          ? rule.id
-          : `${now.short ? `${localise(now.short)} · ` : ''}${now.basis ?? t('chưa có căn cứ', 'no source')} · ${stateWords[now.state]}${hasTwin ? ` · ${rule.id}` : ''}`,
-    };
+    const hasTwin = rules.some((other) => other !== rule && localise(other.label) === label);
+    if (hasTwin) details.push(rule.id);
+    return { id: rule.id, label, detail: details.join(' · ') };
   });
 
 /** Chooses a rule value by name. Below, it shows today's value, its source and how certain it is. */
@@ -167,6 +165,8 @@ export function RuleField({
   const rule = ruleOf(vocabulary, id);
   const value = rule === undefined ? undefined : inForce(rule, vocabulary.today);
   const named = extra.find((choice) => choice.id === id);
+  const ruleName = rule === undefined ? id || t('Chọn quy định…', 'Choose a rule…') : localise(rule.label);
+  const caption = named?.label ?? ruleName;
   const ofKinds = vocabulary.rules.filter((candidate) => kinds === undefined || kinds.includes(candidate.kind));
   const fitting = picking ? fittingRules(ofKinds, edits.path, activityOf(workflow, step)?.type ?? '') : [];
   const choices: readonly Choice[] = [...extra, ...ruleChoices(vocabulary, fitting)];
@@ -183,12 +183,9 @@ export function RuleField({
               aria-describedby={describedBy}
               aria-haspopup="dialog"
               onClick={() => setPicking(true)}
-              aria-label={`${label}: ${named?.label ?? (rule === undefined ? id || t('Chọn quy định…', 'Choose a rule…') : localise(rule.label))}`}
+              aria-label={`${label}: ${caption}`}
             >
-              <span>
-                {named?.label ??
-                  (rule === undefined ? id || t('Chọn quy định…', 'Choose a rule…') : localise(rule.label))}
-              </span>
+              <span>{caption}</span>
               <Icon name="chevronDown" size={16} />
             </button>
             {edits.value !== undefined && <ClearButton label={label} edits={edits} />}

@@ -16,6 +16,21 @@ interface PublishFormProps {
   readonly submit: (reason: string) => void;
 }
 
+function confirmationOf({ count, overdue }: PublishFormProps['move']): string {
+  const reviewed = t(
+    'Tôi đã xem thay đổi. Hồ sơ mới chạy theo bản này',
+    'I have reviewed the changes. New cases will use this version',
+  );
+  if (count === 0) return reviewed + t('; hồ sơ đang chạy giữ bản của mình.', '; running cases keep theirs.');
+  const moving = t(
+    `và ${formatNumber(count)} hồ sơ đang chạy chuyển sang`,
+    `and ${plural(count, 'running case')} will move to it`,
+  );
+  const overdueCount = formatNumber(overdue);
+  const warning = t(`, trong đó ${overdueCount} hồ sơ thành quá hạn`, `; ${overdueCount} will become overdue`);
+  return overdue === 0 ? `${reviewed}, ${moving}.` : `${reviewed}, ${moving}${warning}.`;
+}
+
 /** Asks for a reason and a confirmation. Scenarios that the draft breaks also need a justification. */
 export function PublishForm({ preview, move, errorCount, error, busy, submit }: PublishFormProps) {
   const field = useId();
@@ -78,17 +93,7 @@ export function PublishForm({ preview, move, errorCount, error, busy, submit }: 
           checked={isConfirmed}
           onChange={(event) => setConfirmed(event.target.checked)}
         />
-        <label htmlFor={`${field}-sure`}>
-          {move.count === 0
-            ? t(
-                'Tôi đã xem thay đổi. Hồ sơ mới chạy theo bản này; hồ sơ đang chạy giữ bản của mình.',
-                'I have reviewed the changes. New cases will use this version; running cases keep theirs.',
-              )
-            : t(
-                `Tôi đã xem thay đổi. Hồ sơ mới chạy theo bản này, và ${formatNumber(move.count)} hồ sơ đang chạy chuyển sang${move.overdue === 0 ? '' : `, trong đó ${formatNumber(move.overdue)} hồ sơ thành quá hạn`}.`,
-                `I have reviewed the changes. New cases will use this version, and ${plural(move.count, 'running case')} will move to it${move.overdue === 0 ? '' : `; ${formatNumber(move.overdue)} will become overdue`}.`,
-              )}
-        </label>
+        <label htmlFor={`${field}-sure`}>{confirmationOf(move)}</label>
       </div>
       <ErrorLine text={error} />
       <p className="acts">

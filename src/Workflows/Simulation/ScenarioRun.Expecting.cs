@@ -133,7 +133,7 @@ public sealed partial class ScenarioRun
                                 Current.Definition[token.Node] is { Holds: true } and not HumanStep
                                 || token.Fault is not null
                             )
-                            .Select(token => token.Fault is null ? token.Node : $"{token.Node} ({token.Fault})")
+                            .Select(PositionOf)
                     )
             );
         foreach (

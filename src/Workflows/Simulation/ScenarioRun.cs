@@ -248,14 +248,9 @@ public sealed partial class ScenarioRun
                 );
                 break;
             case "receive":
-                Province.Register.Add(
-                    SceneTree.OfficialRow(
-                        Province.Register.NewPerson(),
-                        ground.Cell,
-                        step.On ?? Province.Today,
-                        Province.Now
-                    )
-                );
+                var newcomer = Province.Register.NewPerson();
+                var receivedOn = step.On ?? Province.Today;
+                Province.Register.Add(SceneTree.OfficialRow(newcomer, ground.Cell, receivedOn, Province.Now));
                 break;
             default:
                 decision = Province.Handle(Current, CommandOf(step));
@@ -306,9 +301,9 @@ public sealed partial class ScenarioRun
                     return;
                 if (step.Until is "task" && TryPassWait())
                     continue;
-                throw new InvalidOperationException(
-                    $"is waiting at {string.Join(", ", Current.State.Tokens.Values.Select(token => token.Node + (token.Fault is { } fault ? $" ({fault})" : "")))} ({Current.State.Status} {Current.State.Outcome})"
-                );
+                var state = Current.State;
+                var positions = string.Join(", ", state.Tokens.Values.Select(PositionOf));
+                throw new InvalidOperationException($"is waiting at {positions} ({state.Status} {state.Outcome})");
             }
             var work = Work(
                 step.Outcomes?.GetValueOrDefault(next.Step),
@@ -317,9 +312,8 @@ public sealed partial class ScenarioRun
                 null
             );
             decision = Province.Complete(Current, next.Step, work);
-            if (decision is not Refused refused)
-                continue;
-            throw new InvalidOperationException($"{next.Step} was refused: {Describe(refused.Refusal)}");
+            if (decision is Refused refused)
+                throw new InvalidOperationException($"{next.Step} was refused: {Describe(refused.Refusal)}");
         }
         throw new InvalidOperationException("never ends");
     }
@@ -408,26 +402,21 @@ public sealed partial class ScenarioRun
     /// <summary>Returns today's holder of a post, which is given as role@place.</summary>
     private Actor Post(string post)
     {
-        if (post.StartsWith("@person-", StringComparison.Ordinal))
-            return new Actor(
-                new PersonId(IdOf(post[1..])),
-                Province.Organisations.NameOf(new PersonId(IdOf(post[1..]))) ?? post
-            );
-        if (post.StartsWith('@'))
-            return new Actor(new PersonId(IdOf(post[1..])), post);
+        if (post is ['@', .. var alias])
+        {
+            var person = new PersonId(IdOf(alias));
+            var isById = alias.StartsWith("person-", StringComparison.Ordinal);
+            var name = isById ? Province.Organisations.NameOf(person) : null;
+            return new Actor(person, name ?? post);
+        }
         var parts = post.Split('@');
         var place = parts is [_, var of] ? Place(of) : null;
         if (place is null)
             throw new InvalidOperationException($"“{post}” is not a post in the scene.");
         var holder = Province.Organisations.Holders(parts[0], place.Value, Province.Today).FirstOrDefault()
             ?? throw new InvalidOperationException($"Nobody holds {post}.");
-        return new Actor(
-            holder.Person,
-            holder.Name,
-            holder.Role,
-            holder.Organisation,
-            holder.Role == Roles.Administrator
-        );
+        var isAdministrator = holder.Role == Roles.Administrator;
+        return new Actor(holder.Person, holder.Name, holder.Role, holder.Organisation, isAdministrator);
     }
 
     private OrganisationId? Place(string of) =>
@@ -486,6 +475,12 @@ public sealed partial class ScenarioRun
             ? number
             : null;
 
-    private static string Describe(Refusal refusal) =>
-        $"{refusal.Code}: {refusal.Sentence.Vi} {string.Join(" ", refusal.Errors.Select(error => $"[{error.Key}: {string.Join(" ", error.Value.Select(text => text.Vi))}]"))}";
+    private static string Describe(Refusal refusal)
+    {
+        static string Joined(IEnumerable<Text> sentences) => string.Join(" ", sentences.Select(text => text.Vi));
+        var errors = refusal.Errors.Select(error => $"[{error.Key}: {Joined(error.Value)}]");
+        return $"{refusal.Code}: {refusal.Sentence.Vi} {string.Join(" ", errors)}";
+    }
+
+    private static string PositionOf(Token token) => token.Fault is null ? token.Node : $"{token.Node} ({token.Fault})";
 }

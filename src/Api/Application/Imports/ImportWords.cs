@@ -9,15 +9,16 @@ internal static class ImportWords
 {
     public static Text Written(ListKind kind, int written, ImportCounts counts) =>
         new(
-            $"Ghi {Numbers.Of(written).Vi} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}: mới {Numbers.Of(counts.New).Vi}, thay đổi {Numbers.Of(counts.Changed).Vi}",
-            $"Imported {Plural.Of(written, RowNoun(kind))}: {Numbers.Of(counts.New).En} new, "
+            $"Ghi {Numbers.Of(written).Vi} {VietnameseNoun(kind)}: mới {Numbers.Of(counts.New).Vi}, "
+                + $"thay đổi {Numbers.Of(counts.Changed).Vi}",
+            $"Imported {Plural.Of(written, EnglishNoun(kind))}: {Numbers.Of(counts.New).En} new, "
                 + $"{Numbers.Of(counts.Changed).En} changed"
         );
 
     public static Text Undone(ListKind kind, ImportOutcome outcome) =>
         new(
-            $"Hoàn tác {Numbers.Of(outcome.TakenBack).Vi} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {Numbers.Of(outcome.KeptCount).Vi}",
-            $"Undid changes to {Plural.Of(outcome.TakenBack, RowNoun(kind))}, kept {Numbers.Of(outcome.KeptCount).En}"
+            $"Hoàn tác {Numbers.Of(outcome.TakenBack).Vi} {VietnameseNoun(kind)}, giữ lại {Numbers.Of(outcome.KeptCount).Vi}",
+            $"Undid changes to {Plural.Of(outcome.TakenBack, EnglishNoun(kind))}, kept {Numbers.Of(outcome.KeptCount).En}"
         );
 
     public static Text Field(string field, ListKind kind) =>
@@ -95,5 +96,7 @@ internal static class ImportWords
             _ => new(mark),
         };
 
-    private static string RowNoun(ListKind kind) => kind == ListKind.Members ? "member" : "organisation";
+    private static string VietnameseNoun(ListKind kind) => kind == ListKind.Members ? "đảng viên" : "tổ chức";
+
+    private static string EnglishNoun(ListKind kind) => kind == ListKind.Members ? "member" : "organisation";
 }

@@ -99,8 +99,9 @@ internal sealed record InboxArrangement(
 
         bool MatchesSearch(InboxEntry row)
         {
-            var text =
-                $"{row.Search} {Folded.Of(OrganisationName(row.Organisation))} {Folded.Of(StepName(row))} {(row.Part is null ? "" : Folded.Of(CaseLabels.Part(row.Step, row.Part, definitionOf(row), context)))}";
+            var organisation = OrganisationName(row.Organisation);
+            var part = row.Part is null ? "" : CaseLabels.Part(row.Step, row.Part, definitionOf(row), context);
+            var text = $"{row.Search} {Folded.Of(organisation)} {Folded.Of(StepName(row))} {Folded.Of(part)}";
             return words.All(word => text.Contains(word, StringComparison.Ordinal));
         }
 

@@ -43,8 +43,12 @@ internal static class DemoPeople
     // Main scene: one probation ends on 5-3-2026, within the time in which recognitions open at the start of the demo; the other ends on 12-11-2026.
     private static readonly DateOnly[] JoinDatesOfTheMainScene = [new(2025, 3, 5), new(2025, 11, 12)];
 
-    public static string NameOf(int person) =>
-        $"{FamilyNames[DemoTree.Hash(person) % FamilyNames.Length]} {(IsFemale(person) ? "Thị" : "Văn")} Mẫu {person.ToString("0000", CultureInfo.InvariantCulture)}";
+    public static string NameOf(int person)
+    {
+        var familyName = FamilyNames[DemoTree.Hash(person) % FamilyNames.Length];
+        var middleName = IsFemale(person) ? "Thị" : "Văn";
+        return string.Create(CultureInfo.InvariantCulture, $"{familyName} {middleName} Mẫu {person:0000}");
+    }
 
     public static IEnumerable<MemberRow> Of(DemoCell cell)
     {
@@ -67,12 +71,8 @@ internal static class DemoPeople
         if (joinDate > latest)
             joinDate = latest;
         var fullMemberFrom = joinDate.AddYears(1);
-        return Person(cell, person, birth) with
+        return Person(cell, person, birth, joinDate) with
         {
-            State = MemberStates.Official,
-            DecisionDate = joinDate.AddDays(-20),
-            JoinDate = joinDate,
-            ProbationEnd = fullMemberFrom,
             OfficialDate = fullMemberFrom,
             VotingFrom = fullMemberFrom.AddDays(25),
             TemporaryElsewhere =
@@ -89,17 +89,15 @@ internal static class DemoPeople
                 ? JoinDatesOfTheMainScene[index]
                 : new DateOnly(2024, 12, 20).AddDays(DemoTree.Hash(person * 17) % 377);
         var helper = cell.FirstPerson + Math.Min(DemoPosts.HelperIndex, cell.FullMembers - 1);
-        return Person(cell, person, new DateOnly(1985, 1, 1).AddDays(DemoTree.Hash(person * 5) % 7_300)) with
+        var birth = new DateOnly(1985, 1, 1).AddDays(DemoTree.Hash(person * 5) % 7_300);
+        return Person(cell, person, birth, joinDate) with
         {
             State = MemberStates.Probationary,
-            DecisionDate = joinDate.AddDays(-20),
-            JoinDate = joinDate,
-            ProbationEnd = joinDate.AddYears(1),
             Helper = new PersonId(helper),
         };
     }
 
-    private static MemberRecord Person(DemoCell cell, int person, DateOnly birth) =>
+    private static MemberRecord Person(DemoCell cell, int person, DateOnly birth, DateOnly joinDate) =>
         new(
             new PersonId(person),
             NameOf(person),
@@ -111,6 +109,9 @@ internal static class DemoPeople
         )
         {
             MemberNumber = string.Create(CultureInfo.InvariantCulture, $"{person:000000}-MAU"),
+            DecisionDate = joinDate.AddDays(-20),
+            JoinDate = joinDate,
+            ProbationEnd = joinDate.AddYears(1),
         };
 
     private static bool IsFemale(int person) => DemoTree.Hash(person * 3) % 2 == 0;

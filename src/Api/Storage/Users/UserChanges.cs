@@ -9,7 +9,6 @@ using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Users;
 
@@ -29,9 +28,8 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     /// <summary>Above this number of changes, all open work is checked once instead of once per change.</summary>
     private const int ManyChanges = 200;
 
-    private static readonly Statement ReadPeople = new(
-        $"select id, name, state, email from persons where id in ({string.Join(", ", Enumerable.Range(1, StepStatements.PeopleAtOnce).Select(number => $"${number}"))})",
-        [.. Enumerable.Repeat(Int, StepStatements.PeopleAtOnce)]
+    private static readonly ManyStatement ReadPeople = new(
+        "select id, name, state, email from persons where id in ($keys:int)"
     );
     private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1:int");
     private static readonly Statement ReadUserNames = new(
@@ -40,7 +38,11 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
 
     // restricted work is counted only when the viewer is its assignee
     private static readonly Statement Claimed = new(
-        $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1:int and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Unrestricted} or a.person = $2:int)"
+        $"""
+        select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
+        where a.person = $1:int and a.box = 'mine' and w.claimed_by = $1
+        and (w.{ByClass.Unrestricted} or a.person = $2:int)
+        """
     );
     private static readonly Statement NextPost = new("select coalesce(max(id), 0) + 1 from positions");
     private static readonly Statement AddPost = new(
@@ -125,17 +127,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
                 names.Add(account.UserName);
                 accounts.TryAdd(account.Person, account);
             }),
-            .. persons
-                .Distinct()
-                .Chunk(StepStatements.PeopleAtOnce)
-                .Select(ids => new Query(
-                    ReadPeople.With([
-                        .. Enumerable
-                            .Range(0, StepStatements.PeopleAtOnce)
-                            .Select(i => (object)ids[Math.Min(i, ids.Length - 1)]),
-                    ]),
-                    row => people[row.Person(0)] = (row.Text(1), row.Text(2), row.TextOrNull(3))
-                )),
+            .. ReadPeople.Of(persons, row => people[row.Person(0)] = (row.Text(1), row.Text(2), row.TextOrNull(3))),
         ]);
         return new(people, accounts, names);
     }

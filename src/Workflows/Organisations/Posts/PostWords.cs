@@ -50,17 +50,21 @@ public static class PostWords
 
     private static string Of(PostKind post, Roles roles, Language language)
     {
+        string Listed(IEnumerable<Text> labels) =>
+            string.Join(", ", labels.Select(label => label.In(language).LowerFirst()));
+        var places = Listed(post.At.Select(OrganisationTypes.LabelOf));
+        var standIns = Listed(post.StandIns.Select(roles.LabelOf));
         string?[] sentences =
         [
             post.Name.In(language),
             post.Retired ? language.Say("Thôi dùng, không giao mới", "Retired, no longer assigned") : null,
             post.At.IsEmpty
                 ? language.Say("Do hồ sơ nêu tên", "Assigned within a case")
-                : $"{language.Say("Có ở", "At")}: {string.Join(", ", post.At.Select(type => OrganisationTypes.LabelOf(type).In(language).LowerFirst()))}",
+                : $"{language.Say("Có ở", "At")}: {places}",
             post.Does is { } does ? does.In(language) : null,
             post.StandIns.IsEmpty
                 ? null
-                : $"{language.Say("Làm thay khi vắng", "Stand-ins during an absence")}: {string.Join(", ", post.StandIns.Select(role => roles.LabelOf(role).In(language).LowerFirst()))}",
+                : $"{language.Say("Làm thay khi vắng", "Stand-ins during an absence")}: {standIns}",
             post.At.IsEmpty ? null : Reads.In(language),
             .. post.May.Select(right => Of(right).In(language)),
         ];
