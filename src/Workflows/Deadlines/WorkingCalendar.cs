@@ -24,7 +24,8 @@ public sealed class WorkingCalendar
         var exceptions = Rows.Where(row => row.Kind == DayKind.Working != IsWeekday(row.Day)).ToArray();
         exceptionDays = [.. exceptions.Select(row => row.Day.DayNumber)];
         cumulativeChange = new int[exceptions.Length];
-        for (var (i, change) = (0, 0); i < exceptions.Length; i++)
+        var change = 0;
+        for (var i = 0; i < exceptions.Length; i++)
             cumulativeChange[i] = change += exceptions[i].Kind == DayKind.Working ? 1 : -1;
         this.settledYears = settledYears.ToFrozenSet();
     }

@@ -292,12 +292,12 @@ public sealed partial class OrganisationDirectory
     public OrganisationId? SuccessorAt(OrganisationId id, DateOnly on)
     {
         OrganisationId? successor = null;
-        for (
-            var (at, steps) = (Find(id), 0);
-            at is { Dissolved: { } end, Successor: { } next } && end < on && steps < organisations.Count;
-            at = Find(next), steps++
-        )
+        for (var steps = 0; steps < organisations.Count; steps++)
+        {
+            if (Find(successor ?? id) is not { Dissolved: { } end, Successor: { } next } || end >= on)
+                break;
             successor = next;
+        }
         return successor;
     }
 

@@ -19,7 +19,8 @@ internal sealed class KeyboardUser(IPage page)
           const called = control => control.getAttribute('aria-label') ?? (words(control.querySelector('.section-title, .item-words > span:first-child') ?? control.labels?.[0]) || words(control));
           const active = document.activeElement;
           const pane = active.closest('dialog, .inspector, .stage') ?? document.body;
-          const stops = [...pane.querySelectorAll('a[href], summary, input, select, textarea, button, [tabindex]')].filter(each => each.tabIndex >= 0 && !each.matches(':disabled') && each.checkVisibility());
+          const stops = [...pane.querySelectorAll('a[href], summary, input, select, textarea, button, [tabindex]')]
+            .filter(control => control.tabIndex >= 0 && !control.matches(':disabled') && control.checkVisibility());
           const at = stops.indexOf(active);
           return {
             name: called(active), kind: active.matches('[role=treeitem]') ? 'treeitem' : active.localName, row: active.dataset?.row ?? '', head: active.matches('.item-open'), value: String(active.value ?? ''), type: active.type ?? '', on: active.checked === true,

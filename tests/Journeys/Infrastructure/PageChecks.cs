@@ -14,11 +14,18 @@ internal static class PageChecks
     /// <summary>Describes a page's structure without its text and numbers. Similar rows of a list count once.</summary>
     private const string StructureScript = """
         () => {
-          const told = ['id', 'for', 'name', 'role', 'type', 'lang', 'tabindex', 'style', 'hidden', 'disabled', 'open'], whether = ['href', 'alt', 'title', 'aria-label'];
+          const withValue = ['id', 'for', 'name', 'role', 'type', 'lang', 'tabindex', 'style', 'hidden', 'disabled', 'open'];
+          const withoutValue = ['href', 'alt', 'title', 'aria-label'];
+          const describeAttribute = ({ name, value }) => {
+            if (withoutValue.includes(name)) return value ? name : `${name}=`;
+            return withValue.includes(name) || name.startsWith('aria-') ? `${name}=${value.replace(/[0-9]+/g, '0')}` : '';
+          };
+          const describeText = node => node.nodeType === 3 && node.data.trim() ? 'words' : '';
           const build = element => {
-            const own = [...element.attributes].map(one => told.includes(one.name) || one.name.startsWith('aria-') && one.name !== 'aria-label' ? `${one.name}=${one.value.replace(/[0-9]+/g, '0')}` : whether.includes(one.name) ? one.name + (one.value ? '' : '=') : '').filter(one => one).sort();
-            const inside = [...element.childNodes].map(each => each.nodeType === 1 ? build(each) : each.nodeType === 3 && each.data.trim() ? 'words' : '').filter(each => each);
-            return `${element.localName}.${element.getAttribute('class') ?? ''}[${own}](${inside.filter((each, index) => each !== inside[index - 1])})`;
+            const own = [...element.attributes].map(describeAttribute).filter(Boolean).sort();
+            const inside = [...element.childNodes].map(node => node.nodeType === 1 ? build(node) : describeText(node)).filter(Boolean);
+            const withoutRepeats = inside.filter((child, index) => child !== inside[index - 1]);
+            return `${element.localName}.${element.getAttribute('class') ?? ''}[${own}](${withoutRepeats})`;
           };
           return build(document.documentElement);
         }

@@ -133,7 +133,7 @@ public sealed partial class GuideJourney(Browser browser)
         await page.ShouldFitItsWidthAsync();
         if (!Screenshots.AreEnabled)
             (
-                await page.Locator(".guide img").EvaluateAllAsync<int[]>("all => all.map(one => one.naturalWidth)")
+                await page.Locator(".guide img").EvaluateAllAsync<int[]>("all => all.map(image => image.naturalWidth)")
             ).ShouldAllBe(width => width > 0, post);
         PdfPage()
             .Count(Encoding.Latin1.GetString(await page.PdfAsync(new() { PreferCSSPageSize = true })))

@@ -45,7 +45,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await page.ShouldSuitBothWidthsAsync();
         var slips = await page.Locator(".slip")
             .EvaluateAllAsync<string[][]>(
-                "all => all.map(one => [one.querySelector('p').innerText, ...[...one.querySelectorAll('dd')].map(each => each.textContent)])"
+                "slips => slips.map(slip => [slip.querySelector('p').innerText, ...[...slip.querySelectorAll('dd')].map(detail => detail.textContent)])"
             );
         (string User, string Password) Slip(string post) =>
             slips.First(slip => slip[0].Contains("\n" + post, StringComparison.Ordinal)) is [_, _, var user, var secret]

@@ -115,7 +115,8 @@ internal sealed class SqliteSession : IDisposable
         var nextOffsets = new int[lists.Length];
         var boundOffsets = new int[lists.Length];
         Array.Fill(nextOffsets, ValueList.First);
-        for (var (row, previousRows) = (0, 0); row < count; row += previousRows)
+        var previousRows = 0;
+        for (var row = 0; row < count; row += previousRows)
         {
             var rows = count - row >= RowsAtOnce ? RowsAtOnce : 1;
             var (statement, parameterIndexes, _) = PrepareRows(insert, rows);
