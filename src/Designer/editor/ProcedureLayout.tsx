@@ -10,13 +10,11 @@ export function ProcedureLayout({
   workflow,
   page,
   children,
-  actions,
 }: {
   readonly id: string;
   readonly workflow: Workflow;
   readonly page: 'simulator' | 'versions' | 'publish';
   readonly children: ReactNode;
-  readonly actions?: ReactNode;
 }) {
   const editorUrl = `/designer/${encodeURIComponent(id)}`;
   const pageLink = (to: 'simulator' | 'versions' | 'publish', icon: 'flask' | 'history' | 'flag', label: string) => (
@@ -34,7 +32,6 @@ export function ProcedureLayout({
         <div className="title">
           <h1>{localise(nameOf(workflow))}</h1>
         </div>
-        {actions}
         <nav className="ways-on" aria-label={t('Quy trình này', 'This procedure')}>
           {pageLink('simulator', 'flask', t('Chạy thử', 'Simulate'))}
           {pageLink('versions', 'history', t('Phiên bản', 'Versions'))}

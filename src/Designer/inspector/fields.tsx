@@ -101,7 +101,7 @@ export function TextField({
   );
 }
 
-export function AreaField({ label, help, edits, rows = 3 }: Control & { readonly rows?: number }) {
+export function AreaField({ label, help, edits }: Control) {
   const { locked } = useInspector();
   const { shown, onType } = useText(edits);
   return (
@@ -109,7 +109,7 @@ export function AreaField({ label, help, edits, rows = 3 }: Control & { readonly
       {({ id, describedBy, invalid }) => (
         <textarea
           id={id}
-          rows={rows}
+          rows={3}
           value={shown}
           readOnly={locked}
           aria-describedby={describedBy}
