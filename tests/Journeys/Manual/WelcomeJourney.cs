@@ -52,7 +52,8 @@ public sealed class WelcomeJourney(Browser browser)
         {
             var entry = page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = tutorial[card] });
             await page.RunAndWaitForLoadAsync(() => entry.GetByText(tutorial["Open as cell secretary"]).ClickAsync());
-            await ShouldShowAsync(page, heading, picture);
+            // tall enough to show the ballots below the meeting's details
+            await ShouldShowAsync(page, heading, picture, height: 1400);
         }
     }
 
@@ -88,11 +89,11 @@ public sealed class WelcomeJourney(Browser browser)
         await ShouldShowAsync(page, heading, picture);
     }
 
-    private static async Task ShouldShowAsync(IPage page, string heading, string? picture)
+    private static async Task ShouldShowAsync(IPage page, string heading, string? picture, int height = 900)
     {
         await Assertions.Expect(page.Locator("h1")).ToContainTextAsync(heading);
         if (picture is not null)
-            await page.SaveScreenshotAsync(picture, height: 900);
+            await page.SaveScreenshotAsync(picture, height: height);
     }
 
     private static Task PressAsync(IPage page, string label) =>
