@@ -47,7 +47,7 @@ async function start({ mode: modeWords, port, keyFile, certificateFile }) {
     hidePIPELINING: mode === 'no-pipelining',
     disabledCommands: mode === 'no-tls' ? ['STARTTLS'] : [],
     size: 20_000_000,
-    onConnect(session, done) { say({ connect: ++connections, open: [...server.connections].filter((one) => !one._closing).length }); done(); },
+    onConnect(session, done) { say({ connect: ++connections, open: [...server.connections].filter((connection) => !connection._closing).length }); done(); },
     onMailFrom(address, session, done) { done(overLimit('sender')); },
     async onAuth(auth, session, done) {
       if (tokens) done(null, (await tokens.isGood(auth.accessToken)) ? { user: auth.username } : { data: { status: '401', schemes: 'bearer' } });
