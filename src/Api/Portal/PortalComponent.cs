@@ -24,7 +24,7 @@ public abstract class PortalComponent : ComponentBase
 
     protected string Date(DateOnly? date) => date is { } known ? known.Print() : "";
 
-    protected string Moment(DateTimeOffset at) => DisplayFormat.Timestamp(at);
+    protected string Moment(DateTimeOffset at) => DisplayFormat.Timestamp(at, Language);
 
     protected string Number(decimal number) => Language.Number(number);
 

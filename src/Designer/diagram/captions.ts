@@ -26,7 +26,7 @@ export const deadlineCaption =
   ({ vocabulary }: Catalogue): Caption =>
   (step) => {
     const time = describeDeadline(step['deadline'], vocabulary);
-    const shortTime = time.replace('ngày làm việc', 'ngày LV').replace('working day', 'workday');
+    const shortTime = time.replace('ngày làm việc', 'ngày LV');
     return joined(actorName(step), shortTime || kindWords[step.type]);
   };
 

@@ -21,7 +21,7 @@ export function PublicationResult({
     <section className="sheet" role="status">
       <h2>
         <Icon name="circleCheck" />{' '}
-        {t(`Đã công bố phiên bản ${done.versionNumber}`, `Version ${done.versionNumber} is published`)}
+        {t(`Đã công bố phiên bản ${done.versionNumber}`, `Version ${done.versionNumber} has been published`)}
       </h2>
       <p>
         {done.moved === 0

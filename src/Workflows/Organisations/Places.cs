@@ -17,7 +17,7 @@ public static class Places
     /// <summary>The places with their names, lowest first.</summary>
     public static readonly ImmutableArray<(string Id, Text Name)> All =
     [
-        (Cell, new("Chi bộ của hồ sơ", "The case's cell")),
+        (Cell, new("Chi bộ của hồ sơ", "The cell concerned")),
         (Sectional, new("Đảng ủy bộ phận", "Sectional committee")),
         (Grassroots, new("Đảng ủy (chi ủy) cơ sở", "Grassroots committee")),
         (Above, new("Cấp ủy cấp trên trực tiếp", "Parent committee")),

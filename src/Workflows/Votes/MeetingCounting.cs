@@ -18,7 +18,7 @@ public sealed record MotionCount(int For, int Against, int NoOpinion, int Base, 
     public Text Refusal(Text motion) =>
         MeetingCounting.Sentence(
             $"{motion.Vi}: cộng lại được {(long)For + Against + NoOpinion}, phải bằng {Voters} người có mặt được biểu quyết.",
-            $"{motion.En}: the votes add up to {(long)For + Against + NoOpinion}, but must match the {Plural.Of(Voters, "eligible voter")} present."
+            $"{motion.En}: the votes add up to {(long)For + Against + NoOpinion}, but the number of eligible voters present is {Voters}."
         );
 }
 

@@ -42,9 +42,11 @@ public sealed record Threshold
     /// <summary>"ít nhất 2/3", "trên 1/2".</summary>
     public string Vi => string.Create(CultureInfo.InvariantCulture, $"{(Strict ? "trên" : "ít nhất")} {Part}/{Whole}");
 
-    /// <summary>"at least 2/3", "more than 1/2".</summary>
-    public string En =>
-        string.Create(CultureInfo.InvariantCulture, $"{(Strict ? "more than" : "at least")} {Part}/{Whole}");
+    /// <summary>"at least 2/3", "more than half".</summary>
+    public string En => $"{(Strict ? "more than" : "at least")} {ShareEn}";
+
+    private string ShareEn =>
+        (Part, Whole) is (1, 2) ? "half" : string.Create(CultureInfo.InvariantCulture, $"{Part}/{Whole}");
 
     public override string ToString() => En;
 

@@ -154,7 +154,7 @@ public static class VoteCounting
                 VoteProblem.Of(
                     "noOpinion",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} + không có ý kiến {noOpinion} = {sum}, phải bằng số có mặt {sheet.Present}. Đồng chí đếm lại thẻ.",
-                    $"{sheet.For} for, {sheet.Against} against and {Plural.Of(noOpinion, "abstention")} add up to {sum}, but must match the {sheet.Present} present. Count the votes again."
+                    $"{sheet.For} for, {sheet.Against} against and {Plural.Of(noOpinion, "abstention")} add up to {sum}, but the number present is {sheet.Present}. Count the votes again."
                 )
             );
     }
@@ -205,7 +205,7 @@ public static class VoteCounting
                 VoteProblem.Of(
                     "valid",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} = {(long)sheet.For + sheet.Against}, phải bằng số phiếu hợp lệ {valid}. Đồng chí kiểm lại phiếu.",
-                    $"{sheet.For} for and {sheet.Against} against add up to {(long)sheet.For + sheet.Against}, but must match the {Plural.Of(valid, "valid ballot")}. Count the ballots again."
+                    $"{sheet.For} for and {sheet.Against} against add up to {(long)sheet.For + sheet.Against}, but the number of valid ballots is {valid}. Count the ballots again."
                 )
             );
     }

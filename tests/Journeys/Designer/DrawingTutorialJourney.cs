@@ -30,7 +30,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         await user.FillAsync(tutorial["Reason"], "Cells ask for the hall.");
         await user.TickAsync(tutorial["I have reviewed the changes"]);
         await user.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Publish", Exact = true }));
-        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Version 1 is published");
+        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Version 1 has been published");
 
         await new Official(page, await app.UrlAsync()).SignInAsync(Accounts.CellSecretary);
         await page.GetByRole(AriaRole.Link, new() { Name = tutorial["New case"], Exact = true }).First.ClickAsync();

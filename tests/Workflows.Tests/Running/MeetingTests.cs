@@ -356,7 +356,7 @@ public sealed class MeetingTests
                     )
                 )
             )
-            .ShouldBe("Resolution: the votes add up to 19, but must match the 20 eligible voters present.");
+            .ShouldBe("Resolution: the votes add up to 19, but the number of eligible voters present is 20.");
         @case.Completes(
             "meeting",
             data: Result("2026-03-02", more: ""","motions":[{"motion":"resolution","against":10}]""")

@@ -77,6 +77,6 @@ public sealed class ThresholdTests
     public void A_threshold_is_described_in_both_languages()
     {
         (Threshold.AtLeast(2, 3).Vi, Threshold.AtLeast(2, 3).En).ShouldBe(("ít nhất 2/3", "at least 2/3"));
-        (Threshold.MoreThan(1, 2).Vi, Threshold.MoreThan(1, 2).En).ShouldBe(("trên 1/2", "more than 1/2"));
+        (Threshold.MoreThan(1, 2).Vi, Threshold.MoreThan(1, 2).En).ShouldBe(("trên 1/2", "more than half"));
     }
 }

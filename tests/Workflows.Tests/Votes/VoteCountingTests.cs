@@ -173,7 +173,7 @@ public sealed class VoteCountingTests
             "Tán thành 14 + không tán thành 6 = 20, phải bằng số phiếu hợp lệ 19. Đồng chí kiểm lại phiếu."
         );
         problem.En.ShouldBe(
-            "14 for and 6 against add up to 20, but must match the 19 valid ballots. Count the ballots again."
+            "14 for and 6 against add up to 20, but the number of valid ballots is 19. Count the ballots again."
         );
     }
 

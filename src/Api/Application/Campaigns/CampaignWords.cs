@@ -326,7 +326,7 @@ internal static class CampaignWords
             return (
                 context.Say(
                     $"{overdue.Words}, quá hạn {overdue.Days} ngày",
-                    $"{overdue.Words}, {Plural.Of(overdue.Days, "day")} overdue"
+                    $"{overdue.Words}, {Plural.Of(overdue.Days, "working day")} overdue"
                 ),
                 "late"
             );
@@ -353,7 +353,7 @@ internal static class CampaignWords
         return (
             daysLeft == 0
                 ? context.Say("Hạn hôm nay", "Due today")
-                : context.Say($"Còn {daysLeft} ngày", $"{Plural.Of(daysLeft, "day")} left"),
+                : context.Say($"Còn {daysLeft} ngày", $"{Plural.Of(daysLeft, "working day")} left"),
             daysLeft <= 2 ? "soon" : ""
         );
     }

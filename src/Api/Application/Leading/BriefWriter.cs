@@ -43,7 +43,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         ];
         var news = situation.News(reader);
         var monday = Weeks.MondayOf(context.Today);
-        var moment = DisplayFormat.Timestamp(overview.Metrics.At.InVietnam);
+        var moment = DisplayFormat.Timestamp(overview.Metrics.At.InVietnam, context.Language);
         var changesTitle = lastWeek is null
             ? context.Say("Tình hình hiện nay", "Current status")
             : context.Say($"Thay đổi từ ngày {lastWeek.Day:dd/MM}", $"Changes since {lastWeek.Day:dd/MM}");

@@ -15,12 +15,12 @@ internal static class OverdueWords
         var place = procedure.Contains(step, StringComparison.Ordinal) ? $"“{step}”" : $"“{step}” ({procedure})";
         var which = largest.Count switch
         {
-            1 when group.Items.Count == 1 => context.Say("đang", "it is"),
+            1 when group.Items.Count == 1 => context.Say("đang", "the task is"),
             1 => context.Say("việc lâu nhất", "the oldest is"),
             var count when count == group.Items.Count => context.Say("tất cả đều", "all are"),
             var count => context.Say($"{context.Number(count)} việc", $"{context.Number(count)} are"),
         };
-        var stuck = context.Say($"{which} ở bước {place}", $"{which} waiting at {place}");
+        var stuck = context.Say($"{which} ở bước {place}", $"{which} at the step {place}");
         return SituationWords.Joined(stuck, MainAssignee(AssigneeTasks.Of(largest), group, context));
     }
 

@@ -74,7 +74,7 @@ internal sealed record MorningItems(
             Button: ButtonOf(notice),
             // the case may have moved on since
             State: notice is { Passing: false, At: { } at }
-                ? Say($"Báo lúc {at.InVietnam:HH:mm dd/MM}", $"As of {at.InVietnam:HH:mm dd/MM}")
+                ? Say($"Báo lúc {at.InVietnam:HH:mm dd/MM}", $"As of {at.InVietnam:HH:mm 'on' dd/MM}")
                 : null
         );
 

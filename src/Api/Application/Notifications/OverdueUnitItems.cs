@@ -20,7 +20,10 @@ internal sealed class OverdueUnitItems(MorningItems morning)
         return new(
             Lead: $"{place.In(morning.Language)}: {tasks}",
             Text: unit is { Holders: [var mainAssignee, ..], Held: { } count }
-                ? $"{NameAndPostOf(mainAssignee)} {Say($"giữ {count} việc", $"has {Plural.Of(count, "task")}")}"
+                ? Say(
+                    $"{NameAndPostOf(mainAssignee)} giữ {count} việc",
+                    $"{Plural.Of(count, "task")} assigned to {NameAndPostOf(mainAssignee)}"
+                )
                 : "",
             Button: new(Say("Xem", "View"), morning.Addresses.Of(list.Address)),
             State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Longest delay: {Plural.Of(unit.Days, "working day")}"),

@@ -8,6 +8,10 @@ public static class DisplayFormat
     public static string Timestamp(DateTimeOffset at) =>
         at.ToOffset(VietnamOffset).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
 
+    /// <summary>Formats a time for a sentence: "08:01 on 05/01/2026".</summary>
+    public static string Timestamp(DateTimeOffset at, Language language) =>
+        Timestamp(at).Replace(" ", language.Say(" ", " on "), StringComparison.Ordinal);
+
     /// <summary>"Đã lưu nháp 14:05". For another day, the date is added.</summary>
     public static string DraftSaved(DateTimeOffset at, Language language, DateOnly? today = null)
     {

@@ -10,7 +10,7 @@ internal static class SuccessMessages
                 "Đã lập hồ sơ. Việc đầu tiên đang chờ ở dưới đây.",
                 "Case created. Its first task is shown below."
             ),
-            "completed" => new("Đã ghi nhận.", "Recorded."),
+            "completed" => new("Đã ghi nhận.", "Your submission has been recorded."),
             "confirm" => new(
                 "Đã ghi kết quả. Người thứ hai xác nhận thì kết quả có hiệu lực.",
                 "Result recorded. It takes effect once a second person confirms it."

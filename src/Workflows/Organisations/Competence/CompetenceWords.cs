@@ -100,7 +100,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         return $"{language.Say("", "the ")}{bodies.LabelOf(party.Body).In(language).LowerFirst()}{of}{instead}";
     }
 
-    /// <summary>Names the voting threshold: "more than 1/2".</summary>
+    /// <summary>Names the voting threshold: "more than half".</summary>
     private string DescribeThreshold(CompetentParty party, Language language) =>
         rules.TryAt(party.Rule, on, out var rule)
             ? rule.Short?.In(language) ?? language.Say(rule.Vi, rule.En)

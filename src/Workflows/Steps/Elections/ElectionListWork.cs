@@ -284,7 +284,7 @@ internal sealed class ElectionListWork : IElectionWork
     private static Text Words(CandidateList list)
     {
         var (vi, en) = list.SurplusMost is { } most
-            ? ($", số dư {list.Surplus}/{most}", $", {list.Surplus} surplus (maximum {most})")
+            ? ($", số dư {list.Surplus}/{most}", $" ({list.Surplus} extra, up to {most} allowed)")
             : ("", "");
         var rejectionsVi = string.Concat(list.Away.Select(refused => " " + refused.Vi));
         var rejectionsEn = string.Concat(list.Away.Select(refused => " " + refused.En));

@@ -226,8 +226,8 @@ internal sealed class GradedBallot
                 GradedFields.Votes,
                 new(
                     $"{Name}: cộng các mức được {sum}, phải bằng {valid} phiếu hợp lệ; đồng chí đếm lại.",
-                    $"{Name}: the votes add up to {sum}, but must match the "
-                        + $"{Plural.Of(valid, "valid ballot")}. Count them again."
+                    $"{Name}: the votes add up to {sum}, but the number of valid ballots is "
+                        + $"{valid}. Count them again."
                 )
             );
         if (!errors.IsEmpty)

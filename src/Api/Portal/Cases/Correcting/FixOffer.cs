@@ -1,6 +1,6 @@
 namespace Procedures.Api.Portal.Cases.Correcting;
 
-/// <summary>The "Correct" links of a step, and of those fields that have one.</summary>
+/// <summary>The correction links of a step, and of those fields that have one.</summary>
 public sealed record FixOffer(string Case, string Step, IEnumerable<string> Fields)
 {
     public string Address => $"/cases/{Case}/correct/{Step}";
