@@ -23,7 +23,7 @@ public sealed partial class ProcedureTableTests
                 ignoreOrder: true
             );
         lines
-            .Where(line => line.Who.StartsWith("by itself", StringComparison.Ordinal))
+            .Where(line => line.Who.StartsWith("automatically", StringComparison.Ordinal))
             .Select(line => line.Name)
             .ShouldBe(
                 Shipped
