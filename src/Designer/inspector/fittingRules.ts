@@ -12,23 +12,28 @@ const propertiesOf: Readonly<Record<string, readonly string[]>> = {
   list: ['groups'],
 };
 
-/** These rules set how the system itself works. No step takes them. */
+/** These rules set how the system itself works. They are offered only where they are the usual ones. */
 const SystemRule = /^(account|circle|correction|digest|figures|opening)\./;
 const VoteCountingRule = /^(vote|poll|quorum)\./;
 
 /** How the ids of the usual rules of a property begin. */
-function usualPrefixOf(path: string, type: string): string {
+function usualPrefixOf(path: string, type: string): string | undefined {
   if (/(quorum|represented)$/.test(path)) return 'quorum.';
   if (/(threshold|fallback)$/.test(path)) return type === 'Procedures.Poll' ? 'poll.' : 'vote.';
-  return path.startsWith('deadline') ? 'sla.usual.' : '';
+  if (path === 'circle.afterClose') return 'circle.after-close';
+  return path.startsWith('deadline') ? 'sla.usual.' : undefined;
 }
 
-/** The rules that a property of a step can take, the usual ones first. */
+/** The rules that a property can take, the usual ones first. */
 export function fittingRules(rules: readonly Rule[], path: string, type: string): readonly Rule[] {
-  const isHere = (property: string): boolean => `${type}.${path}`.endsWith(`.${property}`);
+  // the author names a calculated value freely, so its name says nothing about the kind of rule
+  const propertyPath = path.replace(/^terms\.[^.]+/, 'terms');
+  const isHere = (property: string): boolean => `${type}.${propertyPath}`.endsWith(`.${property}`);
   const [kind] = Object.entries(propertiesOf).find(([, properties]) => properties.some(isHere)) ?? [];
   const prefix = usualPrefixOf(path, type);
-  const ofKind = rules.filter((rule) => (kind === undefined || rule.kind === kind) && !SystemRule.test(rule.id));
-  const usual = ofKind.filter((rule) => rule.id.startsWith(prefix));
-  return [...usual, ...ofKind.filter((rule) => !usual.includes(rule) && !VoteCountingRule.test(rule.id))];
+  const isUsual = (rule: Rule): boolean => prefix !== undefined && rule.id.startsWith(prefix);
+  const ofKind = rules.filter((rule) => kind === undefined || rule.kind === kind);
+  const others = ofKind.filter((rule) => !isUsual(rule) && !SystemRule.test(rule.id));
+  if (prefix === undefined) return others;
+  return [...ofKind.filter(isUsual), ...others.filter((rule) => !VoteCountingRule.test(rule.id))];
 }

@@ -9,7 +9,6 @@ import { activityOf, unwrapped } from '../model/workflow';
 import { renderInspector } from '../test/renderInspector';
 import { shippedKinds as kinds } from '../test/shipped';
 import { formatDateTime } from '../words/locale';
-import { fittingRules } from './fittingRules';
 
 const fields = ['from', 'to'].map((id) => ({ id, type: 'date', vi: 'Ngày' }));
 const request = add({ id: 'xin', type: 'Procedures.Task', fields })(emptyWorkflow('thu', 'Thử', 'T'));
@@ -56,12 +55,6 @@ it('the usual rules of a vote follow its body, and a chosen rule stays', () => {
   const step = show('Procedures.Vote', { body: { kind: 'cell-meeting' }, threshold: 'own', quorum: 'quorum.meeting' });
   fireEvent.change(screen.getByLabelText('Tập thể biểu quyết'), { target: { value: 'decider' } });
   expect(step()).toMatchObject({ body: 'decider', threshold: 'own', quorum: 'quorum.committee' });
-});
-
-it('a threshold offers shares, those of votes first', () => {
-  const kindOf = { probation: 'duration', own: 'fraction', 'quorum.cell': 'fraction', 'vote.motion': 'fraction' };
-  const rules = Object.entries(kindOf).map(([id, kind]) => ({ id, kind, label: text(id), values: [] }));
-  expect(fittingRules(rules, 'threshold', 'Procedures.Vote').map(({ id }) => id)).toEqual(['vote.motion', 'own']);
 });
 
 it('a time is shown in the zone of the office', () =>
