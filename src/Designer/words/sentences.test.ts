@@ -28,6 +28,11 @@ it('shows to which part of a condition a "not" belongs', () => {
   );
 });
 
+it('names the column of the committees on which a person sits', () => {
+  const term = { values: 'subject.committees', of: 'organisation' };
+  expect(describeTerm(term, namesIn('member-discipline'))).toMatch(/^Tổ chức đảng của /);
+});
+
 it.each(['Bí thư chi bộ', 'Vi phạm khi', 'do cấp trên giao'])(
   'finds a step by its post, field or option: %s',
   (word) => {

@@ -73,6 +73,7 @@ export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): reado
     unlisted('case.today', t('Hôm nay', 'Today')),
     unlisted('period.id', t('Kỳ', 'Period')),
     unlisted('organisation.id', t('Tổ chức', 'Organisation')),
+    unlisted('subject.committees.organisation', t('Tổ chức đảng', 'Organisation')),
     ...steps.flatMap((step) => builtInPaths(`${step.id}.`, step, localise(labelOf(step)), vocabulary)),
     ...stepNames.map(({ id, label }) =>
       unlisted(
