@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Steps;
 
@@ -818,8 +819,9 @@ internal sealed class KeyboardBuilder(KeyboardUser keyboard, Blueprint blueprint
     {
         (await keyboard.ReadFocusAsync()).Name.ShouldBe($"{label}: cách tính");
         var form = (term as JsonObject)?.Select(property => property.Key).Single();
-        await keyboard.SelectAsync(form ?? "path");
         var value = form is null ? term : term[form]!;
+        var isYesOrNo = value.GetValueKind() is JsonValueKind.True or JsonValueKind.False;
+        await keyboard.SelectAsync(isYesOrNo ? "yesNo" : form ?? "path");
         switch (form)
         {
             case null:
@@ -834,6 +836,9 @@ internal sealed class KeyboardBuilder(KeyboardUser keyboard, Blueprint blueprint
                 break;
             case "count" or "figures":
                 await PathAsync(label, value);
+                break;
+            case "first":
+                await AddNestedRowsAsync("Thêm trường hợp", value, AlternativeAsync);
                 break;
             case "minus" or "lastWorkingDayOnOrBefore":
                 await keyboard.PressAsync("Tab");
@@ -855,6 +860,13 @@ internal sealed class KeyboardBuilder(KeyboardUser keyboard, Blueprint blueprint
                 }
                 break;
         }
+    }
+
+    private async Task AlternativeAsync(JsonObject alternative)
+    {
+        await ConditionAsync("Nếu", alternative["when"]);
+        await keyboard.FocusAsync("Thì lấy: cách tính");
+        await TermAsync(alternative["is"]!, "Thì lấy");
     }
 
     private async Task LiteralAsync(JsonNode value)
