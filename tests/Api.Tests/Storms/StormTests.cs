@@ -10,6 +10,7 @@ namespace Procedures.Api.Tests.Storms;
 public sealed class StormTests(PostgresServer postgres)
 {
     private const int ShortStorm = 800;
+    private const int LongestScriptToShrink = 1_000;
 
     private static readonly string KeptFolder = Path.Combine(Repository.Root, "tests", "Api.Tests", "Storms", "Kept");
 
@@ -134,7 +135,9 @@ public sealed class StormTests(PostgresServer postgres)
         if (desk.Office.Findings.All is not [var first, ..] findings)
             return null;
 
-        var shrinker = new Shrinker(moves => FindsAsync(seed, moves, first.Kind, desk.Office), Setting("REPLAYS", 40));
+        // replaying a long script takes many minutes, so it is shrunk only on request
+        var replays = Setting("REPLAYS", first.Move <= LongestScriptToShrink ? 40 : 0);
+        var shrinker = new Shrinker(moves => FindsAsync(seed, moves, first.Kind, desk.Office), replays);
         var shortest = await shrinker.ShrinkAsync([.. storm.Script.Take(first.Move)]);
         var file = await report.KeepAsync(shortest);
         return $"Seed {seed}:\n{string.Join('\n', findings.AsEnumerable())}\nThe {shortest.Length} moves in {file} lead to the first finding.";

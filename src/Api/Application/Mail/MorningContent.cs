@@ -17,7 +17,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var notices = mail.Notices.Where(notice => !notice.Passing).ToArray();
         var parked = mail.Parked.Where(items.Cases.ContainsKey).ToArray();
         var ofTasks = Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.OfTask));
-        var ofReminders = Section("reminders", reminders.Length, items.OfNotices(reminders));
+        var ofReminders = Section("reminders", reminders.Length, items.OfNotices(reminders, MainReminder));
         // what the subject names comes first
         MailSection[] first = MainReminder is null ? [ofTasks, ofReminders] : [ofReminders, ofTasks];
         MailSection[] sections =

@@ -62,10 +62,20 @@ internal sealed record MorningItems(
         }
     }
 
-    public IEnumerable<MailItem> OfNotices(IEnumerable<MorningNotice> notices) =>
+    /// <param name="inSubject">the notice that the subject names, which always keeps its own line and button</param>
+    public IEnumerable<MailItem> OfNotices(IEnumerable<MorningNotice> notices, MorningNotice? inSubject = null) =>
         notices
             .GroupBy(notice => (notice.Kind, Notes: NotesOf(notice)))
-            .SelectMany(similar => similar.Count() <= MostOfAKind ? similar.Select(OfNotice) : [OfMany([.. similar])]);
+            .SelectMany(similar => OfSimilar([.. similar], inSubject));
+
+    private IEnumerable<MailItem> OfSimilar(MorningNotice[] similar, MorningNotice? inSubject)
+    {
+        if (similar.Length <= MostOfAKind)
+            return similar.Select(OfNotice);
+        var named = similar.Where(notice => ReferenceEquals(notice, inSubject));
+        var others = similar.Where(notice => !ReferenceEquals(notice, inSubject));
+        return [.. named.Select(OfNotice), OfMany([.. others])];
+    }
 
     private MailItem OfNotice(MorningNotice notice) =>
         new(
