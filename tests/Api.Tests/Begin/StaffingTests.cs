@@ -100,7 +100,7 @@ public sealed class StaffingTests : IAsyncLifetime
     private async Task SendUnaddressedEmailsAsync(Screen head)
     {
         await Get<HealthWatch>().RunAsync();
-        (await Get<OutboxSender>().SendDueAsync()).Sent.ShouldBe(1);
+        await ShouldHaveDeliveredAsync(1);
         var checks = await MailChecksAsync();
         checks.ShouldAllBe(check => check.IsBad);
         await administrator.OpenAsync("/administration/outbox?state=no-address");
@@ -112,12 +112,19 @@ public sealed class StaffingTests : IAsyncLifetime
         await administrator.SendAsync(($"email-{SampleRegister.AdministratorId}", "quantri@example.org"));
         await Get<HealthWatch>().RunAsync();
 
-        (await Get<OutboxSender>().SendDueAsync()).Sent.ShouldBe(2);
+        await ShouldHaveDeliveredAsync(3);
         var mails = (await smtp.MailsAsync(3)).ToDictionary(mail => mail.EnvelopeTo.Single());
         mails["chunhiem@example.org"].Subject.ShouldStartWith("Chờ duyệt");
         mails["quantri@example.org"].Text.ShouldContain("Chưa sao lưu");
         mails["quantri@example.org"].Text.ShouldNotContain("chưa có địa chỉ");
         (await MailChecksAsync()).ShouldAllBe(check => !check.IsBad);
+    }
+
+    /// <summary>This office runs on the real clock, so its own job may have sent some of the emails already.</summary>
+    private async Task ShouldHaveDeliveredAsync(int total)
+    {
+        await Get<OutboxSender>().SendDueAsync();
+        (await smtp.MailsAsync(total)).Count.ShouldBe(total);
     }
 
     private async Task ShouldTotalByCommuneAsync()

@@ -69,7 +69,8 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
         page.Type("f.rows[1233].requestedOn", "05/04/2027");
         page.Type("f.rows[1233].remarked", "72,8");
         await page.ActAsync("show-rows:rows:0");
-        await SendAsync(page, "changed");
+        await page.PressAsync(page.Find("button[name=outcome][value=changed]").ShouldNotBeNull());
+        page.Address.ShouldEndWith("?done=completed", customMessage: page.Errors);
 
         page = await OpenAsync("ranking");
         page.TextOf(".need").ShouldBe("Xét 2000 người: 2 đủ điểm, 1 được chọn");
