@@ -18,6 +18,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await designer.Page.GotoAsync("/designer");
         await designer.Page.Locator(".procedures").WaitForAsync();
         await ShouldBeAccessibleAndFitAsync(designer);
+        await designer.Page.ShouldFitATabletAsync();
         await designer.OpenAsync("admission");
         await designer.Step("cell-vote").Locator("[aria-expanded]").ClickAsync();
         await ShouldBeAccessibleAndFitAsync(designer);

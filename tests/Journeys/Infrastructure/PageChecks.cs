@@ -65,6 +65,14 @@ internal static class PageChecks
         await page.SetViewportSizeAsync(originalSize.Width, originalSize.Height);
     }
 
+    public static async Task ShouldFitATabletAsync(this IPage page)
+    {
+        var originalSize = page.ViewportSize!;
+        await page.SetViewportSizeAsync(Widths.Tablet, originalSize.Height);
+        await page.ShouldFitItsWidthAsync();
+        await page.SetViewportSizeAsync(originalSize.Width, originalSize.Height);
+    }
+
     /// <summary>
     /// Checks WCAG 2.2 A and AA with axe-core, once for each structure and width in a tab. JavaScript must be enabled.
     /// </summary>

@@ -1,10 +1,13 @@
 namespace Procedures.Journeys;
 
-/// <summary>The two screens for which pages are made, in pixels.</summary>
+/// <summary>The screens for which pages are made, in pixels.</summary>
 public static class Widths
 {
     public const int Phone = 360,
         Desk = 1280;
+
+    /// <summary>Just wide enough for the side menu, which leaves tables the least room.</summary>
+    public const int Tablet = 820;
 
     /// <summary>A journey runs at phone width. The test part "desk" also runs it at desktop width.</summary>
     public static IEnumerable<TheoryDataRow<int>> ForJourney =>

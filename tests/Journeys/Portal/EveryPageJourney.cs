@@ -215,6 +215,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         {
             await page.GotoAsync(path);
             await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldFitATabletAsync();
         }
     }
 }
