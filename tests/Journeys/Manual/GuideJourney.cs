@@ -14,6 +14,8 @@ namespace Procedures.Journeys.Manual;
 [Trait("part", "journeys")]
 public sealed partial class GuideJourney(Browser browser)
 {
+    private const int MaxPictureHeight = 800;
+
     private readonly StringBuilder _visitedText = new();
 
     [Fact]
@@ -24,6 +26,8 @@ public sealed partial class GuideJourney(Browser browser)
         );
         var official = await Official.CreateAsync(browser, app.Url, width: 1000);
         var page = official.Page;
+        // tall enough that the buttons pinned to the bottom cover no picture
+        await page.SetViewportSizeAsync(page.ViewportSize!.Width, height: 1600);
 
         await official.SignInAsync(Accounts.CellSecretary);
         await VisitAsync(page, "/work", "cell-work", to: ".tasks");
@@ -34,7 +38,7 @@ public sealed partial class GuideJourney(Browser browser)
         await VisitAsync(page, "/work?box=queue");
         await FollowLinkAsync(page, "Chi bộ xét, biểu quyết từng người một");
         await official.PressAsync("Điền mẫu");
-        await SaveScreenshotAsync(page, "cell-vote", from: ".counts", to: ".counts");
+        await SaveScreenshotAsync(page, "cell-vote", from: ".tellers", to: ".counts");
         await FollowLinkAsync(page, "KN 2025/");
         await VisitAsync(page, "/account");
         await CheckGuideAsync(page, "Bí thư chi bộ");
@@ -50,7 +54,7 @@ public sealed partial class GuideJourney(Browser browser)
         await VisitAsync(page, "/work");
         await FollowLinkAsync(page, "Cấp có thẩm quyền xét, quyết định");
         await official.PressAsync("Điền mẫu");
-        await SaveScreenshotAsync(page, "leader-vote", from: ".tellers aside", to: "[data-result]");
+        await SaveScreenshotAsync(page, "leader-vote", from: ".tellers", to: ".counts");
         await official.SignInAsync("bithu.trungtam");
         await VisitAsync(page, "/work");
         await FollowLinkAsync(page, "Cấp ủy cơ sở chứng nhận lý lịch");
@@ -95,7 +99,7 @@ public sealed partial class GuideJourney(Browser browser)
                     .Locator("td.number")
             )
             .ToHaveTextAsync($"{running}");
-        await SaveScreenshotAsync(page, "administrator-procedures", from: "main", to: "main");
+        await SaveScreenshotAsync(page, "administrator-procedures", from: "main h1", to: ".row-acts >> nth=1");
         await CheckGuideAsync(page, "Quản trị");
     }
 
@@ -132,9 +136,11 @@ public sealed partial class GuideJourney(Browser browser)
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();
         if (!Screenshots.AreEnabled)
-            (
-                await page.Locator(".guide img").EvaluateAllAsync<int[]>("all => all.map(image => image.naturalWidth)")
-            ).ShouldAllBe(width => width > 0, post);
+        {
+            var pictures = page.Locator(".guide img");
+            var heights = await pictures.EvaluateAllAsync<int[]>("all => all.map(image => image.naturalHeight)");
+            heights.ShouldAllBe(height => height > 0 && height <= MaxPictureHeight, post);
+        }
         PdfPage()
             .Count(Encoding.Latin1.GetString(await page.PdfAsync(new() { PreferCSSPageSize = true })))
             .ShouldBeLessThanOrEqualTo(2, post);
