@@ -74,6 +74,10 @@ export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): reado
     unlisted('period.id', t('Kỳ', 'Period')),
     unlisted('organisation.id', t('Tổ chức', 'Organisation')),
     unlisted('subject.committees.organisation', t('Tổ chức đảng', 'Organisation')),
+    unlisted('subject.heldOffices.name', t('Tên chức vụ', 'Name of the office')),
+    unlisted('subject.heldOffices.organisation', t('Tổ chức đảng', 'Organisation')),
+    unlisted('subject.heldOffices.role', t('Chức danh', 'Post')),
+    unlisted('subject.heldOffices.body', t('Tập thể', 'Body')),
     ...steps.flatMap((step) => builtInPaths(`${step.id}.`, step, localise(labelOf(step)), vocabulary)),
     ...stepNames.map(({ id, label }) =>
       unlisted(

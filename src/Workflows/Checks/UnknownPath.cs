@@ -29,6 +29,8 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             "helper",
             "inCommittee",
             "committees",
+            "heldOffices",
+            "heldOffices.name",
             "posts",
             "marks",
             "target",
@@ -140,6 +142,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         || HasField(FieldsAt(drawing.Definition, mention, rows), column)
         || IsColumnOfTerm(drawing, rows, column)
         || (rows == "subject.committees" && column == "organisation")
+        || (rows == "subject.heldOffices" && column is "name" or "organisation" or "role" or "body")
         || (
             rows.Split('.', 2) is [var step, var result]
             && IsComputedResult(drawing.Definition, step, $"{result}.{column}")

@@ -274,6 +274,10 @@ internal sealed class CaseValues(
                 ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))])
                 : Value.Empty,
             "committees" => person is { } seatHolder ? run.RegisterValues.CommitteesOf(seatHolder, on) : Value.Empty,
+            "heldOffices" => person is { } officer ? run.RegisterValues.OfficesOf(officer, on) : Value.Empty,
+            "heldOffices.name" => Value.Of([
+                .. Subject("heldOffices").Items.OfType<ObjectValue>().Select(office => Value.At(office.Json, "name")),
+            ]),
             "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
                 ? Value.Of([.. record.Marks.Select(Value.Of)])
                 : Value.Empty,

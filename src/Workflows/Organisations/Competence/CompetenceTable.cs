@@ -256,7 +256,8 @@ public sealed class CompetenceTable
                 Named = proposingBody is null ? [decidingBody] : [proposingBody, decidingBody],
             };
         }
-        // the level above the grassroots organisation may be the province itself, so the same body is listed only once
+        // The level above may be the province itself, and a full committee may act for a standing committee.
+        // Such a body is listed once, in its first place, with the powers of its highest.
         ImmutableArray<CompetentBody> named =
         [
             .. row.Bodies!.Select(party =>
@@ -265,7 +266,8 @@ public sealed class CompetenceTable
                         : null
                 )
                 .OfType<CompetentBody>()
-                .DistinctBy(body => (body.Organisation, body.Body)),
+                .GroupBy(body => (body.Organisation, body.Body))
+                .Select(same => same.Last()),
         ];
         return named.IsEmpty ? null : Competence.ByGrade(row.Case, named, row.State, row.Basis);
 

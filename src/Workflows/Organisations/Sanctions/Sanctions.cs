@@ -46,7 +46,9 @@ public static class Sanctions
         Last(
             sanctions
                 .Where(record => record.Counts && GradeOf(record) == Removal)
-                .Select(record => DecidedOn(record).AddMonths(months(RemovalBar, DecidedOn(record))))
+                // a decision that takes effect at its announcement bars from that day
+                .Select(record => record.From > DecidedOn(record) ? record.From : DecidedOn(record))
+                .Select(start => start.AddMonths(months(RemovalBar, start)))
         );
 
     /// <summary>The last day on which nobody awards the person a badge; null: nothing puts it off.</summary>

@@ -48,6 +48,14 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                 ),
         ]);
 
+    /// <summary>A person's elected offices, as rows from which <c>post-ended</c> can take its terms.</summary>
+    internal Value OfficesOf(PersonId person, DateOnly on) =>
+        Value.Of([
+            .. new PartyOffices(Facts.Organisations, at => Facts.Organisations.NameOf(at))
+                .Held(person, on)
+                .Select(office => new ObjectValue(JsonSerializer.SerializeToElement(office, CaseJson.Options))),
+        ]);
+
     /// <summary>A record as a row of conditions: its values, and the days from and to which it counts.</summary>
     private static ObjectValue Row(RegisterRecord record) => RowsOfRecords.GetValue(record, NewRow);
 

@@ -1,18 +1,25 @@
-using Procedures.Organisations;
-
-namespace Procedures.Api.Application.Printing;
+namespace Procedures.Organisations;
 
 /// <summary>Lists a member's elected offices for a paper: "Bí thư Chi bộ thôn 1, Ủy viên Ban chấp hành Đảng bộ xã Mẫu".</summary>
 /// <param name="nameOf">an organisation's name at the time of the paper</param>
-internal sealed class PartyOffices(OrganisationDirectory organisations, Func<OrganisationId, string> nameOf)
+public sealed class PartyOffices(OrganisationDirectory organisations, Func<OrganisationId, string> nameOf)
 {
     /// <summary>A removal ends the offices on the eve of its decision, so the offices of that eve count too.</summary>
     public string Of(PersonId person, DateOnly day)
     {
         DateOnly[] days = [day.AddDays(-1), day];
-        var posts = days.SelectMany(on => organisations.PostsOf(person, on)).Select(OfPost);
-        var seats = days.SelectMany(on => organisations.SeatsOf(person, on)).Select(OfSeat);
-        return string.Join(", ", posts.Concat(seats).OfType<string>().Distinct());
+        return string.Join(", ", Held(person, days).Select(office => office.Name).Distinct());
+    }
+
+    /// <summary>Returns the posts, and then the seats, that a person holds on any of the days.</summary>
+    internal IEnumerable<PartyOffice> Held(PersonId person, params DateOnly[] days)
+    {
+        foreach (var post in days.SelectMany(on => organisations.PostsOf(person, on)))
+            if (OfPost(post) is { } name)
+                yield return new(name, post.Organisation, post.Role, Body: null);
+        foreach (var seat in days.SelectMany(on => organisations.SeatsOf(person, on)))
+            if (OfSeat(seat) is { } name)
+                yield return new(name, seat.Organisation, Role: null, seat.Body);
     }
 
     private string? OfPost(Position post) =>
@@ -37,3 +44,6 @@ internal sealed class PartyOffices(OrganisationDirectory organisations, Func<Org
 
     private string Committee(OrganisationId organisation) => CommitteeNames.Of(nameOf(organisation));
 }
+
+/// <summary>An elected office: a post (<paramref name="Role"/>) or a seat (<paramref name="Body"/>).</summary>
+internal sealed record PartyOffice(string Name, OrganisationId Organisation, string? Role, string? Body);
