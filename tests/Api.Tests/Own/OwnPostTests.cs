@@ -166,7 +166,7 @@ public sealed class OwnPostTests(AHost host)
         var preview = await administrator
             .PostAsJsonAsync("/api/rules/competence/admission/preview", OverrideOf(form, "2026-01-12"))
             .JsonAsync();
-        preview.Text("until").ShouldBe("2026-07-25", "the law changes then, as it is known to");
+        preview.Text("until").ShouldBe("2026-04-07", "294-QĐ/TW, 4.3.2 is replaced then, as it is known to be");
         preview
             .Items("cases")
             .Single(row => row.Text("number") == opened.Text("number"))

@@ -9,7 +9,8 @@ namespace Procedures.Workflows.Tests.Deadlines;
 public sealed class DeadlineArithmeticTests
 {
     [Theory]
-    [InlineData("decision on admission", "admission.decide", "03-02-2026", "08-05-2026")]
+    [InlineData("decision on admission (294-QĐ/TW, 4.3.1)", "admission.decide", "03-02-2026", "14-04-2026")]
+    [InlineData("decision on admission before 294-QĐ/TW", "admission.decide", "02-06-2025", "25-08-2025")]
     [InlineData("ceremony after receipt", "ceremony.hold", "03-03-2026", "14-04-2026")]
     [InlineData("member record", "member.record", "26-03-2026", "12-05-2026")]
     [InlineData("end of probation", "probation", "26-03-2026", "26-03-2027")]
@@ -17,8 +18,8 @@ public sealed class DeadlineArithmeticTests
     [InlineData("decision on recognition", "recognition.decide", "05-04-2027", "20-05-2027")]
     [InlineData("a make-up Saturday counts", "ceremony.hold", "05-01-2026", "13-02-2026")]
     [InlineData("the last day before Tết", "ceremony.hold", "13-02-2026", "03-04-2026")]
-    [InlineData("a meeting on a Sunday", "admission.decide", "08-02-2026", "13-05-2026")]
-    [InlineData("a new resolution", "admission.decide", "07-04-2026", "03-07-2026")]
+    [InlineData("a meeting on a Sunday (294-QĐ/TW, 4.3.1)", "admission.decide", "08-02-2026", "17-04-2026")]
+    [InlineData("a new resolution (294-QĐ/TW, 4.3.1)", "admission.decide", "07-04-2026", "12-06-2026")]
     [InlineData("received under the old rule", "ceremony.hold", "29-07-2026", "11-09-2026")]
     [InlineData("signed under the new rule", "ceremony.hold", "27-07-2026", "09-09-2026")]
     [InlineData("end of probation", "probation", "03-02-2025", "03-02-2026")]
@@ -36,11 +37,12 @@ public sealed class DeadlineArithmeticTests
             .Due(Day(start), Book.At(rule, Day(start)).Duration.Duration, Calendar)
             .ShouldBe(Day(due), what);
 
+    // 294-QĐ/TW, 4.3.1
     [Fact]
     public void An_extension_counts_from_the_original_due_date() =>
         DeadlineArithmetic
-            .Due(Day("08-05-2026"), Book.At("decide.extension", Day("06-05-2026")).Extension.AtMost, Calendar)
-            .ShouldBe(Day("19-06-2026"));
+            .Due(Day("14-04-2026"), Book.At("decide.extension", Day("10-04-2026")).Extension.AtMost, Calendar)
+            .ShouldBe(Day("08-05-2026"));
 
     [Fact]
     public void Without_the_swap_of_2_and_10_January_the_ceremony_is_due_after_Tet()

@@ -24,14 +24,14 @@ public sealed class WorkLimitsTests
         LimitKind binding
     ) => LimitsOf(Appraisal, own, statutory).Binding!.Kind.ShouldBe(binding);
 
-    // The submission and the vote share 10 working days, and the decision has 3.
+    // The submission and the vote share 7 working days, and the decision has 3, to fit 294-QĐ/TW, 4.3.1.
     [Theory]
-    [InlineData(Appraisal, 15, 28, null)]
-    [InlineData(Appraisal, 15, 27, 28)]
-    [InlineData(Appraisal, -2, 12, 13)]
-    [InlineData(Appraisal, 15, -1, null)]
-    [InlineData("submit-to-body", 10, 13, null)]
-    [InlineData("submit-to-body", 10, 12, 13)]
+    [InlineData(Appraisal, 7, 17, null)]
+    [InlineData(Appraisal, 7, 16, 17)]
+    [InlineData(Appraisal, -2, 9, 10)]
+    [InlineData(Appraisal, 7, -1, null)]
+    [InlineData("submit-to-body", 7, 10, null)]
+    [InlineData("submit-to-body", 7, 9, 10)]
     [InlineData("decision", 3, 1, null)]
     public void A_statutory_limit_is_at_risk_when_the_later_steps_do_not_fit(
         string step,

@@ -24,7 +24,7 @@ public class CompetenceTableTests
         );
         (found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe((Id(2), "standing-committee", "vote.standing"));
         found.State.ShouldBe("reported");
-        found.Basis.ShouldContain("29-QĐ/TW");
+        found.Basis.ShouldContain("294-QĐ/TW"); // 4.3.2b, carried forward
     }
 
     [Fact]

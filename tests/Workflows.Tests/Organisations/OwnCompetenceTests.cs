@@ -25,10 +25,11 @@ public sealed class OwnCompetenceTests
     public void A_row_is_described_with_its_bodies_thresholds_conditions_date_and_legal_basis()
     {
         var rows = Kind.Words("admission", Now("admission", BeforeReform), Look()).Vi.Split('\n');
-        rows[1]
+        // 294-QĐ/TW, 4.3.2c puts a row for committees directly under the province before this one
+        rows[2]
             .ShouldBe(
-                "2. Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp quyết định (trên 1/2); khi cấp cơ sở là đảng bộ cơ sở và cấp trên trực tiếp: có ban thường vụ."
-                    + " Từ 25/07/2016. Căn cứ: Quy định số 29-QĐ/TW, ngày 25-7-2016 của Ban Chấp hành Trung ương, điểm 4.3.2b."
+                "3. Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp quyết định (trên 1/2); khi cấp cơ sở là đảng bộ cơ sở và cấp trên trực tiếp: có ban thường vụ."
+                    + " Từ 08/04/2026. Căn cứ: Quy định số 294-QĐ/TW, ngày 26-5-2025 của Ban Chấp hành Trung ương, điểm 4.3.2b."
             );
         Kind.Words("member-discipline", Now("member-discipline", AfterReform), Look())
             .Vi.ShouldContain(
@@ -41,7 +42,12 @@ public sealed class OwnCompetenceTests
         Look()
             .Find(Kind, "admission")!
             .Laid.Select(stretch => (stretch.From, stretch.To))
-            .ShouldBe([(new DateOnly(2016, 7, 25), BeforeReform), (AfterReform, null)]);
+            .ShouldBe([
+                (new DateOnly(2016, 7, 25), new DateOnly(2025, 6, 30)),
+                (new DateOnly(2025, 7, 1), new DateOnly(2026, 4, 7)), // 294-QĐ/TW, 4.3.2
+                (new DateOnly(2026, 4, 8), BeforeReform),
+                (AfterReform, null),
+            ]);
 
     [Fact]
     public void Saving_an_unchanged_form_keeps_the_content()

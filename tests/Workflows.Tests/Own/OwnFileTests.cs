@@ -37,15 +37,16 @@ public sealed class OwnFileTests
         var shipped = Files.In("rules", ".json").First(file => file.Name == "deadlines").Text;
         OwnFile.Read("deadlines.json", shipped, Look("01-10-2026")).ShouldBeEmpty();
 
+        // the shipped 45 working days are those of 294-QĐ/TW, 4.3.1
         var byHand = shipped
             .Replace(
-                "trong 60 ngày làm việc kể từ nghị quyết",
                 "trong 45 ngày làm việc kể từ nghị quyết",
+                "trong 40 ngày làm việc kể từ nghị quyết",
                 StringComparison.Ordinal
             )
             .Replace(
-                "\"amount\": 60, \"unit\": \"working-days\"}, \"countedFrom\": \"resolutionDate\"",
                 "\"amount\": 45, \"unit\": \"working-days\"}, \"countedFrom\": \"resolutionDate\"",
+                "\"amount\": 40, \"unit\": \"working-days\"}, \"countedFrom\": \"resolutionDate\"",
                 StringComparison.Ordinal
             );
         var lines = OwnFile.Read("deadlines.json", byHand, Look("01-10-2026"));

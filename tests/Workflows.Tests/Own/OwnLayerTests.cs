@@ -104,9 +104,9 @@ public sealed class OwnLayerTests
         after.On(look.Today)!.Entry!.Number.ShouldBe(1);
         OwnThing
             .Remembered(after.Own(look.Today)!)
+            .Select(version => version.Content.GetProperty("vi").GetString())
+            .Distinct() // the versions before, under and after 06-HD/TW, 3.6b say the same
             .ShouldHaveSingleItem()
-            .Content.GetProperty("vi")
-            .GetString()
             .ShouldStartWith("Kết nạp: ít nhất 2/3");
 
         var kept = look.Layer.With(look.Layer.Entries[0] with { Number = 2, Over = after.ShippedAsJson });

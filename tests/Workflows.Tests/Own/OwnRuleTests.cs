@@ -40,7 +40,8 @@ public sealed class OwnRuleTests
         ).Rules;
         book.At(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 4/5");
         book.Find($"{Admit}@own.1")!.Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
-        book.All.Count(value => value.Id == Admit).ShouldBe(2);
+        // one override, and the shipped versions before, under and after 06-HD/TW, 3.6b
+        book.All.Count(value => value.Id == Admit).ShouldBe(4);
     }
 
     /// <summary>Whatever a rule holds can be opened and entered again without a change.</summary>
@@ -67,8 +68,8 @@ public sealed class OwnRuleTests
     [InlineData(
         "admission.decide",
         "amount",
-        45,
-        "Cấp có thẩm quyền quyết định kết nạp trong 45 ngày làm việc kể từ nghị quyết của chi bộ"
+        40, // differs from the 45 of 294-QĐ/TW, 4.3.1
+        "Cấp có thẩm quyền quyết định kết nạp trong 40 ngày làm việc kể từ nghị quyết của chi bộ"
     )]
     [InlineData("cell.min-official", "count", 5, "Chi bộ họp xét phải có ít nhất 5 đảng viên chính thức")]
     public void The_number_in_the_sentence_follows_the_new_value(

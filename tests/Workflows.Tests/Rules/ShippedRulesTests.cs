@@ -57,7 +57,7 @@ public sealed class ShippedRulesTests
     [InlineData("dossier.stale", 12, DeadlineUnit.Months, "cvDate")]
     [InlineData("readmit.after", 36, DeadlineUnit.Months, "exitDate")]
     [InlineData("readmit.after-record", 60, DeadlineUnit.Months, "clearedOn")]
-    [InlineData("admission.decide", 60, DeadlineUnit.WorkingDays, "resolutionDate")]
+    [InlineData("admission.decide", 45, DeadlineUnit.WorkingDays, "resolutionDate")] // 294-QĐ/TW, 4.3.1
     [InlineData("recognition.decide", 30, DeadlineUnit.WorkingDays, "resolutionDate")]
     [InlineData("member.record", 30, DeadlineUnit.WorkingDays, "ceremonyDate")]
     [InlineData("probation", 12, DeadlineUnit.Months, "ceremonyDate")]
@@ -95,10 +95,11 @@ public sealed class ShippedRulesTests
         rule.Basis!.ToString().ShouldBe(basis);
     }
 
+    // 294-QĐ/TW, 4.3.1
     [Fact]
-    public void An_extension_is_given_once_and_for_thirty_working_days_at_most() =>
+    public void An_extension_is_given_once_and_for_fifteen_working_days_at_most() =>
         Book.At("decide.extension", Before)
-            .Extension.ShouldBe(new ExtensionRule(new(30, DeadlineUnit.WorkingDays), 1, "committee-secretary@decider"));
+            .Extension.ShouldBe(new ExtensionRule(new(15, DeadlineUnit.WorkingDays), 1, "committee-secretary@decider"));
 
     [Theory]
     [InlineData("return.pauses-span", false)]
@@ -120,6 +121,7 @@ public sealed class ShippedRulesTests
     [InlineData("deadline.count", 4)]
     public void A_list_has_its_items(string id, int items) => Book.At(id, Before).Items.Length.ShouldBe(items);
 
+    // 294-QĐ/TW, 4.3.1
     [Fact]
     public void The_internal_limits_of_an_admission_fit_into_its_statutory_span()
     {
@@ -129,11 +131,12 @@ public sealed class ShippedRulesTests
             "grassroots-check",
             "grassroots-vote",
             "dossier-appraisal",
+            "provincial-consent",
             "submit-to-body",
             "decision",
         ];
         var sum = steps.Sum(step => Book.At("sla.admission." + step, Before).Duration.Duration.Amount);
-        sum.ShouldBe(58);
+        sum.ShouldBe(45);
         sum.ShouldBeLessThanOrEqualTo(Book.At("admission.decide", Before).Duration.Duration.Amount);
     }
 

@@ -183,13 +183,14 @@ public sealed class InterruptionTests
             """{ "sectional": true }"""
         );
 
+    // 45 working days: 294-QĐ/TW, 4.3.1
     [Fact]
     public void A_suspended_case_pauses_its_statutory_span() =>
         Admission(
             """
             { "do": "go", "to": "dossier-appraisal" },
             { "at": "2026-01-12", "do": "suspend", "expect": { "state": "suspended" } },
-            { "at": "2026-01-19", "do": "resume", "expect": { "state": "running", "deadline": { "of": "admission.decide", "due": "2026-04-10" } } }
+            { "at": "2026-01-19", "do": "resume", "expect": { "state": "running", "deadline": { "of": "admission.decide", "due": "2026-03-20" } } }
             """
         );
 

@@ -109,11 +109,11 @@ internal sealed record DemoAdmission(
         new(32, SisterCell, 17, "cell-vote", 4),
         new(33, SisterCell, 26, "verification-results", 20),
         new(34, SisterCell, 9, "cv", 6),
-        new(35, DemoProvince.AbsentSecretaryCell, 42, "dossier-appraisal", 13),
+        new(35, DemoProvince.AbsentSecretaryCell, 42, "dossier-appraisal", 5),
         new(36, DemoProvince.AbsentSecretaryCell, 13, "verification-letters", 3),
-        new(37, DemoProvince.OneAccountCell, 27, "grassroots-check", 3),
+        new(37, DemoProvince.OneAccountCell, 27, "grassroots-check", 1),
         new(38, DemoProvince.OneAccountCell, 13, "plan-verification", 9),
-        new(39, DemoProvince.SectionalCell, 21, "sectional-appraisal", 7),
+        new(39, DemoProvince.SectionalCell, 21, "sectional-appraisal", 3),
         new(40, DemoProvince.SectionalCell, 37, "grassroots-vote", 5),
         new(41, new(12), 25, "verification-results", 2, IncompleteCv),
         new(42, new(13), 50),
@@ -131,6 +131,6 @@ internal sealed record DemoAdmission(
         new(53, new(23), 36, Detour: NoSponsor),
         new(54, new(24), 1, "open-dossier"),
         new(55, new(25), 49, "dossier-appraisal", 24),
-        new(56, new(22), 42, "submit-to-body", 7),
+        new(56, new(22), 42, "submit-to-body", 4),
     ];
 }
