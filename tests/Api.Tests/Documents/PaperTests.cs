@@ -54,10 +54,11 @@ public sealed class PaperTests
             .. RecognitionPapers(
                 """
                 { "at": "2026-04-02", "do": "go", "to": "removal-vote", "with": { "cell-committee-check": { "question": "remove" } } }, { "do": "complete", "step": "removal-vote", "data": { "grounds": "Không đủ tư cách" } },
-                { "do": "go", "to": "struck-off", "with": { "dossier-appraisal": { "proposal": "remove" }, "removal-decision-vote": { "grounds": "Không đủ tư cách" } } }
+                { "do": "go", "to": "struck-off", "until": "task", "with": { "dossier-appraisal": { "proposal": "remove" }, "removal-decision-vote": { "grounds": "Không đủ tư cách" } } }
                 """
             ),
             .. ScenarioPapers.Of("recognition/scenarios/16-three-missed-rounds.json"),
+            .. ScenarioPapers.Of("recognition/scenarios/19-probationer-struck-off.json"),
         ]
     );
 

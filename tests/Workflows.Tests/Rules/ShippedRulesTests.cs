@@ -63,7 +63,7 @@ public sealed class ShippedRulesTests
     [InlineData("probation", 12, DeadlineUnit.Months, "ceremonyDate")]
     [InlineData("recognition.cell", 30, DeadlineUnit.WorkingDays, "probationEnd")]
     [InlineData("recognition.open-before", -90, DeadlineUnit.Days, "probationEnd")]
-    [InlineData("recognition.self-review-from", -30, DeadlineUnit.Days, "probationEnd")]
+    [InlineData("recognition.self-review-from", 0, DeadlineUnit.Days, "probationEnd")] // 06-HD/TW, 4.2
     [InlineData("complaint", 30, DeadlineUnit.WorkingDays, "deliveredOn")]
     [InlineData("meeting.notice", -2, DeadlineUnit.Days, null)]
     [InlineData("meeting.documents", 1, DeadlineUnit.Days, null)]
@@ -143,9 +143,18 @@ public sealed class ShippedRulesTests
     [Fact]
     public void The_internal_limits_of_a_recognition_fit_into_its_statutory_span()
     {
-        string[] steps = ["sectional-appraisal", "grassroots-check", "dossier-appraisal", "decision-vote", "decision"];
+        // 294-QĐ/TW, 4.3.1: the longest route includes one supplement
+        string[] steps =
+        [
+            "sectional-appraisal",
+            "grassroots-check",
+            "dossier-appraisal",
+            "supplement",
+            "decision-vote",
+            "decision",
+        ];
         var sum = steps.Sum(step => Book.At("sla.recognition." + step, After).Duration.Duration.Amount);
-        sum.ShouldBe(29);
+        sum.ShouldBe(30);
         sum.ShouldBeLessThanOrEqualTo(Book.At("recognition.decide", After).Duration.Duration.Amount);
     }
 

@@ -236,15 +236,17 @@ public sealed class InterruptionTests
             """
         );
 
+    // 294-QĐ/TW, 8.2.1
     [Fact]
-    public void The_complaint_period_continues_after_the_case_ends_and_then_expires() =>
+    public void The_case_of_a_struck_off_probationer_waits_until_the_complaint_period_expires() =>
         Recognition(
             """
             { "at": "2026-04-02", "do": "go", "to": "removal-vote", "with": { "cell-committee-check": { "question": "remove" } } },
             { "do": "complete", "step": "removal-vote", "data": { "grounds": "Không đủ tư cách" } },
-            { "do": "go", "to": "struck-off", "with": { "dossier-appraisal": { "proposal": "remove" }, "removal-decision-vote": { "grounds": "Không đủ tư cách" } }, "expect": { "result": "struck-off", "deadline": { "of": "complaint", "due": "2026-05-19" }, "headcount": 22 } },
+            { "do": "go", "to": "removal-handover", "with": { "dossier-appraisal": { "proposal": "remove" }, "removal-decision-vote": { "grounds": "Không đủ tư cách" } } },
+            { "do": "complete", "step": "removal-handover", "expect": { "waitsAt": ["complaint-time"], "deadline": { "of": "complaint", "due": "2026-05-19" }, "headcount": 22 } },
             { "at": "2026-05-19", "expect": { "deadline": { "of": "complaint", "due": "2026-05-19" } } },
-            { "at": "2026-05-20", "expect": { "noDeadline": ["complaint"] } }
+            { "at": "2026-05-20", "expect": { "noDeadline": ["complaint"], "waitsAt": ["exit-notice"] } }
             """
         );
 
