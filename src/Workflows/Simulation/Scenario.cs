@@ -109,7 +109,7 @@ public sealed record ScenarioRecord(
 );
 
 /// <summary>The organisations around the cell, and their sizes.</summary>
-/// <param name="Kind">cell, or grassroots-cell.</param>
+/// <param name="Kind">cell, grassroots-cell or under-province.</param>
 /// <param name="TermUntil">The last day of the cell's term.</param>
 /// <param name="Elsewhere">How many of the cell's last full members are on temporary transfer.</param>
 /// <param name="CellCommittee">How many of the cell's first full members form its committee.</param>

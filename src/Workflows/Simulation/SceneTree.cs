@@ -30,6 +30,8 @@ public sealed class SceneTree
         OtherCommuneCell = new(9),
         Offices = new(10);
 
+    private const string UnderProvince = "under-province";
+
     private static readonly DateOnly Founded = new(2011, 1, 19),
         LastDateOfOldTypes = new(2026, 7, 25),
         VotingStart = new(2012, 1, 19);
@@ -75,7 +77,7 @@ public sealed class SceneTree
     /// <exception cref="FormatException">A kind of cell that the format does not have.</exception>
     public static SimulatedScene Build(ScenarioScene scene, SimulationTables tables, ScenarioSubject? subject = null)
     {
-        if (scene.Kind is not ("cell" or "grassroots-cell"))
+        if (scene.Kind is not ("cell" or "grassroots-cell" or UnderProvince))
             throw new FormatException($"unknown scene kind “{scene.Kind}”");
         var tree = new SceneTree(scene, tables.Known ?? PostBook.Shipped);
         if (subject?.JoinDate is { } joined)
@@ -137,7 +139,11 @@ public sealed class SceneTree
             return;
         }
         var flag = scene.Delegated ? OrganisationFlags.DelegatedToAdmit : null;
-        Add(Grassroots, Commune, "Đảng bộ cơ sở Mẫu 01", "Grassroots Committee", grassrootsTypes, flag);
+        var (parent, types) =
+            scene.Kind == UnderProvince
+                ? (Province, Always(OrganisationTypes.GrassrootsCommittee))
+                : (Commune, grassrootsTypes);
+        Add(Grassroots, parent, "Đảng bộ cơ sở Mẫu 01", "Grassroots Committee", types, flag);
         var sectionalTypes = Always(OrganisationTypes.SectionalCommittee);
         if (scene.Sectional)
             Add(Sectional, Grassroots, "Đảng bộ bộ phận Mẫu 01", "Sectional Committee", sectionalTypes);

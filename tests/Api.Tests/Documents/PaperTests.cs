@@ -116,6 +116,28 @@ public sealed class PaperTests
         texts.Keys.Order().ShouldBe(used.Distinct().Order());
     }
 
+    // 06-HD/TW, 3.6b
+    [Fact]
+    public void The_cells_resolution_has_its_form_number_and_five_conclusions()
+    {
+        var paper = HtmlOf(
+            "6-KNĐ",
+            AdmissionPapers(
+                """
+                { "do": "go", "to": "cell-resolution", "with": { "cell-comment": { "cellComment": "Khai đúng." } } },
+                { "do": "complete", "step": "cell-resolution", "data": {
+                  "onCv": "Khai đúng.", "onAwareness": "Vững vàng.", "onConduct": "Giản dị, còn nóng tính.",
+                  "onAbility": "Thạo việc.", "onRelations": "Được tin yêu." } }
+                """
+            )
+        );
+
+        paper.ShouldContain("Mẫu 6-KNĐ");
+        string[] conclusions = ["Khai đúng.", "Vững vàng.", "Giản dị, còn nóng tính.", "Thạo việc.", "Được tin yêu."];
+        foreach (var conclusion in conclusions)
+            paper.ShouldContain(conclusion);
+    }
+
     [Fact]
     public void A_resolution_says_how_many_voted_how_many_were_needed_and_its_legal_basis()
     {

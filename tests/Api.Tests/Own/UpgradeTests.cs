@@ -146,8 +146,13 @@ public sealed class UpgradeTests : IAsyncDisposable
             .First(period => string.CompareOrdinal(period.GetProperty("from").GetString() ?? "", day) <= 0)
             .Text("words");
 
+    /// <summary>The version in force on 1 February 2026, such as that of 06-HD/TW, 3.6b.</summary>
     private static JsonObject Rule(JsonObject file, string id) =>
-        file["rules"]!.AsArray().OfType<JsonObject>().Single(rule => (string?)rule["id"] == id);
+        file["rules"]!
+            .AsArray()
+            .OfType<JsonObject>()
+            .Where(rule => (string?)rule["id"] == id && string.CompareOrdinal((string?)rule["from"], "2026-02-01") <= 0)
+            .MaxBy(rule => (string?)rule["from"])!;
 
     private void Replace(string file, Action<JsonObject> change)
     {

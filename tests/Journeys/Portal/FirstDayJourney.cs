@@ -213,7 +213,8 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
                 },
             }
         );
-        await CompleteAsync(officer, "plan-verification", "none-needed", new { });
+        // the waiver covers only political history: 38-HD/BTCTW, I.1.5
+        await CompleteAsync(officer, "plan-verification", "none-needed", new { presentFindings = "Chấp hành tốt." });
         await CompleteAsync(
             secretary,
             "cell-comment",

@@ -50,7 +50,7 @@ public sealed class InboxJourney(Browser browser)
         await official.PressAsync("Làm cùng lúc");
         await CheckPageAsync(page, hasJavaScript);
         await page.GetByLabel("Ngày ghi trên đơn").FillAsync("05/01/2026");
-        await page.Locator("fieldset:has-text('viết tay') input[value=true]").First.CheckAsync();
+        // nobody must say whether it is handwritten: 06-HD/TW, 3.2
         await page.GetByRole(AriaRole.Checkbox, new() { Name = withPaper }).CheckAsync();
         await official.PressAsync("Ghi 2 hồ sơ");
         await Assertions.Expect(page.GetByText("Đã ghi 1 hồ sơ.")).ToBeVisibleAsync();
