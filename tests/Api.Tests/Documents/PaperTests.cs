@@ -258,10 +258,8 @@ public sealed class PaperTests
     {
         var resolution = AdmissionPapers("""{ "do": "go", "to": "decision-received" }""")
             .Last(paper => paper.Code == "8-KNĐ");
-        resolution.Assumed.ShouldBe([
-            "Đảng ủy cơ sở đề nghị: ít nhất 2/3 tổng số ủy viên tán thành",
-            "Cấp ủy họp khi có mặt trên 1/2 tổng số ủy viên",
-        ]);
+        // the two thirds are not assumed: 06-HD/TW, 3.6c
+        resolution.Assumed.ShouldBe(["Cấp ủy họp khi có mặt trên 1/2 tổng số ủy viên"]);
         AllPapers.Value.ShouldAllBe(paper => !paper.Html.Contains("giả định", StringComparison.OrdinalIgnoreCase));
     }
 

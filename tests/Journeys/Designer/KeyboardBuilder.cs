@@ -846,7 +846,8 @@ internal sealed class KeyboardBuilder(KeyboardUser keyboard, Blueprint blueprint
                 break;
             default:
                 var parts = value.AsArray();
-                var initialCount = form.StartsWith("add", StringComparison.Ordinal) || form == "monthsBetween" ? 2 : 1;
+                var initialCount =
+                    form.StartsWith("add", StringComparison.Ordinal) || form is "monthsBetween" or "within" ? 2 : 1;
                 for (var index = 0; index < parts.Count; index++)
                 {
                     if (index < initialCount)

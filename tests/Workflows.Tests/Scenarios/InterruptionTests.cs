@@ -78,12 +78,14 @@ public sealed class InterruptionTests
             """
         );
 
+    // 06-HD/TW, 3.9b
     [Fact]
     public void A_case_that_moves_at_the_decider_is_appraised_at_the_new_place() =>
         Admission(
             """
             { "do": "go", "to": "decision-vote" },
-            { "do": "move", "organisation": "other-commune", "expect": { "waitsAt": ["dossier-appraisal"], "document": { "code": "6-KNĐ", "lapsed": false } } }
+            { "do": "move", "organisation": "other-commune", "expect": { "waitsAt": ["forward-dossier"] } },
+            { "do": "go", "to": "dossier-appraisal", "expect": { "document": { "code": "6-KNĐ", "lapsed": false } } }
             """
         );
 
