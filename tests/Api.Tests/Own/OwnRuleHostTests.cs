@@ -91,7 +91,7 @@ public abstract class OwnRuleHostTests
         preview!.After.ShouldBe(
             "Lễ kết nạp trong 20 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026)"
         );
-        preview.Until.ShouldBe(new DateOnly(2026, 7, 25), "what is known to begin then begins");
+        preview.Until.ShouldBe(new DateOnly(2026, 4, 7), "294-QĐ/TW, 4.1 ends then, and the next version begins");
         preview.MovedDeadlines.ShouldBe(1, "the need-to-know one moves too, but is shown to nobody");
         var move = preview.Moves.ShouldHaveSingleItem();
         (move.Case, move.Deadline, move.From, move.To).ShouldBe((@case.Id.ToString(), "Lễ kết nạp", Due, Earlier));

@@ -15,10 +15,13 @@ public sealed class RuleReviewTests(AHost host)
     [Fact]
     public async Task A_confirmed_value_keeps_its_content_and_cites_the_regulation_in_force_from_its_first_day()
     {
+        // the time to decide an admission no longer rests on a replaced text: 294-QĐ/TW, 4.3.1
+        const string Rule = "discipline.hand-over";
+        const string Successor = "296-QĐ/TW, 30-5-2025";
         var administrator = await host.AdministratorAsync();
-        var before = await RuleAsync(administrator, "admission.decide");
-        before.GetProperty("item").Text("replacedBy").ShouldBe(InForce);
-        (await ListedAsync(administrator)).ShouldContain("admission.decide");
+        var before = await RuleAsync(administrator, Rule);
+        before.GetProperty("item").Text("replacedBy").ShouldBe(Successor);
+        (await ListedAsync(administrator)).ShouldContain(Rule);
         var request = new
         {
             values = new[]
@@ -26,7 +29,7 @@ public sealed class RuleReviewTests(AHost host)
                 new
                 {
                     kind = "rule",
-                    key = "admission.decide",
+                    key = Rule,
                     article = " điểm 4.3 ",
                 },
             },
@@ -37,12 +40,12 @@ public sealed class RuleReviewTests(AHost host)
 
         first.GetProperty("confirmed").GetInt32().ShouldBe(1);
         repeated.GetProperty("confirmed").GetInt32().ShouldBe(0);
-        (await ListedAsync(administrator)).ShouldNotContain("admission.decide");
-        var after = await RuleAsync(administrator, "admission.decide");
+        (await ListedAsync(administrator)).ShouldNotContain(Rule);
+        var after = await RuleAsync(administrator, Rule);
         after.GetProperty("item").GetProperty("replacedBy").GetString().ShouldBeNull();
         var period = after.Items("stretches")[0];
-        (period.Text("from"), period.Text("state")).ShouldBe(("2025-07-01", "confirmed"));
-        period.Text("basis").ShouldEndWith($"điểm 4.3, {InForce}");
+        (period.Text("from"), period.Text("state")).ShouldBe(("2025-05-30", "confirmed"));
+        period.Text("basis").ShouldEndWith($"điểm 4.3, {Successor}");
         var contentBefore = before.Items("stretches")[0].GetProperty("content");
         JsonElement.DeepEquals(period.GetProperty("content"), contentBefore).ShouldBeTrue();
     }
