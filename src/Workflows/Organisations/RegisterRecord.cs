@@ -52,6 +52,7 @@ public static class RecordKinds
         Sanction = "sanction",
         Award = "award",
         Badge = "badge",
+        Recount = "recount",
         Education = "education",
         Delegate = "delegate";
 
@@ -141,6 +142,16 @@ public static class RecordKinds
         {
             Unique = "number",
         },
+        new(
+            Recount,
+            new("Tính lại tuổi Đảng", "Recount of membership years"),
+            [
+                Number,
+                ("firstDecision", "date", new("Ngày quyết định kết nạp lần đầu", "First admission decision date")),
+                ("monthsOut", "number", new("Số tháng không sinh hoạt", "Months outside Party life")),
+                ("daysOut", "number", new("Số ngày lẻ không sinh hoạt", "Further days outside Party life")),
+            ]
+        ),
         new(Absence, new("Vắng sinh hoạt", "Absence"), []),
         new(
             Education,

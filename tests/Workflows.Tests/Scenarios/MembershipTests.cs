@@ -58,6 +58,20 @@ public sealed class MembershipTests
         transfer.State.Outcome.ShouldBe("transferred");
     }
 
+    /// <summary>294-QĐ/TW, 6.3.1đ bars only a permanent transfer.</summary>
+    [Fact]
+    public void A_restricted_case_does_not_block_a_temporary_transfer()
+    {
+        var province = new AProvince("2027-01-11", null, [Restricted, Shipped.Definition("transfer")]);
+        province.About("test", Fifth);
+        var transfer = province.About("transfer", Fifth);
+        province
+            .Does(transfer, "request", data: new { kind = "temporary", until = "2027-06-30" })
+            .Does(transfer, "self-review")
+            .Does(transfer, "letter");
+        transfer.WorkItemOf("reception").ShouldNotBeNull();
+    }
+
     [Fact]
     public void A_member_who_transfers_away_and_back_is_counted_by_one_cell_on_each_day()
     {

@@ -55,7 +55,12 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
             ),
             new(ReadCards.With(period.First, period.Last), row =>
                 CountRecord(row, data =>
-                    ServiceForm.CardsOf(again: Value.At(data, "reason").Print() is not ("" or "new"))
+                    Value.At(data, "reason").Print() switch
+                    {
+                        // an incoming member's card was issued elsewhere
+                        "brought" => null,
+                        var reason => ServiceForm.CardsOf(again: reason is not ("" or "new")),
+                    }
                 )
             )
         );

@@ -16,10 +16,10 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         var person = effect.Of ?? (effect is TreeEffect or RecordEffect { Organisation: not null } ? null : Concerned);
         return effect switch
         {
-            // this also withholds the letter with which the member could leave
+            // this also withholds the letter with which the member could leave for good
             MovedToCell
             or MovedOut
-            or Marked { Mark: "transfer-pending" or "temporary-elsewhere" }
+            or Marked { Mark: "transfer-pending" }
                 when person is { } moved && IsUnderReview(moved) => moved,
             PostGiven given
                 when person is { } named && (IsUnderReview(named) || IsBarredFromPosts(named, given.From)) => named,

@@ -73,6 +73,20 @@ internal static class EarlierKinds
         Keys: ["milestone"]
     );
 
+    private static readonly EarlierKind Recount = new(
+        "recount",
+        new("Tính lại tuổi Đảng", "Recount of membership years"),
+        RecordKinds.Recount,
+        [
+            new(EarlierKind.From, new("Ngày quyết định tính lại", "Recount decision date"), PastDay),
+            new("decisionNo", new("Số quyết định", "Decision number"), Words),
+            new("firstDecision", new("Ngày quyết định kết nạp lần đầu", "First admission decision date"), PastDay),
+            new("monthsOut", new("Số tháng không sinh hoạt", "Months outside Party life"), Count),
+            new("daysOut", new("Số ngày lẻ", "Further days"), Count, IsRequired: false),
+        ],
+        Keys: [EarlierKind.From]
+    );
+
     private static readonly EarlierKind ManagedAbove = new(
         "managed-above",
         new("Diện cấp trên quản lý", "Managed by the committee above"),
@@ -120,6 +134,7 @@ internal static class EarlierKinds
                 OfOrganisations = true,
             },
             Badge,
+            Recount,
             ManagedAbove,
         ];
     }
