@@ -47,7 +47,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             "others",
             "alike",
         ],
-        ["place"] = ["cell", "sectional", "grassroots", "above", "decider", "proposer", "province"],
+        ["place"] = ["cell", "sectional", "grassroots", "commune", "above", "decider", "proposer", "province"],
         ["roll"] = ["official"],
         ["register"] = ["nextNumber", "founded"],
         ["move"] = ["sameCommune"],

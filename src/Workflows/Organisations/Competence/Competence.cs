@@ -1,3 +1,5 @@
+using Procedures.Rules;
+
 namespace Procedures.Organisations;
 
 /// <summary>Who proposes and who decides, in which body and by which vote rule, for one cell on one day.</summary>
@@ -53,8 +55,8 @@ public sealed record Competence(
 
     /// <summary>
     /// Returns the competence after a ballot. A proposed grade is decided by the first body above the voting body that may decide it. If no
-    /// grade was named, the first body that may decide all grades is taken. A body that has decided remains the decider if it may decide
-    /// that grade. The last body has nobody above it, so it keeps the case.
+    /// grade was named, the first body that may decide all grades, or the grade "none", is taken. A body that has decided remains the
+    /// decider if it may decide that grade. The last body has nobody above it, so it keeps the case.
     /// </summary>
     /// <param name="last">null: nobody has voted yet</param>
     public Competence After(LastBallot? last)
@@ -110,11 +112,14 @@ public sealed record Competence(
         };
     }
 
-    /// <summary>Checks whether a body may decide a grade. Without a grade, checks all grades that the row lists.</summary>
+    /// <summary>
+    /// Checks whether a body may decide a grade. Without a grade, the body must be able to end the matter: it may decide that no grade
+    /// applies, or it may decide all grades that the row lists.
+    /// </summary>
     private bool CanDecide(CompetentBody body, string? grade) =>
         grade is not null
             ? body.May.Over(grade) == Power.Decide
-            : body.May.WithAll == Power.Decide
+            : body.May.Over(Grade.None) == Power.Decide
                 || body.May.WithAll is null
                     && Named
                         .SelectMany(named => named.May.ByGrade.Keys)

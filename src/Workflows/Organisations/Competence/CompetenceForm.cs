@@ -412,7 +412,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                 .OfType<GradesRule>()
                 .Where(rule => named.Count > 0 && named.IsSubsetOf(rule.Grades.Select(grade => grade.Id)))
                 .SelectMany(rule => rule.Grades)
-                .Where(grade => grade.Id != Grade.None)
+                .Where(grade => grade.Id != Grade.None || named.Contains(Grade.None))
                 .DistinctBy(grade => grade.Id)
                 .Select(grade => new FieldOption(grade.Id, grade.Name)),
         ];
