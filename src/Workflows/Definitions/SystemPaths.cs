@@ -182,6 +182,7 @@ public static class SystemPaths
             "organisation",
             new("Cấp trên của nơi đã làm bước trước", "Parent committee of the previous step’s organisation")
         ),
+        new("place.commune", "organisation", new("Đảng ủy xã, phường hoặc tương đương", "Commune, ward or equivalent")),
         new("place.province", "organisation", new("Tỉnh ủy", "The province")),
         new("roll.official", "number", new("Số đảng viên chính thức được tính", "Full members eligible to vote")),
         new("register.nextNumber", "text", new("Số tiếp theo của sổ văn bản", "Next number in the paper register")),

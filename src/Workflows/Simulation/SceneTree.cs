@@ -314,9 +314,12 @@ public sealed class SceneTree
         var at = post.Split('@') switch
         {
             [_, "commune"] => Commune,
+            [_, "grassroots"] => IsGrassrootsCell ? Cell : Grassroots,
             [_, "cell"] => Cell,
             [_, "province"] => Province,
-            _ => throw new FormatException($"a post in a scenario must be @cell, @commune or @province, not “{post}”"),
+            _ => throw new FormatException(
+                $"a post in a scenario must be @cell, @grassroots, @commune or @province, not “{post}”"
+            ),
         };
         if (postBook.Bodies.IsKnown(post.Split('@')[0]))
             Seat(at, post.Split('@')[0], [person]);
