@@ -121,12 +121,30 @@ internal sealed class CrossedCase
         if (@case.State.Outcome != "disciplined" || !visits.TryGetValue("decision-vote", out var vote))
             return null;
         var voter = vote.Body!.Value.Organisation;
+        if (FaultOfPower(vote) is { } fault)
+            return fault;
         var sanction = province.Register.Records(RecordKinds.Sanction, member, null).Single();
         if (sanction.Data.GetProperty("at").GetInt32() != voter.Value)
             return "the register names another organisation than the one that voted";
         string[] stepsOfDecider = ["announce", "report-up"];
         var elsewhere = stepsOfDecider.FirstOrDefault(step => visits[step].Handler != voter);
         return elsewhere is null ? null : $"{elsewhere}: done by another organisation than the one that voted";
+    }
+
+    /// <summary>
+    /// A grassroots organisation sanctions no cadre managed from above, and its standing committee no member of its own
+    /// committee or a higher one (22-QĐ/TW, art. 11.1.3 and 11.1.4).
+    /// </summary>
+    private string? FaultOfPower(Visit vote)
+    {
+        var (voter, body) = (vote.Body!.Value.Organisation, vote.Body.Value.Body);
+        var type = province.Organisations.TypeAt(voter, vote.EventDate);
+        var isBeyondPower =
+            Course.Target == CompetenceTargets.ManagedAbove
+            || Course.Target == CompetenceTargets.Committee && body != Bodies.FullCommittee;
+        return type == OrganisationTypes.GrassrootsCommittee && isBeyondPower
+            ? $"the grassroots {body} has sanctioned somebody beyond its power"
+            : null;
     }
 
     private Subject SubjectOfCase() =>

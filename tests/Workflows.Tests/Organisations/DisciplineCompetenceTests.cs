@@ -36,8 +36,8 @@ public sealed class DisciplineCompetenceTests
         "m1",
         "probationary",
         "own",
-        "cell-meeting@6:QQ–– inspection-commission@1:QQ–– standing-committee@1:QQ––"
-    )]
+        "cell-meeting@6:QQ–– inspection-commission@2:QQ–– standing-committee@2:QQ–– standing-committee@1:QQ–– inspection-commission@1:QQ––"
+    )] // 22-QĐ/TW, art. 11.1.3 and 11.2.1 cover probationary members too
     [InlineData(
         "m2",
         "member",
@@ -56,23 +56,19 @@ public sealed class DisciplineCompetenceTests
         "assigned-above",
         "cell-meeting@6:ĐĐĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
+    // 22-QĐ/TW, art. 11.1.3 and 11.1.4: the standing committee sanctions neither of the next two groups
     [InlineData(
         "m4",
         "committee",
         "own",
-        "cell-meeting@6:QQĐĐ standing-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+        "cell-meeting@6:QQĐĐ full-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
-    [InlineData(
-        "m4",
-        "managed-above",
-        "own",
-        "cell-meeting@6:QQĐĐ standing-committee@2:QQĐĐ standing-committee@1:QQQQ"
-    )]
+    [InlineData("m4", "managed-above", "own", "cell-meeting@6:QQĐĐ full-committee@2:ĐĐĐĐ standing-committee@1:QQQQ")]
     [InlineData(
         "m5",
         "committee",
         "assigned-above",
-        "cell-meeting@6:ĐĐĐĐ standing-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+        "cell-meeting@6:ĐĐĐĐ full-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
     public void Since_26_July_2026_the_bodies_of_the_commune_and_the_province_have_these_powers(
         string row,
@@ -89,19 +85,20 @@ public sealed class DisciplineCompetenceTests
     [InlineData(
         6,
         "own",
-        "cell-meeting@6:QQĐĐ inspection-commission@3:QQĐĐ full-committee@3:ĐĐĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+        "cell-meeting@6:QQĐĐ inspection-commission@3:QQĐĐ standing-committee@3:QQ–– full-committee@3:QQQĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
     [InlineData(
         6,
         "assigned-above",
-        "cell-meeting@6:ĐĐĐĐ inspection-commission@3:QQĐĐ full-committee@3:ĐĐĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+        "cell-meeting@6:ĐĐĐĐ inspection-commission@3:QQĐĐ standing-committee@3:QQ–– full-committee@3:QQQĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
     [InlineData(
         10,
         "own",
         "cell-meeting@10:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )] // a grassroots cell has neither committee nor commission
-    public void Before_26_July_2026_the_grassroots_committee_proposed_and_the_one_above_it_decided(
+    // 22-QĐ/TW, art. 11.1.3 and 11.1.4
+    public void Before_26_July_2026_the_grassroots_committee_decided_everything_but_an_expulsion(
         int cell,
         string duty,
         string letters
@@ -121,10 +118,11 @@ public sealed class DisciplineCompetenceTests
             .Throw<NotOpenedHere>(() => Of(6, "provincial-committee", "own", AfterReform))
             .Sentence.Vi.ShouldBe("Hồ sơ này lập trên giấy theo chế độ bảo mật.");
 
+    // the full committee proposes for its own members and those managed from above: 22-QĐ/TW, art. 11.1.4
     [Theory]
     [InlineData("member", "expulsion", null, null, 2, "standing-committee")]
-    [InlineData("committee", "removal", 2, "standing-committee", 1, "inspection-commission")] // not the member's own committee
-    [InlineData("managed-above", "removal", 2, "standing-committee", 1, "standing-committee")]
+    [InlineData("committee", "removal", 2, "full-committee", 1, "inspection-commission")] // not the member's own committee
+    [InlineData("managed-above", "removal", 2, "full-committee", 1, "standing-committee")]
     [InlineData("member", null, null, null, 2, "standing-committee")] // the tally goes up without a form
     public void A_sanction_beyond_the_powers_of_the_cell_goes_to_the_first_competent_body_above(
         string target,

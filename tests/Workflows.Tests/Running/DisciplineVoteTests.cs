@@ -172,7 +172,10 @@ public sealed class DisciplineVoteTests
     [Fact]
     public void The_removal_of_a_member_of_the_communes_committee_is_decided_by_the_province()
     {
-        var @case = Opened(seats: SeatsIn(2, Bodies.FullCommittee, Member, 1));
+        // the full committee proposes, not its standing committee: 22-QĐ/TW, art. 11.1.3 and 11.1.4
+        var @case = Opened(
+            seats: [.. SeatsIn(2, Bodies.FullCommittee, Member, 1), .. SeatsIn(2, Bodies.FullCommittee, 301, 9)]
+        );
         @case
             .Completes("cell-vote", data: Sheet(@case, """{"removal":11,"warning":9}"""))
             .Answer.Outcome.ShouldBe("proposed");
