@@ -69,7 +69,7 @@ public sealed class UnitNeeds
             foreach (var (role, place) in handlers)
             {
                 if (
-                    PlaceOf(place, peers[0], competence) is not { } at
+                    PlaceOf(place, peers[0], competence, role) is not { } at
                     || directory.Roles.Find(role)?.At.Contains(TypeOf(at)) != true
                 )
                     continue;
@@ -112,12 +112,17 @@ public sealed class UnitNeeds
     private static IEnumerable<string?> RulesOf(HumanStep step) =>
         step.Uses.OfType<RuleUse>().Select(use => use.Id).Append(step.Deadline?.Rule);
 
-    private OrganisationId? PlaceOf(string place, OrganisationId organisation, Competence? competence) =>
+    private OrganisationId? PlaceOf(
+        string place,
+        OrganisationId organisation,
+        Competence? competence,
+        string role = ""
+    ) =>
         place switch
         {
             Places.Decider => competence?.Decider,
             Places.Proposer => competence?.Proposer,
-            _ => Places.IsKnown(place) ? directory.Place(place, organisation, day) : null,
+            _ => Places.IsKnown(place) ? directory.PlaceOfPost(role, place, organisation, day) : null,
         };
 
     private IEnumerable<Seat> SeatsOf(VotingBody body, OrganisationId organisation, Competence? competence)

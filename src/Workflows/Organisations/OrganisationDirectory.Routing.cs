@@ -34,6 +34,21 @@ public sealed partial class OrganisationDirectory
         };
 
     /// <summary>
+    /// Returns the organisation in which a post is looked up for a case. This is the <see cref="Place"/>, except that a
+    /// grassroots cell has no inspection commission: its inspection posts are those of the committee above it.
+    /// </summary>
+    public OrganisationId? PlaceOfPost(string role, string of, OrganisationId caseOrganisation, DateOnly on) =>
+        of == Places.Grassroots && Roles.IsInspection(role)
+            ? CommissionOf(Place(of, caseOrganisation, on)!.Value, on)
+            : Place(of, caseOrganisation, on);
+
+    /// <summary>
+    /// Returns the organisation whose inspection commission is responsible for this one. A cell has no commission of its own.
+    /// </summary>
+    internal OrganisationId CommissionOf(OrganisationId organisation, DateOnly on) =>
+        Nearest(organisation, on, type => Roles.At(type).Contains(Roles.InspectionHead)) ?? Root;
+
+    /// <summary>
     /// Returns who gets the work of a post on a day. It tries, in order: the holders who are present; the substitutes that they named; the
     /// role's chain at the same organisation; and, on behalf, the organisation officer of the grassroots organisation, of each committee
     /// above, and of the province. For inspection posts, the inspection officers and the secretary replace the organisation officer. People

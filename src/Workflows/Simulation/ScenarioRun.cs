@@ -410,7 +410,7 @@ public sealed partial class ScenarioRun
             return new Actor(person, name ?? post);
         }
         var parts = post.Split('@');
-        var place = parts is [_, var of] ? Place(of) : null;
+        var place = parts is [_, var of] ? PlaceOfPost(parts[0], of) : null;
         if (place is null)
             throw new InvalidOperationException($"“{post}” is not a post in the scene.");
         var holder = Province.Organisations.Holders(parts[0], place.Value, Province.Today).FirstOrDefault()
@@ -418,6 +418,11 @@ public sealed partial class ScenarioRun
         var isAdministrator = holder.Role == Roles.Administrator;
         return new Actor(holder.Person, holder.Name, holder.Role, holder.Organisation, isAdministrator);
     }
+
+    private OrganisationId? PlaceOfPost(string role, string of) =>
+        of == Places.Grassroots && Place(of) is { } grassroots && Province.Organisations.Roles.IsInspection(role)
+            ? Province.Organisations.CommissionOf(grassroots, Province.Today)
+            : Place(of);
 
     private OrganisationId? Place(string of) =>
         of switch

@@ -5,7 +5,9 @@ using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Records;
 using Procedures.Tests;
 
@@ -30,6 +32,19 @@ public sealed class LivedInPostgresHost(PostgresServer server) : AHost
 [Collection<WithLivedInDemo>]
 public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
 {
+    [Theory]
+    [InlineData("kiemtra.xa01", true)]
+    [InlineData("kiemtra.trungtam", false)]
+    public async Task The_commune_is_offered_a_discipline_case_in_a_cell_directly_under_it(string user, bool isOffered)
+    {
+        const int MemberOfGrassrootsCell = 185;
+        var visitor = new Visitor(await PortalSession.SignInAsync(Host, user));
+
+        await visitor.OpenAsync($"/cases/start/member-discipline?member={MemberOfGrassrootsCell}");
+
+        visitor.Values("[name=member]", "value").Contains($"{MemberOfGrassrootsCell}").ShouldBe(isOffered);
+    }
+
     [Fact, Trait("part", "faults")]
     public async Task A_host_that_is_killed_while_seeding_the_demo_resumes_where_it_stopped()
     {
@@ -109,6 +124,8 @@ public abstract class LivedInTests(AHost host)
     private static readonly Statement Morning = new(
         "select person, queued_at, model from outbox where kind = 'morning' order by id"
     );
+
+    private protected AHost Host => host;
 
     [Fact]
     public async Task Each_demo_admission_is_at_its_planned_step_and_the_database_passes_verification()

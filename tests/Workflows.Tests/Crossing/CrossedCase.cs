@@ -158,7 +158,7 @@ internal sealed class CrossedCase
     private Actor HolderOf(string role, string place)
     {
         var tree = province.Organisations;
-        var organisation = tree.Place(place, SceneTree.Cell, province.Today)!.Value;
+        var organisation = tree.PlaceOfPost(role, place, SceneTree.Cell, province.Today)!.Value;
         HashSet<PersonId> concerned = [member];
         var holders = combination.Procedure.HasCircle
             ? tree.HoldersWithin(role, organisation, province.Today, concerned)

@@ -80,18 +80,19 @@ internal static class StartPermissions
                 (new RoutedPost(who.Role!, definition.HasCircle), unit)
             )
             from postOrganisation in postOrganisations[context.Viewer.Person]
-            from id in Served(postOrganisation, relation)
+            from id in Served(postOrganisation, who.Role!, relation)
             where IsOfferedAt(definition, directory.TypeAt(id, today))
             where context.InUse.At(definition.Id, id, today)
             where Applies(who, id)
             select id
         ).Distinct();
 
-        IEnumerable<OrganisationId> Served(OrganisationId postOrganisation, string relation)
+        IEnumerable<OrganisationId> Served(OrganisationId postOrganisation, string role, string relation)
         {
             var matter = IsFromCompetenceTable(relation) ? definition.Matter : "";
             var key = new RelatedOrganisation(
                 postOrganisation,
+                role,
                 relation,
                 context.Competence,
                 matter,
@@ -122,11 +123,13 @@ internal static class StartPermissions
     public static bool ViewerCouldHaveOpened(CaseState @case, Definition definition, ViewContext context) =>
         definition.Start.Who.Any(who =>
         {
+            if (who.Role is not { } role)
+                return false;
             var relation = who.Of ?? Places.Cell;
             var postOrganisation = IsFromCompetenceTable(relation)
                 ? CompetentOrganisation(relation, @case, definition, context)
-                : context.Organisations.Place(relation, @case.Organisation, context.Today);
-            if (who.Role is not { } role || postOrganisation is not { } at)
+                : context.Organisations.PlaceOfPost(role, relation, @case.Organisation, context.Today);
+            if (postOrganisation is not { } at)
                 return false;
             var holders = new RoutedPost(role, definition.HasCircle).HoldersAt(
                 at,
@@ -174,6 +177,7 @@ internal static class StartPermissions
     /// <summary>An organisation in the role that a workflow gives it, such as "grassroots" or "decider".</summary>
     private sealed record RelatedOrganisation(
         OrganisationId At,
+        string Role,
         string Relation,
         CompetenceTable Table,
         string Matter,
@@ -184,7 +188,7 @@ internal static class StartPermissions
         public bool Serves(OrganisationId id, OrganisationDirectory directory, DateOnly day)
         {
             if (!IsFromCompetenceTable(Relation))
-                return directory.Place(Relation, id, day) == At;
+                return directory.PlaceOfPost(Role, Relation, id, day) == At;
             if (!IsAboutMember)
                 return OrganisationIn(Table.Find(Matter, id, day, directory), Relation) == At;
             // the subject is not known yet and the competent body depends on the subject, so try every competence target

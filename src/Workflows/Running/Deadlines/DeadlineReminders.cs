@@ -117,7 +117,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         item.Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
 
     private ImmutableArray<Assignee> PostHolders(string role, string place, OrganisationId? unit) =>
-        Run.Routing.PlaceOf(place, unit) is { } organisation ? Run.Routing.Holders(role, organisation) : [];
+        Run.Routing.PlaceOfPost(role, place, unit, before: null) is { } at ? Run.Routing.Holders(role, at) : [];
 
     private ImmutableArray<Assignee> Heads(OrganisationId unit)
     {

@@ -197,20 +197,8 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                 row.As == Knower.Keeps ? Roles.IsOfBoard(post.Role) : Facts.Organisations.Roles.IsInspection(post.Role)
             );
 
-    /// <summary>
-    /// Returns the organisation whose inspection commission is responsible for this one. A cell has no commission of its own.
-    /// </summary>
     private OrganisationId CommissionOf(OrganisationId organisation) =>
-        Facts
-            .Organisations.AncestorsAt(organisation, Today)
-            .Prepend(organisation)
-            .FirstOrDefault(
-                place =>
-                    Facts
-                        .Organisations.Roles.At(Facts.Organisations.TypeAt(place, Today))
-                        .Contains(Roles.InspectionHead),
-                Facts.Organisations.Root
-            );
+        Facts.Organisations.CommissionOf(organisation, Today);
 
     /// <summary>
     /// Removes recipients without access from an email. A reminder that has no recipient left goes to the step's handlers.

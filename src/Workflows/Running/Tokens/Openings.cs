@@ -166,7 +166,7 @@ internal sealed class OpeningCheck(
             var values = ValuesOf(run, Today);
             var to = opening
                 .Suggest!.To.Where(who => who.Role is not null && who.When?.Holds(values) != false)
-                .Select(who => (who.Role, At: run.Routing.PlaceOf(who.Of ?? Places.Cell)))
+                .Select(who => (who.Role, At: run.Routing.PlaceOf(who)))
                 .FirstOrDefault(who => who.At is not null);
             if (to.At is { } at)
                 yield return new(

@@ -28,6 +28,19 @@ internal sealed class Routing(Run run) : RunPart(run)
         return found.IsEmpty ? FallbackAssignees(step) : found;
     }
 
+    /// <summary>
+    /// Returns the assignees of the first form. Nobody can enter a restricted step on behalf of others. So whoever
+    /// opens a restricted case gets that form too, and does not lose the case that they have just opened.
+    /// </summary>
+    internal ImmutableArray<Assignee> AssigneesOfFirstForm(HumanStep step, Token token)
+    {
+        var assignees = Assignees(step, token);
+        if (State.Circle is null || step.IsUnattended || assignees.Any(assignee => assignee.Person == By.Person))
+            return assignees;
+        var opener = Assignees(Definition.Start.Who).FirstOrDefault(holder => holder.Person == By.Person);
+        return opener is null ? assignees : assignees.Add(opener with { How = Holder.Colleague });
+    }
+
     internal IEnumerable<Assignee> Assignees(IEnumerable<Who> named) =>
         named.SelectMany(who => Assignees(who, acting: null));
 
@@ -65,7 +78,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (who.Person is { } path)
             return CasePerson(path, who.Own, restricted)
                 ?? (who.OrElse is { } other ? Assignees(other, acting, before, restricted) : []);
-        return who.Role is not null && PlaceOf(who.Of ?? "cell", acting, before) is { } place
+        return who.Role is not null && PlaceOf(who, acting, before) is { } place
             ? Holders(who.Role!, place, who.Own, restricted)
             : [];
     }
@@ -196,6 +209,15 @@ internal sealed class Routing(Run run) : RunPart(run)
             _ => Facts.Organisations.Place(of, State.Organisation, Today, acting),
         };
 
+    /// <summary>Returns the organisation in which the post of an alternative is looked up; null if there is none.</summary>
+    internal OrganisationId? PlaceOf(Who who, OrganisationId? acting = null, OrganisationId? before = null) =>
+        PlaceOfPost(who.Role, who.Of ?? Places.Cell, acting, before);
+
+    internal OrganisationId? PlaceOfPost(string? role, string of, OrganisationId? acting, OrganisationId? before) =>
+        role is not null && of == Places.Grassroots
+            ? Facts.Organisations.PlaceOfPost(role, of, State.Organisation, Today)
+            : PlaceOf(of, acting, before);
+
     /// <summary>The next committee above an organisation; null at the province.</summary>
     internal OrganisationId? AboveOf(OrganisationId organisation) =>
         organisation == Facts.Organisations.Root ? null : Facts.Organisations.Place(Places.Above, organisation, Today);
@@ -218,11 +240,8 @@ internal sealed class Routing(Run run) : RunPart(run)
             return acted.Organisation;
         if (SeatOf(human) is { } seat)
             return seat.Organisation;
-        return
-            human.Who.FirstOrDefault(who => who.Of is not null && who.When?.Holds(Values()) != false) is { Of: { } of }
-            && of != "above"
-            ? PlaceOf(of)
-            : null;
+        var first = human.Who.FirstOrDefault(who => who.Of is not null && who.When?.Holds(Values()) != false);
+        return first is { Of: not Places.Above } ? PlaceOf(first) : null;
     }
 
     /// <summary>The body that acts at a step, as of the case's latest event date; null: persons do.</summary>
@@ -308,12 +327,8 @@ internal sealed class Routing(Run run) : RunPart(run)
         var post = posts.FirstOrDefault(candidate =>
             Assignees(candidate, acting, before).Any(assignee => assignee.Person == By.Person)
         ) ?? posts.FirstOrDefault();
-        return
-            post is not null
-            && PlaceOf(post.Of ?? Places.Cell, acting, before) is { } place
-            && place != State.Organisation
-            ? place
-            : null;
+        var place = post is null ? null : PlaceOf(post, acting, before);
+        return place == State.Organisation ? null : place;
     }
 
     /// <summary>The organisation that handled the step, or raised the event, from which the token came.</summary>

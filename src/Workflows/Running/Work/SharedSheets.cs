@@ -19,7 +19,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         // a person who enters the work for a cell without an account uses the cell's sheet
         var place = step
             .Who.Where(who => who.Of is not null && who.When?.Holds(values) != false)
-            .Select(who => Run.Routing.PlaceOf(who.Of!, acting, Run.Routing.HandlerBefore(token)))
+            .Select(who => Run.Routing.PlaceOf(who, acting, Run.Routing.HandlerBefore(token)))
             .FirstOrDefault(at => at is not null);
         return new SheetRow(sheet.Sheet, place ?? State.Organisation)
         {

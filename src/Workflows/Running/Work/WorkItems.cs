@@ -26,6 +26,9 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
     internal void Open(Token token, HumanStep step, Returned? returned, JsonElement? start = null)
     {
         var id = Run.NextId();
+        var assignees = FirstForm is null
+            ? Run.Routing.Assignees(step, token)
+            : Run.Routing.AssigneesOfFirstForm(step, token);
         Emit(
             new WorkItemOpened(
                 new WorkItem
@@ -33,7 +36,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
                     Id = id,
                     Step = step.Id,
                     Token = token.Id,
-                    Assignees = Run.Routing.Assignees(step, token),
+                    Assignees = assignees,
                     OpenedAt = Now,
                     OpenedOn = Today,
                     Returned = returned,

@@ -178,7 +178,7 @@ internal static class EditingEndpoints
             {
                 Places.Decider => CompetenceOf(cell)?.Decider,
                 Places.Proposer => CompetenceOf(cell)?.Proposer,
-                _ => directory.Place(placeKind, cell, context.Today),
+                _ => directory.PlaceOfPost(role, placeKind, cell, context.Today),
             };
 
         Competence? CompetenceOf(OrganisationId cell) =>
