@@ -58,7 +58,7 @@ public class ClockAdvanceTests
     }
 
     [Fact]
-    public async Task Moving_in_small_steps_or_in_one_sends_the_same_mails()
+    public async Task Moving_in_small_steps_or_in_one_sends_the_same_mails_and_the_clock_does_not_go_back()
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
         await host.OpenCeremonyAsync(LastDayBeforeTet);
@@ -80,6 +80,8 @@ public class ClockAdvanceTests
             .Where(envelope => envelope.Kind is MailKinds.Reminder or MailKinds.Notice)
             .Select(envelope => envelope.QueuedAt.InVietnam.ToString("dd/MM"))
             .ShouldBe(["13/02", "20/03", "27/03", "01/04", "03/04", "06/04", "06/04"]);
+        await Should.ThrowAsync<ArgumentOutOfRangeException>(() => host.MoveToAsync("2026-05-06T11:59"));
+        (await host.MoveToAsync("2026-05-06T12:00")).Now.ShouldBe(CaseClockAt("2026-05-06T12:00"));
     }
 
     [Fact]
@@ -128,14 +130,6 @@ public class ClockAdvanceTests
         (
             await preview.FindAsync(administrator with { Administrator = false }, envelopes[1].Id, Language.Vietnamese)
         ).ShouldBeNull();
-    }
-
-    [Fact]
-    public async Task The_clock_does_not_go_back()
-    {
-        await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
-        await Should.ThrowAsync<ArgumentOutOfRangeException>(() => host.MoveToAsync("2026-02-13T07:59"));
-        (await host.MoveToAsync("2026-02-13T08:00")).Now.ShouldBe(CaseClockAt("2026-02-13T08:00"));
     }
 
     [Fact]

@@ -105,6 +105,8 @@ public abstract class ReroutingTests
             "accept",
             new { reason = "Việc nhà", idNumber = "001098012345" }
         );
+        // the months between do not matter here, so no job runs in them
+        await host.Clock.MoveToAsync(CaseClock.Parse("2026-07-24T08:00")!.Value, host.Get<SettingStore>());
         await host.MoveToAsync("2026-07-25T08:00");
         var before = (await host.StateAsync(@case.Id)).WorkItems.Values.Single(item => item.Step == "decide").Assignees;
         before.ShouldAllBe(assignee => assignee.Organisation == DemoProvince.MainCommittee);

@@ -56,6 +56,9 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
     ];
 
     public StartingPoint Demo => StartingPoint.OfDemo(Usual);
+
+    public StartingPoint DemoOn(DateOnly day) => StartingPoint.OfDemo(Usual with { Clock = day });
+
     public StartingPoint MainScene => StartingPoint.OfScene("main scene", Usual, tables);
 
     /// <summary>What is given in the scenario that comes farthest.</summary>

@@ -56,6 +56,38 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         log.Report("main-ways", $"{id}\t{log.Sent}\t{log.Pages}");
     }
 
+    /// <summary>The demo's default day is under regulations that were replaced in 2026. The other day is under their successors.</summary>
+    [Theory]
+    [InlineData("admission", "2026-01-05", "admitted")]
+    [InlineData("admission", "2027-01-04", "admitted")]
+    [InlineData("branch-congress", "2026-01-05", "done")]
+    [InlineData("branch-congress", "2027-01-04", "done")]
+    [InlineData("member-rating", "2026-01-05", "rated")]
+    [InlineData("member-rating", "2027-01-04", "rated")]
+    [InlineData("member-discipline", "2026-01-05", "disciplined")]
+    [InlineData("member-discipline", "2027-01-04", "disciplined")]
+    public async Task A_main_procedure_reaches_its_decision_on_both_days_of_the_demo(
+        string id,
+        string day,
+        string outcome
+    )
+    {
+        var today = DateOnly.Parse(day, null);
+        var procedure = new ShippedProcedure(id, office.Reference);
+        var log = new WalkLog { Way = day };
+        // in January, members are rated for the past year
+        var walker = new Walker(office, log) { Period = $"{today.Year - 1}" };
+        var demo = procedure.DemoOn(today);
+        await office.BeginAsync(demo, procedure.Definition);
+
+        var @case = (await walker.StartAsync(procedure.Definition, demo)).ShouldNotBeNull();
+        await walker.ProcessAsync(@case);
+        await walker.ReadCaseAsync(@case);
+
+        log.Faults.ShouldBeEmpty();
+        (await office.ReadAsync(@case)).State.Outcome.ShouldBe(outcome, string.Join('\n', log.Refusals));
+    }
+
     public static IEnumerable<TheoryDataRow<string>> WaysWithLongTexts =>
         [new("cell-meeting"), .. CustomersProcedures.Select(row => row.WithTrait("part", "ways"))];
 

@@ -31,7 +31,7 @@ internal sealed class DemoOfficials(
     private const int RoutineSlowdown = 4;
 
     /// <summary>The year's quarters are already over when these cases open, so the officials do them without delay.</summary>
-    private const string UndelayedProcedure = "leader-rating";
+    private const string UndelayedProcedure = DemoStory.LeaderRating;
 
     private readonly HashSet<(CaseId, int)> refusedTasks = [];
     private readonly Dictionary<CaseId, CaseState> cachedStates = [];

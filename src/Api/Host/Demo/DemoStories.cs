@@ -79,6 +79,9 @@ internal sealed class DemoStories(
             var state = (await cases.StatesAsync([id], cancel))[id];
             if (state.WorkItems.Values.FirstOrDefault(item => IsDue(story, state, item, daysLeft)) is not { } due)
                 return;
+            var isVoteOnRatings = (story.Procedure, due.Step) == DemoStory.VoteOnRatings;
+            if (isVoteOnRatings && !await IsListReadyAsync(state, due, cancel))
+                return;
             if (!await actor.CompleteAsync(state, due, detour: null, await AnswersAsync(story, state, due)))
                 return;
         }
@@ -98,6 +101,21 @@ internal sealed class DemoStories(
             || item.Pending is not null
             || step.Elects
             || step.RuleOfGrades is not null;
+    }
+
+    /// <summary>
+    /// A committee votes on the ratings of a cell together. It waits a day, because the quota counts only the rows that
+    /// have been appraised. It also waits for the leader ratings of the cell's members.
+    /// </summary>
+    private async Task<bool> IsListReadyAsync(CaseState rating, WorkItem vote, CancellationToken cancel)
+    {
+        if (vote.Pending is not null)
+            return true;
+        if (vote.OpenedOn == clock.Today)
+            return false;
+        var running = await cases.RunningAtAsync(DemoStory.LeaderRating, rating.Organisation);
+        var ofLeaders = await cases.StatesAsync(running, cancel);
+        return ofLeaders.Values.All(leader => leader.Occasion?.Period?.Id != rating.Occasion?.Period?.Id);
     }
 
     /// <summary>Returns the values to enter: the number of a shared list, the day of a meeting, and the votes that wait for an agenda.</summary>

@@ -23,6 +23,10 @@ internal sealed record DemoStory(string Procedure, OrganisationId Organisation, 
     private const string Congress = "branch-congress";
     private const string Rating = "member-rating";
     public const string Discipline = "member-discipline";
+    public const string LeaderRating = "leader-rating";
+
+    /// <summary>The step at which a committee decides on ratings. A grassroots cell decides for itself.</summary>
+    public static readonly (string Procedure, string Step) VoteOnRatings = (Rating, "decision-vote");
 
     private static readonly OrganisationId VotingCell = new(21);
     private static readonly OrganisationId RatingCell = new(18);
