@@ -231,6 +231,16 @@ public sealed class Facts(
 
     internal MemberRecord? Member(PersonId person, DateOnly on) => (MemberRecord?)Get(new MemberFact(person, on));
 
+    /// <summary>Returns a record or null for each person. The missing ones are asked for together.</summary>
+    internal ImmutableArray<MemberRecord?> Members(ImmutableArray<PersonId> people, DateOnly on)
+    {
+        ImmutableArray<FactKey> missing =
+        [
+            .. people.Distinct().Select(person => new MemberFact(person, on)).Where(key => !loaded.ContainsKey(key)),
+        ];
+        return missing.IsEmpty ? [.. people.Select(person => Member(person, on))] : throw new FactMissing(missing);
+    }
+
     internal OrganisationId? FormerCell(PersonId person, DateOnly on) =>
         (OrganisationId?)Get(new FormerCellFact(person, on));
 

@@ -139,6 +139,12 @@ public sealed record ScenarioScene(
 
     /// <summary>The dates of birth of full members, by their numbers.</summary>
     public ImmutableSortedDictionary<int, DateOnly>? Born { get; init; }
+
+    /// <summary>A mark of the register, such as "exempt" or "suspended", for full members by their numbers.</summary>
+    public ImmutableSortedDictionary<int, string>? Marks { get; init; }
+
+    /// <summary>A mark of the register for the members of each committee, by their numbers in it.</summary>
+    public ImmutableSortedDictionary<int, string>? CommitteeMarks { get; init; }
 }
 
 /// <summary>The applicant, or the probationary member with their dates. In a real cell, a member given by id.</summary>

@@ -185,7 +185,11 @@ public sealed class SceneTree
     private void AddCell()
     {
         for (var number = 1; number <= scene.Officials; number++)
-            AddOfficial(Official(number), Cell, elsewhere: number > scene.Officials - scene.Elsewhere);
+        {
+            var isElsewhere = number > scene.Officials - scene.Elsewhere;
+            var mark = isElsewhere ? "temporary-elsewhere" : scene.Marks?.GetValueOrDefault(number);
+            AddOfficial(Official(number), Cell, mark);
+        }
         for (var number = 1; number <= scene.Probationers; number++)
         {
             // The scene's other probationary members have dates far from the scenario's days, so that their own cases do not open during it.
@@ -245,7 +249,7 @@ public sealed class SceneTree
             )
             {
                 var person = new PersonId(++next);
-                AddOfficial(person, Offices);
+                AddOfficial(person, Offices, scene.CommitteeMarks?.GetValueOrDefault(holders.Count + 1));
                 AddPost(person, id, role);
                 holders.Add(person);
             }
@@ -254,7 +258,7 @@ public sealed class SceneTree
             while (holders.Count < committeeSize)
             {
                 var person = new PersonId(++next);
-                AddOfficial(person, Offices);
+                AddOfficial(person, Offices, scene.CommitteeMarks?.GetValueOrDefault(holders.Count + 1));
                 holders.Add(person);
             }
             Seat(id, Bodies.FullCommittee, holders.Take(id == Grassroots ? scene.Committee : committeeSize));
@@ -345,10 +349,15 @@ public sealed class SceneTree
     private void AddRow(MemberRecord record, DateOnly from) =>
         members.Add(new MemberRow(record, from, null, Instant.StartOf(from), "scene"));
 
-    private void AddOfficial(PersonId person, OrganisationId cell, bool elsewhere = false)
+    private void AddOfficial(PersonId person, OrganisationId cell, string? mark = null)
     {
         var row = OfficialRow(person, cell, Founded, Instant.StartOf(Founded));
-        var record = row.Record with { TemporaryElsewhere = elsewhere };
+        var record = row.Record;
+        if (mark is not null)
+        {
+            var known = MemberMark.Find(mark) ?? throw new FormatException($"unknown mark “{mark}” in a scenario");
+            record = known.Set(record, true);
+        }
         if (scene.Women?.Contains(person.Value) == true)
             record = record with { Sex = "female" };
         if (scene.Born?.TryGetValue(person.Value, out var born) == true)

@@ -137,7 +137,8 @@ public abstract partial record HumanStep
     internal virtual VotingBody? Voters => null;
 
     /// <summary>Returns the base of <see cref="Voters"/> when the case has a ballot of its own.</summary>
-    internal virtual Votes.VoteBase BaseOfOwnBallot(StepContext context) => context.Base(Voters!);
+    internal virtual Votes.VoteBase BaseOfOwnBallot(StepContext context, Votes.Attendance attendance) =>
+        context.Base(Voters!, attendance);
 
     /// <summary>Fields that other cases or a book of papers have taken over, and that no correction may change.</summary>
     internal virtual ImmutableArray<string> Uncorrectable => [];

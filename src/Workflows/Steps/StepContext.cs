@@ -101,11 +101,12 @@ internal sealed record StepContext
     public ImmutableArray<RollMember> Members(VotingBody body) => run.Bodies.MembersOf(body, On);
 
     /// <summary>Who counts when the body votes on <see cref="On"/>.</summary>
-    public VoteBase Base(VotingBody body) => run.Bodies.BaseOf(body, On);
+    public VoteBase Base(VotingBody body, Attendance attendance) => run.Bodies.BaseOf(body, On, attendance);
 
     /// <summary>Returns who counts when the body votes, by the base that a threshold names.</summary>
     /// <param name="everybody">one ballot lists everybody, so the case's subject also counts for their own row</param>
-    public VoteBase Base(VotingBody body, string by, bool everybody) => run.Bodies.BaseOf(body, On, by, everybody);
+    public VoteBase Base(VotingBody body, Attendance attendance, string by, bool everybody) =>
+        run.Bodies.BaseOf(body, On, attendance, by, everybody);
 
     /// <summary>Whether a sanction keeps somebody from every post and seat on that day.</summary>
     public bool IsBarredFromPosts(PersonId person) => run.Bars.IsBarredFromPosts(person, On);

@@ -32,6 +32,12 @@ public sealed record RollMember(
     /// <summary>The member can get email. A member who cannot is invited on paper.</summary>
     public bool HasMail { get; init; }
 
+    /// <summary>
+    /// The member is under criminal investigation. The register knows this as a suspension from the committee alone, which has no other
+    /// ground.
+    /// </summary>
+    internal bool Prosecuted { get; init; }
+
     /// <summary>Creates a roll member from the register's record.</summary>
     public static RollMember Of(MemberRecord record) =>
         new(
@@ -46,18 +52,24 @@ public sealed record RollMember(
         )
         {
             TemporaryHere = record.TemporaryHere,
+            Prosecuted = record.CommitteeSuspended,
         };
 }
 
 /// <summary>A member who is in the base of a vote.</summary>
-public sealed record CountedMember(PersonId Member, string Name);
+public sealed record CountedMember(PersonId Member, string Name)
+{
+    /// <summary>Why the member counts only because they came; null: they count anyway.</summary>
+    [JsonIgnore]
+    public Text? Reason { get; init; }
+}
 
 /// <summary>Somebody on the roll who is not in the base, and why (an id of <see cref="ExclusionReasons"/>).</summary>
 public sealed record ExcludedMember(PersonId Member, string Name, string Reason);
 
 /// <summary>
-/// The members from whom a share of votes is calculated. For a cell, a rule says who they are (<see cref="WhoCounts"/>). For a committee,
-/// they are all its members. A vote keeps the base that was recorded with it, even if the register is corrected later.
+/// The members from whom a share of votes is calculated. A rule says who they are (<see cref="WhoCounts"/>).
+/// A vote keeps the base that was recorded with it, even if the register is corrected later.
 /// </summary>
 public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableArray<ExcludedMember> Excluded)
 {
@@ -66,6 +78,9 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
 
     [JsonIgnore]
     public int Size => Counted.Length;
+
+    /// <summary>Somebody counts only if they come, so a sheet without a roll must ask who came.</summary>
+    internal bool DependsOnWhoCame { get; private init; }
 
     /// <summary>
     /// Returns the base of a cell on the day of its meeting. A member who is away on business counts. Probationary members and members who
@@ -80,21 +95,10 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
         PersonId? concerned = null
     )
     {
-        var counted = ImmutableArray.CreateBuilder<CountedMember>();
-        var excluded = ImmutableArray.CreateBuilder<ExcludedMember>();
-        foreach (var member in roll)
-        {
-            if (ReasonFor(member) is { } reason)
-                excluded.Add(new(member.Person, member.Name, reason));
-            else
-                counted.Add(new(member.Person, member.Name));
-        }
-        return new(counted.ToImmutable(), excluded.ToImmutable());
+        return Of(roll, attendance, ReasonFor);
 
-        string? ReasonFor(RollMember member)
-        {
-            var absent = !attendance.Came.Contains(member.Person);
-            return member switch
+        string? ReasonFor(RollMember member, bool absent) =>
+            member switch
             {
                 { TemporaryHere: true } => ExclusionReasons.TemporaryHere,
                 { State: "probationary" } => ExclusionReasons.Probationary,
@@ -103,14 +107,40 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
                 _ when rule.OnlyWithRightToVote && (member.VotingFrom is not { } first || first > on) =>
                     ExclusionReasons.NotYetVoting,
                 { Suspended: true } when rule.WithoutSuspended => ExclusionReasons.Suspended,
+                { Prosecuted: true } when rule.WithoutProsecuted => ExclusionReasons.Suspended,
                 { TemporaryElsewhere: true } when rule.WithoutElsewhere || rule.WithoutElsewhereAndAbsent && absent =>
                     ExclusionReasons.TemporaryElsewhere,
                 { Exempt: true } when rule.WithoutExemptAndAbsent && absent => ExclusionReasons.ExemptAndAbsent,
                 _ when rule.WithoutExcused && absent && attendance.Excused.Contains(member.Person) =>
                     ExclusionReasons.Excused,
+                _ when rule.WithoutAbsentDelegates && absent && attendance.IsOfDelegates =>
+                    ExclusionReasons.AbsentDelegate,
                 _ => null,
             };
+    }
+
+    /// <param name="reasonFor">why a member is left out when absent (true) or present (false); null: the member counts</param>
+    private static VoteBase Of(
+        IEnumerable<RollMember> roll,
+        Attendance attendance,
+        Func<RollMember, bool, string?> reasonFor
+    )
+    {
+        var counted = ImmutableArray.CreateBuilder<CountedMember>();
+        var excluded = ImmutableArray.CreateBuilder<ExcludedMember>();
+        var dependsOnWhoCame = false;
+        foreach (var member in roll)
+        {
+            var ifAbsent = reasonFor(member, true);
+            var ifPresent = reasonFor(member, false);
+            dependsOnWhoCame |= ifAbsent != ifPresent;
+            var reason = attendance.Came.Contains(member.Person) ? ifPresent : ifAbsent;
+            if (reason is not null)
+                excluded.Add(new(member.Person, member.Name, reason));
+            else
+                counted.Add(new(member.Person, member.Name) { Reason = ExclusionReasons.LiftedByComing(ifAbsent) });
         }
+        return new(counted.ToImmutable(), excluded.ToImmutable()) { DependsOnWhoCame = dependsOnWhoCame };
     }
 
     /// <summary>
@@ -125,29 +155,36 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
         IEnumerable<RollMember> roll,
         DateOnly on
     ) =>
-        !OfCell(rule, roll, on, new Attendance([.. counted], []))
+        !OfCell(rule, roll, on, Attendance.Of(counted))
             .Counted.Select(member => member.Member)
             .Except(excluded)
             .ToHashSet()
             .SetEquals(counted);
 
-    /// <summary>The base of a committee: every member of the body, present or not.</summary>
+    /// <summary>The base of a committee while nobody knows who came.</summary>
     /// <param name="concerned">whom the case is about</param>
-    public static VoteBase OfCommittee(WhoCounts rule, IEnumerable<RollMember> members, PersonId? concerned = null)
+    public static VoteBase OfCommittee(WhoCounts rule, IEnumerable<RollMember> members, PersonId? concerned = null) =>
+        OfCommittee(rule, members, Attendance.Unknown, concerned);
+
+    /// <summary>The base of a committee: its members, present or not, except those whom the rule leaves out.</summary>
+    internal static VoteBase OfCommittee(
+        WhoCounts rule,
+        IEnumerable<RollMember> members,
+        Attendance attendance,
+        PersonId? concerned
+    )
     {
-        var all = members.ToArray();
-        return new VoteBase([.. all.Select(member => new CountedMember(member.Person, member.Name))], [])
-        {
-            Committee = true,
-        }
-            .Without(
-                all.Where(member => member.Suspended && rule.WithoutSuspended)
-                    .Select(member => (member.Person, ExclusionReasons.Suspended))
-            )
-            .Without(
-                all.Where(member => member.Person == concerned && !rule.WithPersonConcerned)
-                    .Select(member => (member.Person, ExclusionReasons.PersonConcerned))
-            );
+        return Of(members, attendance, ReasonFor) with { Committee = true };
+
+        string? ReasonFor(RollMember member, bool absent) =>
+            member switch
+            {
+                { Suspended: true } when rule.WithoutSuspended => ExclusionReasons.Suspended,
+                _ when member.Person == concerned && !rule.WithPersonConcerned => ExclusionReasons.PersonConcerned,
+                { TemporaryElsewhere: true } when rule.WithoutElsewhereAndAbsent && absent =>
+                    ExclusionReasons.TemporaryElsewhere,
+                _ => null,
+            };
     }
 
     /// <summary>Returns the members of the base who came. They are the base when the threshold says <see cref="WhoCounts.Present"/>.</summary>
@@ -189,6 +226,7 @@ public static class ExclusionReasons
     public const string ExemptAndAbsent = "exempt-and-absent";
     public const string TemporaryHere = "temporary-here";
     public const string Excused = "excused";
+    internal const string AbsentDelegate = "absent-delegate";
 
     private static readonly FrozenDictionary<string, (string Vi, string En)> Words = new Dictionary<
         string,
@@ -213,7 +251,20 @@ public static class ExclusionReasons
             "temporary member, votes in their home cell"
         ),
         [Excused] = ("vắng mặt cả buổi có lý do được chấp nhận", "excused from the whole meeting"),
+        [AbsentDelegate] = ("đại biểu vắng mặt suốt đại hội", "delegate absent from the whole congress"),
     }.ToFrozenDictionary();
+
+    /// <summary>Says why somebody counts who would have been left out for this reason; null: nothing needs to be said.</summary>
+    internal static Text? LiftedByComing(string? reason) =>
+        reason switch
+        {
+            TemporaryElsewhere => new(
+                "sinh hoạt tạm thời nơi khác, có dự họp nên được tính",
+                "on temporary transfer, counted because present"
+            ),
+            ExemptAndAbsent => new("được miễn sinh hoạt, có dự họp nên được tính", "exempt, counted because present"),
+            _ => null,
+        };
 
     /// <summary>
     /// Lists the people who were not counted, for the minutes. Suspended members appear only as a number, because readers must not learn

@@ -4,8 +4,8 @@ using Procedures.Rules;
 namespace Procedures.Votes;
 
 /// <summary>
-/// Says which members of a roll are in a base, from a list rule (<c>vote.base.*</c>). In a committee all members count, and only
-/// <see cref="WithoutSuspended"/> and <see cref="WithPersonConcerned"/> apply.
+/// Says which members of a roll are in a base, from a list rule (<c>vote.base.*</c>). In a committee only
+/// <see cref="WithoutSuspended"/>, <see cref="WithoutElsewhereAndAbsent"/> and <see cref="WithPersonConcerned"/> apply.
 /// </summary>
 public sealed record WhoCounts
 {
@@ -13,15 +13,21 @@ public sealed record WhoCounts
     public const string MembersOfBody = "members-of-body",
         Present = "present";
 
-    /// <summary>The default for a committee whose threshold names no rule.</summary>
+    /// <summary>The rules for the base of a cell's vote and of a committee's, where a threshold names no other.</summary>
+    internal const string CellRule = "vote.base.cell",
+        CommitteeRule = "vote.base.committee";
+
+    /// <summary>Everybody but the person concerned counts.</summary>
     public static readonly WhoCounts Everybody = new();
 
     private const string Official = "official-on-meeting-date",
         Suspended = "minus-suspended",
+        Prosecuted = "minus-prosecuted",
         Exempt = "minus-exempt-and-absent",
         Elsewhere = "minus-temporary-elsewhere",
         ElsewhereAndAbsent = "minus-temporary-elsewhere-and-absent",
         Excused = "minus-excused",
+        AbsentDelegates = "minus-absent-delegates",
         Concerned = "with-person-concerned",
         OnBusiness = "away-on-business-counts";
 
@@ -29,10 +35,12 @@ public sealed record WhoCounts
     [
         Official,
         Suspended,
+        Prosecuted,
         Exempt,
         Elsewhere,
         ElsewhereAndAbsent,
         Excused,
+        AbsentDelegates,
         Concerned,
         OnBusiness,
     ];
@@ -42,6 +50,9 @@ public sealed record WhoCounts
     /// <summary>The right to vote has begun by the meeting's day.</summary>
     public bool OnlyWithRightToVote { get; private init; }
     public bool WithoutSuspended { get; private init; }
+
+    /// <summary>A member under criminal investigation does not count, although they still attend the cell's meetings.</summary>
+    internal bool WithoutProsecuted { get; private init; }
 
     /// <summary>An exempt member counts only when present.</summary>
     public bool WithoutExemptAndAbsent { get; private init; }
@@ -54,6 +65,9 @@ public sealed record WhoCounts
 
     /// <summary>A member who missed the whole meeting for an accepted reason does not count.</summary>
     public bool WithoutExcused { get; private init; }
+
+    /// <summary>A delegate who missed the whole congress does not count, whatever the reason.</summary>
+    internal bool WithoutAbsentDelegates { get; private init; }
 
     /// <summary>Whether the subject of the case counts.</summary>
     public bool WithPersonConcerned { get; private init; }
@@ -69,10 +83,12 @@ public sealed record WhoCounts
         {
             OnlyWithRightToVote = words.Contains(Official),
             WithoutSuspended = words.Contains(Suspended),
+            WithoutProsecuted = words.Contains(Prosecuted),
             WithoutExemptAndAbsent = words.Contains(Exempt),
             WithoutElsewhere = words.Contains(Elsewhere),
             WithoutElsewhereAndAbsent = words.Contains(ElsewhereAndAbsent),
             WithoutExcused = words.Contains(Excused),
+            WithoutAbsentDelegates = words.Contains(AbsentDelegates),
             WithPersonConcerned = words.Contains(Concerned),
         };
 }
@@ -81,4 +97,9 @@ public sealed record WhoCounts
 public sealed record Attendance(ImmutableHashSet<PersonId> Came, ImmutableHashSet<PersonId> Excused)
 {
     public static readonly Attendance Unknown = new([], []);
+
+    /// <summary>The people who were summoned are delegates.</summary>
+    internal bool IsOfDelegates { get; init; }
+
+    internal static Attendance Of(IEnumerable<PersonId> came) => new([.. came], []);
 }

@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Own;
 
@@ -69,6 +71,21 @@ public sealed class RuleReviewTests(AHost host)
         var listed = await ListedAsync(await host.AdministratorAsync());
         listed.ShouldNotContain("temporary.min");
         listed.ShouldContain("temporary.max");
+    }
+
+    [Fact]
+    public async Task An_administrator_finds_every_open_question_under_Rules_and_a_cell_secretary_does_not()
+    {
+        var administrator = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
+        var secretary = await PortalSession.SignInAsync(host, host.Secretary);
+        var questions = RegulationClause.ReadAll(Repository.Workflows).Where(row => row.Question is not null).ToArray();
+
+        var page = Text(await administrator.GetAsync("/rules/questions"));
+
+        questions.ShouldNotBeEmpty();
+        questions.ShouldAllBe(row => page.Contains(row.Question!.Vi));
+        Text(await administrator.GetAsync("/rules")).ShouldContain($"chưa nói rõ {questions.Length} điểm");
+        Text(await secretary.GetAsync("/rules")).ShouldNotContain("chưa nói rõ");
     }
 
     [Fact]

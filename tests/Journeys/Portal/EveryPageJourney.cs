@@ -189,6 +189,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/rules/file",
             "/rules/changed",
             "/rules/reviews",
+            "/rules/questions",
             "/administration/calendar/remove?day=2026-01-10"
         );
         await page.GetByLabel("Lý do thay đổi").FillAsync("Thử xem trước");

@@ -34,7 +34,7 @@ public sealed class MeetingCorrections(
         if (minutes is null)
             return new([], []);
 
-        var header = found.Definition.Step(correction.Step).Together?.Header ?? [];
+        var header = found.Definition.Step(correction.Step).Together?.CommonFields ?? [];
         var changed = FormFields.Differing(correction.Before, correction.Data).Intersect(header).ToArray();
         if (proposal.Reopens)
             return new([], changed.Length == 0 ? [] : [OnlyInOwnCase(context)]);

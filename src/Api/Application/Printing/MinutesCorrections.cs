@@ -49,7 +49,7 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
     private async Task<List<MinutesChange>> OfRowAsync(ListedCase row, FoundCase found, ViewContext context)
     {
         var step = row.Definition.Step(row.Step);
-        var header = step.Fields.Where(field => step.Together?.Header.Contains(field.Id) == true).ToArray();
+        var header = step.Fields.Where(field => step.Together?.CommonFields.Contains(field.Id) == true).ToArray();
         var subject = PersonNames.Written(row.State.Subject.Name);
         var changes = new List<MinutesChange>();
         foreach (var (day, correction) in In(found, row.Step, row.State.Written[row.Step].Number))

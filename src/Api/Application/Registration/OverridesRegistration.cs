@@ -14,6 +14,7 @@ internal static class OverridesRegistration
         services.AddSingleton<OverridePreviews>();
         services.AddSingleton<OverrideExchange>();
         services.AddSingleton<RuleReviews>();
+        services.AddSingleton<OpenQuestions>();
         services.AddSingleton<IListExport, RuleExport>();
         return services;
     }

@@ -233,7 +233,8 @@ public sealed record VoteView(
     string QuorumWords
 );
 
-public sealed record CountedView(int Member, string Name);
+/// <param name="Reason">why the member counts only because they came; null for everybody else</param>
+public sealed record CountedView(int Member, string Name, string? Reason);
 
 public sealed record ExcludedView(int Member, string Name, string Reason);
 

@@ -132,7 +132,7 @@ public static class WorkItemViews
             ? null
             : new SharedRowView(
                 row.Key.ToString(),
-                together.Header,
+                [.. together.CommonFields.Where(id => step.Field(id) is not null)],
                 together.Columns,
                 together.List,
                 row.Group,

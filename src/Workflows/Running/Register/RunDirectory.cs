@@ -49,6 +49,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             "assigned-members" => AssignedMembers(),
             "meeting-officials" => MeetingMembers(member => member.State == MemberStates.Official),
             "meeting-members" => MeetingMembers(_ => true),
+            VoteSheetFields.MembersAway => MembersAway(),
             "dossier-codes" =>
             [
                 .. run
@@ -144,6 +145,24 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 .DistinctBy(entry => entry.Person)
                 .Select(entry => new FieldOption(entry.Person.ToString(), new Text(entry.Name))),
         ];
+
+    /// <summary>Lists the members of the acting bodies who count in a vote only if they come.</summary>
+    private ImmutableArray<FieldOption> MembersAway() =>
+        [
+            .. run
+                .State.WorkItems.Values.Select(item => run.Definition.Step(item.Step))
+                .Where(step => step.Voters is not null)
+                .SelectMany(MembersAwayAt)
+                .DistinctBy(member => member.Member)
+                .Select(member => new FieldOption(member.Member.ToString(), new Text(member.Name))),
+        ];
+
+    private IEnumerable<ExcludedMember> MembersAwayAt(HumanStep vote)
+    {
+        var context = new StepContext(run, vote) { On = Day };
+        var @base = StepContext.Try(() => vote.BaseOfOwnBallot(context, Attendance.Unknown), out _);
+        return @base?.Excluded.Where(member => ExclusionReasons.LiftedByComing(member.Reason) is not null) ?? [];
+    }
 
     /// <summary>
     /// Lists the people assigned to follow the cell on the day. Members of the cell are left out, because they are not guests.

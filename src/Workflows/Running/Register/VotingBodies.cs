@@ -9,44 +9,56 @@ namespace Procedures.Running;
 /// <summary>Finds a voting body on a day: its organisation, the members who count, and the threshold that its votes must reach.</summary>
 internal sealed class VotingBodies(Run run) : RunPart(run)
 {
-    /// <summary>The base of the cell's votes on a day, without the case's subject.</summary>
+    /// <summary>The base of the cell's votes on a day, while nobody knows who came.</summary>
     internal VoteBase CellBase(DateOnly on) => CellBase(on, Concerned);
 
     internal VoteBase CellBase(DateOnly on, PersonId? except) =>
-        VoteBase.OfCell(
-            WhoCounts.By(Rule("vote.base.cell", on)),
-            Facts.Roll(State.Organisation, on),
-            on,
-            Attendance.Unknown,
-            except
-        );
+        CellBase(State.Organisation, on, Attendance.Unknown, except);
 
-    internal VoteBase BaseOf(VotingBody body, DateOnly on) =>
-        body.IsCell ? CellBase(on) : VoteBase.OfCommittee(WhoCounts.Everybody, MembersOf(body, on), Concerned);
+    private VoteBase CellBase(OrganisationId cell, DateOnly on, Attendance attendance, PersonId? except) =>
+        VoteBase.OfCell(WhoCounts.By(Rule(WhoCounts.CellRule, on)), Facts.Roll(cell, on), on, attendance, except);
+
+    /// <summary>The base of a vote for or against, by the rule for a cell or that for a committee.</summary>
+    internal VoteBase BaseOf(VotingBody body, DateOnly on, Attendance attendance)
+    {
+        if (body.IsCell)
+            return CellBase(State.Organisation, on, attendance, Concerned);
+        var (organisation, kind) = Seat(body, on);
+        return kind == VotingBody.CellMeeting
+            ? CellBase(organisation, on, attendance, Concerned)
+            : BaseOf(body, on, attendance, WhoCounts.MembersOfBody, everybody: false);
+    }
 
     /// <param name="by">base of a threshold: a rule, or all members of the body</param>
-    /// <param name="everybody">whether the case's subject counts too</param>
-    internal VoteBase BaseOf(VotingBody body, DateOnly on, string by, bool everybody)
+    /// <param name="everybody">whether the case's subject counts, whatever the rule says</param>
+    internal VoteBase BaseOf(VotingBody body, DateOnly on, Attendance attendance, string by, bool everybody)
     {
         var (organisation, kind) = Seat(body, on);
-        var who = by is WhoCounts.MembersOfBody or WhoCounts.Present ? WhoCounts.Everybody : WhoCounts.By(Rule(by, on));
+        var named = by is WhoCounts.MembersOfBody or WhoCounts.Present ? null : WhoCounts.By(Rule(by, on));
         var concerned = everybody ? null : Concerned;
-        if (kind == VotingBody.CellMeeting)
-            return VoteBase.OfCell(who, Facts.Roll(organisation, on), on, Attendance.Unknown, concerned);
-        var members = MembersOf(body, on);
-        // a seat does not count while its holder is suspended, either from Party activity or only from the committee
-        return VoteBase.OfCommittee(
-            who,
-            who.WithoutSuspended
-                ? members.Select(member =>
-                    member with
-                    {
-                        Suspended =
-                            Facts.Member(member.Person, on) is { Suspended: true } or { CommitteeSuspended: true },
-                    }
-                )
-                : members,
-            concerned
+        return kind == VotingBody.CellMeeting
+            ? VoteBase.OfCell(named ?? WhoCounts.Everybody, Facts.Roll(organisation, on), on, attendance, concerned)
+            : VoteBase.OfCommittee(named ?? CommitteeRule(on), WithMarks(MembersOf(body, on), on), attendance, concerned);
+    }
+
+    /// <summary>Rule files that were written before this rule existed count every member.</summary>
+    private WhoCounts CommitteeRule(DateOnly on) =>
+        Facts.Rules.TryAt(WhoCounts.CommitteeRule, on, out _, Facts.Province)
+            ? WhoCounts.By(Rule(WhoCounts.CommitteeRule, on))
+            : WhoCounts.Everybody;
+
+    /// <summary>Adds what the register says of a committee's members. A suspension from the committee alone is enough here.</summary>
+    private IEnumerable<RollMember> WithMarks(ImmutableArray<RollMember> seats, DateOnly on)
+    {
+        var records = Facts.Members([.. seats.Select(seat => seat.Person)], on);
+        return seats.Zip(
+            records,
+            (seat, record) =>
+                seat with
+                {
+                    Suspended = record is { Suspended: true } or { CommitteeSuspended: true },
+                    TemporaryElsewhere = record is { TemporaryElsewhere: true },
+                }
         );
     }
 

@@ -51,6 +51,7 @@ public sealed record WrittenRound(
         var disagreeing = Members.Count(member => member.Answer == Disagree);
         var sheet = JsonNode.Parse(Form.GetRawText())!.AsObject();
         sheet.Remove(VoteSheetFields.Excluded);
+        sheet.Remove(VoteSheetFields.AlsoPresent);
         sheet[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();
         sheet[VoteSheetFields.Form] = VoteSheetFields.WrittenOpinion;
         sheet[VoteSheetFields.For] = agreeing;

@@ -1,6 +1,7 @@
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Steps;
+using Procedures.Votes;
 
 namespace Procedures.Running;
 
@@ -55,9 +56,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         var length = Rule(WrittenRound.Rule, Today).Duration.Duration;
         var time = new TimeToAnswer(Today, length with { Amount = Math.Abs(length.Amount) });
         var until = time.LastDay(Calendar);
-        var members = Run
-            .Bodies.BaseOf(step.Voters!, Today)
-            .Counted.Select(member => new AskedMember(member.Member, member.Name));
+        var members = MembersToAsk(step).Select(member => new AskedMember(member.Member, member.Name));
         var round = new WrittenRound(By, until, JsonSerializer.SerializeToElement(form), item.Assignees, [.. members])
         {
             Time = time,
@@ -146,6 +145,10 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
+    /// <summary>Being asked opens the case to a member, so the person concerned is not asked and counts as absent.</summary>
+    private IEnumerable<CountedMember> MembersToAsk(HumanStep step) =>
+        Run.Bodies.BaseOf(step.Voters!, Today, Attendance.Unknown).Counted.Where(member => member.Member != Concerned);
+
     /// <summary>
     /// Updates the round's assignees and members. A member who has lost the seat is no longer asked, and that member's
     /// answer does not count.
@@ -154,7 +157,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     {
         var round = item.InWriting!;
         var step = Definition.Step(item.Step);
-        var seated = Run.Bodies.BaseOf(step.Voters!, Today).Counted.Select(member => member.Member).ToHashSet();
+        var seated = MembersToAsk(step).Select(member => member.Member).ToHashSet();
         var leavers = round.Members.RemoveAll(member => seated.Contains(member.Person));
         var holders = CurrentAssigneesOf(item);
         if (leavers.IsEmpty && holders.SequenceEqual(round.Holders))

@@ -38,7 +38,7 @@ internal sealed class Offers(Run run) : RunPart(run)
                 Confirmation("dispute", "Không xác nhận, trả lại", "Dispute"),
             ]
             : Outcomes(currentStep, context.Typed);
-        var options = Options(currentStep, values, directory, isLike ? step.Together?.Header ?? [] : []);
+        var options = Options(currentStep, values, directory, isLike ? step.Together?.CommonFields ?? [] : []);
         var examples =
             isLike || Facts.SkipsExamples
                 ? CaseJson.Empty

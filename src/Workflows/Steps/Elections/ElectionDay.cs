@@ -148,16 +148,16 @@ internal sealed class ElectionDay
     public VoteBase Base(RuleValue threshold) =>
         Base(threshold, new Attendance(came, roll.Attendance.Excused.Except(came)));
 
-    private VoteBase Base(RuleValue threshold, Attendance attendance) =>
-        VoteBase.OfCell(
-            threshold.Threshold.Base == WhoCounts.MembersOfBody
-                ? WhoCounts.Everybody
-                : WhoCounts.By(context.Rule(threshold.Threshold.Base)),
-            Members,
-            On,
-            attendance,
-            context.Concerned
-        );
+    /// <summary>A committee that elects has the base of its other votes, because a threshold's base describes a congress.</summary>
+    private VoteBase Base(RuleValue threshold, Attendance attendance)
+    {
+        if (meeting is { IsOfCommittee: true })
+            return context.Base(meeting.Body, attendance);
+        var by = threshold.Threshold.Base;
+        var who = by == WhoCounts.MembersOfBody ? WhoCounts.Everybody : WhoCounts.By(context.Rule(by));
+        attendance = attendance with { IsOfDelegates = meeting?.IsOfDelegates(context) == true };
+        return VoteBase.OfCell(who, Members, On, attendance, context.Concerned);
+    }
 
     /// <summary>Returns the votes needed for each size of the base, from the quorum up to everybody.</summary>
     public ImmutableArray<NeededRow> Shares(RuleValue threshold)

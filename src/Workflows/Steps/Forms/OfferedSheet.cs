@@ -81,7 +81,7 @@ public sealed record OfferedRows(string Id, Text Label, ImmutableArray<OfferedRo
             new(
                 "counted",
                 new("Được tính", "Counted"),
-                [.. @base.Counted.Select(member => new OfferedRow(member.Name, null, member.Member))]
+                [.. @base.Counted.Select(member => new OfferedRow(member.Name, member.Reason, member.Member))]
             ),
             new("excluded", new("Không tính", "Not counted"), [.. @base.Excluded.Select(OfferedRow.Of)]),
         ];

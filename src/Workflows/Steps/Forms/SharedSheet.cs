@@ -15,6 +15,10 @@ public sealed record SharedSheet(string Sheet)
     /// <summary>Fields that are typed once for all rows.</summary>
     public ImmutableArray<string> Header { get; init; } = [];
 
+    /// <summary>The fields of <see cref="Header"/>, and with the number present also the names that a vote may ask beside it.</summary>
+    public ImmutableArray<string> CommonFields =>
+        Header.Contains(VoteSheetFields.Present) ? Header.Add(VoteSheetFields.AlsoPresent) : Header;
+
     /// <summary>Fields that each row shows beside its name. All other fields open below the row.</summary>
     public ImmutableArray<string> Columns { get; init; } = [];
 

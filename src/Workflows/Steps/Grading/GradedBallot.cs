@@ -32,6 +32,7 @@ internal sealed class GradedBallot
         @base = context
             .Base(
                 step.Body,
+                VoteSheetFields.AttendanceIn(context.Typed),
                 threshold.Threshold.Base == WhoCounts.Present ? quorum.Threshold.Base : threshold.Threshold.Base,
                 step.ListsEverybody
             )
@@ -39,6 +40,8 @@ internal sealed class GradedBallot
         barred = step.Gates is { } gates ? context.BarredGrades(gates) : ImmutableSortedDictionary<string, Text>.Empty;
         powerOf = context.PowersOf(step.Body);
     }
+
+    public VoteBase Base => @base;
 
     private int TypedCount(string field) => Value.At(context.Typed, field).Whole ?? 0;
 
@@ -126,7 +129,11 @@ internal sealed class GradedBallot
         [
             .. @base.Counted.Select(member => member.Member).Where(person => person != context.Concerned),
         ];
-        var sheet = new JsonObject { [VoteSheetFields.For] = step.Asked is null ? null : present };
+        var sheet = new JsonObject
+        {
+            [VoteSheetFields.For] = step.Asked is null ? null : present,
+            [VoteSheetFields.AlsoPresent] = VoteSheetFields.AlsoPresentRows(@base),
+        };
         foreach (
             var empty in (string[])
                 [

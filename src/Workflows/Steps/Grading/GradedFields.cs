@@ -31,6 +31,7 @@ public static class GradedFields
                 WholeRoll
             ),
             ExcludedField("meeting-officials"),
+            AlsoPresentField,
             Field.RequiredCount(Present, "Số có mặt", "Present"),
             .. step.Asked is null
                 ? []

@@ -91,11 +91,12 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override VotingBody Voters => Body;
 
-    internal override Votes.VoteBase BaseOfOwnBallot(StepContext context)
+    internal override Votes.VoteBase BaseOfOwnBallot(StepContext context, Votes.Attendance attendance)
     {
         var counted = context.Threshold(Threshold, Body).Threshold.Base;
         return context.Base(
             Body,
+            attendance,
             counted == Votes.WhoCounts.Present ? context.Rule(Quorum).Threshold.Base : counted,
             everybody: false
         );
@@ -177,15 +178,14 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         StepContext.Try(() => new GradedBallot(this, context), out _);
 
     /// <summary>The tellers are not required when no ballot was held.</summary>
-    internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
-        TryBallot(context) is { IsHeld: false }
-            ?
-            [
-                .. context.Step.Fields.Select(field =>
-                    field.Id == GradedFields.Tellers ? field with { Required = false } : field
-                ),
-            ]
-            : context.Step.Fields;
+    internal override ImmutableArray<Field> CurrentFields(StepContext context)
+    {
+        var ballot = TryBallot(context);
+        var fields = VoteSheetFields.AskedOf(ballot?.Base, context.Step.Fields);
+        return ballot is { IsHeld: false }
+            ? [.. fields.Select(field => field.Id == GradedFields.Tellers ? field with { Required = false } : field)]
+            : fields;
+    }
 
     /// <summary>
     /// A case's own ballot paper is printed from these rows, so a grade that was left empty keeps a row, with no votes.

@@ -75,6 +75,12 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>The members of a cell meet, not a committee or the people whom a step names.</summary>
     internal bool IsOfCell => Rows is null && Body.IsCell;
 
+    internal bool IsOfCommittee => Rows is null && !Body.IsCell;
+
+    /// <summary>The people named in a repeat are delegates if the workflow's term <c>ofDelegates</c> holds.</summary>
+    internal bool IsOfDelegates(StepContext context) =>
+        Rows is not null && context.StoredValues.At("terms.ofDelegates").YesNo == true;
+
     public override bool IsConfirmed => Confirmed;
     public override bool StandsAlone => true;
     public override string? Agenda => Lines;

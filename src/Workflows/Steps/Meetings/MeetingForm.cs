@@ -329,13 +329,14 @@ internal static class MeetingForm
     {
         if (by == WhoCounts.Present && summoned is not null)
             return summoned.WhoCame(roll.Attendance);
+        if (meeting.IsOfCommittee)
+            return context.Base(meeting.Body, roll.Attendance, by ?? WhoCounts.MembersOfBody, everybody: false);
         var who = by is null or WhoCounts.MembersOfBody or WhoCounts.Present
             ? WhoCounts.Everybody
             : WhoCounts.By(context.Rule(by));
         var members = roll.Rows.Select(row => row.Member);
-        return meeting.Rows is null && !meeting.Body.IsCell
-            ? VoteBase.OfCommittee(who, members, context.Concerned)
-            : VoteBase.OfCell(who, members, context.On, roll.Attendance, context.Concerned);
+        var attendance = roll.Attendance with { IsOfDelegates = meeting.IsOfDelegates(context) };
+        return VoteBase.OfCell(who, members, context.On, attendance, context.Concerned);
     }
 
     /// <summary>Returns the smallest base that may meet.</summary>

@@ -35,8 +35,12 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override VotingBody Voters => Body;
 
-    internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
-        Forms.IsEmpty ? Fields : [.. Fields.Select(WithPermittedForms)];
+    internal override ImmutableArray<Field> CurrentFields(StepContext context)
+    {
+        var @base = StepContext.Try(() => context.Base(Body, Attendance.Unknown), out _);
+        var fields = VoteSheetFields.AskedOf(@base, Fields);
+        return Forms.IsEmpty ? fields : [.. fields.Select(WithPermittedForms)];
+    }
 
     private Field WithPermittedForms(Field field) =>
         field.Id == VoteSheetFields.Form
@@ -116,7 +120,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             && known <= vote.Base.Size
                 ? (int)known
                 : vote.Base.Size;
-        var sheet = VoteSheetFields.Unanimous(vote.Base, present);
+        var sheet = VoteSheetFields.Unanimous(vote.Base, present, context.Concerned);
         if (!Permits(VoteSheetFields.SecretBallot))
         {
             sheet[VoteSheetFields.Form] = Forms[0];
@@ -155,7 +159,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     private OfferedVote RequirementsOf(StepContext context)
     {
         var (organisation, body) = context.Seat(Body);
-        var @base = context.Base(Body);
+        var @base = context.Base(Body, VoteSheetFields.AttendanceIn(context.Typed));
         var threshold = context.Threshold(Threshold, Body);
         var quorum = context.Rule(Quorum);
         var size = Math.Max(1, @base.Size);
@@ -176,7 +180,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     {
         var threshold = context.Threshold(Threshold, Body);
         var quorum = context.Rule(Quorum);
-        var @base = context.Base(Body).Without(VoteSheetFields.ExcludedIn(data));
+        var @base = context.Base(Body, VoteSheetFields.AttendanceIn(data)).Without(VoteSheetFields.ExcludedIn(data));
         var minimum = Minimum is { } rule ? context.Rule(rule).Count : 0;
         if (@base.Size == 0)
         {

@@ -39,22 +39,40 @@ public static partial class VoteSheetFields
             .Where(row => row.Member is not null)
             .Select(row => (new PersonId(row.Member!.Value), row.Reason));
 
+    /// <summary>What a sheet without a roll says of who came: it names only those who would not count otherwise.</summary>
+    internal static Attendance AttendanceIn(JsonElement data) =>
+        Attendance.Of(
+            data.ItemsOf(AlsoPresent).Select(row => GradedFields.PersonIn(row, MeetingFields.Member)).OfType<PersonId>()
+        );
+
+    /// <summary>The rows of <see cref="AlsoPresent"/> that give this base; null: there are none.</summary>
+    internal static JsonArray? AlsoPresentRows(VoteBase @base)
+    {
+        var rows = @base
+            .Counted.Where(member => member.Reason is not null)
+            .Select(member => new JsonObject { [MeetingFields.Member] = member.Member.Value })
+            .ToArray();
+        return rows.Length == 0 ? null : new JsonArray(rows);
+    }
+
     /// <summary>
-    /// Returns a secret ballot in which everybody present is in favour. The first members of the base are chair, minutes taker and second
-    /// person.
+    /// Returns a secret ballot in which everybody present is in favour. The first members of the base, except the person concerned, are
+    /// chair, minutes taker and second person.
     /// </summary>
-    internal static JsonObject Unanimous(VoteBase @base, int present)
+    internal static JsonObject Unanimous(VoteBase @base, int present, PersonId? concerned)
     {
         var sheet = new JsonObject
         {
             [Form] = SecretBallot,
             [Excluded] = null,
+            [AlsoPresent] = AlsoPresentRows(@base),
             [NoOpinion] = null,
             [Against] = 0,
         };
         foreach (var count in (string[])[Present, Issued, Collected, Valid, For])
             sheet[count] = present;
-        foreach (var (duty, member) in ((string[])[Chair, MinutesTaker, SecondPerson]).Zip(@base.Counted))
+        var others = @base.Counted.Where(member => member.Member != concerned);
+        foreach (var (duty, member) in ((string[])[Chair, MinutesTaker, SecondPerson]).Zip(others))
             sheet[duty] = member.Member.Value;
         return sheet;
     }

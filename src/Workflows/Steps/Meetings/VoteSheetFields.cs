@@ -1,5 +1,6 @@
 using Procedures.Definitions;
 using Procedures.Running;
+using Procedures.Votes;
 
 namespace Procedures.Steps;
 
@@ -15,6 +16,7 @@ public static partial class VoteSheetFields
         MinutesTaker = "minutesTaker",
         Form = "form",
         Excluded = "excluded",
+        AlsoPresent = "alsoPresent",
         Present = "present",
         Issued = "issued",
         Collected = "collected",
@@ -34,7 +36,7 @@ public static partial class VoteSheetFields
     public static readonly Text ShowOfHands = new("Giơ tay", "Show of hands");
 
     /// <summary>What one meeting has in common for all the cases it decides. Counts and what is said of a person stay in their case.</summary>
-    public static readonly ImmutableArray<string> OfMeeting = [Place, Chair, MinutesTaker, Form, Present, SecondPerson];
+    public static readonly ImmutableArray<string> OfMeeting = [Place, Chair, MinutesTaker, Form, AlsoPresent, Present, SecondPerson];
 
     /// <summary>The values that a roll adds to a meeting: how many came, and how many were expected.</summary>
     public const string Attended = "attended",
@@ -68,7 +70,7 @@ public static partial class VoteSheetFields
             meeting[MeetingFields.Roll] = new JsonArray([
                 .. roll
                     .Items.OfType<ObjectValue>()
-                    .Where(row => Value.At(row.Json, MeetingFields.State).Print() != Votes.RollStates.Present)
+                    .Where(row => Value.At(row.Json, MeetingFields.State).Print() != RollStates.Present)
                     .Select(row => row.ToJson()),
             ]);
         return JsonSerializer.SerializeToElement(meeting, CaseJson.Options);
@@ -112,6 +114,7 @@ public static partial class VoteSheetFields
                 Options = forms,
             },
             ExcludedField(entitled),
+            AlsoPresentField,
             Field.RequiredCount(Present, "Số có mặt", "Present"),
             Ballots(Issued, "Số phiếu phát ra", "Ballots issued"),
             Ballots(Collected, "Số phiếu thu về", "Ballots collected"),
@@ -162,6 +165,30 @@ public static partial class VoteSheetFields
                 new("reason", FieldType.Choice, new("Lý do", "Reason")) { Required = true, Options = Reasons },
             ],
         };
+
+    /// <summary>The source of options with the members who count only if they come.</summary>
+    internal const string MembersAway = "meeting-away";
+
+    internal static readonly Field AlsoPresentField = new(
+        AlsoPresent,
+        FieldType.Repeat,
+        new(
+            "Người được miễn hoặc sinh hoạt tạm thời nơi khác có dự và biểu quyết",
+            "Exempt or temporarily transferred members who came and voted"
+        )
+    )
+    {
+        Help = new(
+            "Ai có dự thì được tính, kể cả trong số có mặt. Không ai dự thì để trống.",
+            "They count if they came, so include them in the number present. Leave empty if none came."
+        ),
+        Fields = [Field.RequiredMember(MeetingFields.Member, "Đảng viên", "Member", MembersAway)],
+    };
+
+    /// <summary>A sheet asks who came only where that changes the base.</summary>
+    /// <param name="base">null: it cannot be found</param>
+    internal static ImmutableArray<Field> AskedOf(VoteBase? @base, ImmutableArray<Field> fields) =>
+        @base is { DependsOnWhoCame: true } ? fields : fields.RemoveAll(field => field.Id == AlsoPresent);
 
     private static LiteralTerm Literal(string json) => new(JsonElement.Parse(json));
 }

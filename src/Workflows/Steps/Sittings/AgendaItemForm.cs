@@ -25,7 +25,9 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
         foreach (var duty in (string[])[Chair, MinutesTaker, SecondPerson])
             form[duty] = HolderOf(duty, inRoom, errors)?.Value;
 
-        var @base = context.Step.BaseOfOwnBallot(context);
+        var @base = context.Step.BaseOfOwnBallot(context, Attendance.Of(inRoom));
+        if (AlsoPresentRows(@base) is { } alsoPresent)
+            form[AlsoPresent] = alsoPresent;
         form[Present] = @base.Counted.Count(member => inRoom.Contains(member.Member));
 
         // On a shared sheet the case's subject would count, but here they have a ballot of their own.

@@ -33,6 +33,7 @@ public static class SittingFields
         VoteSheetFields.MinutesKeptAt,
         VoteSheetFields.Present,
         VoteSheetFields.Excluded,
+        VoteSheetFields.AlsoPresent,
         GradedFields.StandIn,
         GradedFields.Tellers,
         GradedFields.Listed,

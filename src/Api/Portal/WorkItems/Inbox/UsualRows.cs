@@ -73,7 +73,7 @@ internal static class UsualRows
     {
         if (typed.Shared(VoteSheetFields.Present) is null)
             return (VoteSheetFields.Present, new("Đồng chí ghi số có mặt trước.", "Enter the number present first."));
-        var most = OpenLines(sheet).Max(line => line.Field(GradedFields.Votes)?.Ballot?.Base);
+        var most = OpenLines(sheet).Max(MostVoters);
         var invalidField = BallotCounts.LastOrDefault(count =>
             typed.Shared(count) is { } number && !IsPossible(number)
         );
@@ -89,6 +89,13 @@ internal static class UsualRows
 
         bool IsPossible(string number) =>
             int.TryParse(number, CultureInfo.InvariantCulture, out var count) && count >= 0 && count <= most;
+    }
+
+    /// <summary>The base of a row if everybody came who counts only then.</summary>
+    private static int? MostVoters(BulkLineView line)
+    {
+        var away = line.Field(VoteSheetFields.AlsoPresent)?.Fields?[0].Options?.Count ?? 0;
+        return line.Field(GradedFields.Votes)?.Ballot?.Base + away;
     }
 
     private static IEnumerable<FieldView> PointColumns(BulkCompletionView sheet) =>

@@ -1,0 +1,28 @@
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Api.Application.Rules;
+
+/// <param name="Meaning">what the clause says</param>
+/// <param name="Rule">the rule whose override answers the question; null: there is none</param>
+public sealed record OpenQuestionView(string Regulation, string Clause, string Meaning, string Question, string? Rule);
+
+/// <summary>Lists what the regulations leave open, so that only the office can answer it.</summary>
+public sealed class OpenQuestions(ShippedFiles shipped)
+{
+    private readonly Lazy<RegulationClause[]> clauses = new(() =>
+        [.. RegulationClause.ReadAll(shipped.Folder).Where(clause => clause.Question is not null)]
+    );
+
+    public int Count => clauses.Value.Length;
+
+    public IReadOnlyList<OpenQuestionView> List(Language language) =>
+        [
+            .. clauses.Value.Select(clause => new OpenQuestionView(
+                clause.Regulation,
+                clause.Clause,
+                new Text(clause.Vi, clause.En).In(language),
+                new Text(clause.Question!.Vi, clause.Question.En).In(language),
+                clause.Rule
+            )),
+        ];
+}
