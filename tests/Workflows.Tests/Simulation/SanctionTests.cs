@@ -98,6 +98,16 @@ public sealed class SanctionTests
         appointed.On("2026-03-03").Tries("appoint").ShouldBeOfType<Accepted>();
     }
 
+    /// <summary>22-QĐ/TW, art. 16.9.</summary>
+    [Fact]
+    public void A_removal_that_takes_effect_at_its_announcement_bars_posts_from_that_day() =>
+        Sanctions
+            .NoPostUntil(
+                [Sanction("removal", new(2025, 3, 12), new(2026, 3, 12), signedOn: new(2025, 3, 2))],
+                (_, _) => 12
+            )
+            .ShouldBe(new DateOnly(2026, 3, 12));
+
     [Fact]
     public void While_a_review_is_open_a_transfer_is_refused_and_the_review_is_notified_once_a_day()
     {
