@@ -105,8 +105,10 @@ internal sealed class PaperForm
 
     private IEnumerable<string> OfSigners()
     {
-        var chair = SignerAs("CHỦ TRÌ") ?? SignerAs("T/M ĐOÀN CHỦ TỊCH");
-        if (chair is not null && !chair.StartsWith('_') && chair == SignerAs("THƯ KÝ"))
+        var chair = SignerAs("CHỦ TRÌ HỘI NGHỊ") ?? SignerAs("T/M ĐOÀN CHỦ TỊCH");
+        // 05-HD/VPTW names the signers of minutes; a congress has a secretariat instead
+        var taker = SignerAs("NGƯỜI GHI BIÊN BẢN") ?? SignerAs("THƯ KÝ");
+        if (chair is not null && !chair.StartsWith('_') && chair == taker)
             yield return $"one person signs as chair and as minutes taker: {chair}";
     }
 

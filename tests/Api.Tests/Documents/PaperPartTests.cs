@@ -99,7 +99,8 @@ public sealed class PaperPartTests
         var minutes = TextOf(papers, "meeting-minutes");
 
         minutes.ShouldContain("thư ký ghi biên bản: ……");
-        minutes.ShouldContain("THƯ KÝ(ký, ghi rõ họ tên)");
+        // 05-HD/VPTW names the signers of minutes
+        minutes.ShouldContain("NGƯỜI GHI BIÊN BẢN(ký, ghi rõ họ tên)");
     }
 
     [Fact]

@@ -90,7 +90,7 @@ public sealed class ShippedTemplateTests
         "a part is missing"
     )]
     [InlineData(
-        "<div class='sign'><p>THƯ KÝ</p><p class='room'></p><p>An</p></div><div class='sign'><p>CHỦ TRÌ</p><p class='room'></p><p>An</p></div>",
+        "<div class='sign'><p>NGƯỜI GHI BIÊN BẢN</p><p class='room'></p><p>An</p></div><div class='sign'><p>CHỦ TRÌ HỘI NGHỊ</p><p class='room'></p><p>An</p></div>",
         "one person signs"
     )]
     public void The_proofreader_detects_each_kind_of_fault(string html, string fault) =>
