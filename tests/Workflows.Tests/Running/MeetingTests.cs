@@ -16,9 +16,16 @@ public sealed class MeetingTests
     private const string Convening =
         """,{"convening":{"planned":{"value":"2026-03-12"},"notice":"meeting.documents","byItself":"meeting.notice"}}""";
 
-    private static ACase Opened(bool convened = true, Action<ACase>? with = null, string? minimum = null)
+    private static ACase Opened(
+        bool convened = true,
+        Action<ACase>? with = null,
+        string? minimum = null,
+        bool mustVote = false
+    )
     {
         var drawing = JsonNode.Parse(Drawing + "}")!.AsObject();
+        if (mustVote)
+            drawing["motions"]![0]!["required"] = true;
         if (minimum is not null)
             drawing["minimum"] = minimum;
         if (convened)
@@ -70,6 +77,23 @@ public sealed class MeetingTests
             (MeetingNews.Convened, new DateOnly(2026, 3, 12), null, 9)
         );
         @case.Item("meeting").Part.ShouldBe("hold");
+    }
+
+    // 06-HD/TW, point 14.2
+    [Theory]
+    [InlineData(true, 20)]
+    [InlineData(false, 0)]
+    public void Members_on_temporary_transfer_are_invited_only_to_a_meeting_that_must_vote(bool mustVote, int invited)
+    {
+        var @case = Opened(
+            mustVote: mustVote,
+            with: @case =>
+                @case.Roll = [
+                    .. @case.Roll.Take(20).Select(member => member with { HasMail = true, TemporaryElsewhere = true }),
+                ]
+        );
+        @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
+        Calls(@case).ShouldHaveSingleItem().To.Length.ShouldBe(invited);
     }
 
     [Fact]

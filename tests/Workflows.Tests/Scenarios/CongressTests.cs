@@ -87,8 +87,10 @@ public sealed class CongressTests
 
         province.RunsTo(congress, "credentials");
         var offered = province.Simulated.Look(congress, congress.WorkItemOf("credentials")!.Id, Actor.Clock).Prefill;
-        (Rows("delegates").Length, Rows("alternates").Length).ShouldBe((2, 1));
-        Rows("delegates").ShouldBe(Noted(null), ignoreOrder: true);
+        (Noted(null).Length, Rows("alternates").Length).ShouldBe((2, 1));
+        // 294-QĐ/TW, point 11.2.3: the members of the convening committee are delegates too
+        var committee = MembersOf(province.Simulated, Bodies.FullCommittee, "2027-04-12");
+        Rows("delegates").ShouldBe([.. Noted(null), .. committee], ignoreOrder: true);
         Rows("alternates").ShouldBe(Noted("có"), ignoreOrder: true);
 
         int[] Rows(string field) =>

@@ -116,7 +116,9 @@ internal static class MeetingInvitation
         // use today's roll, because the roll of a future day is not known yet
         var invited = MeetingForm
             .Members(meeting, context with { On = context.Today })
-            .Where(member => member is { HasMail: true, Suspended: false, TemporaryElsewhere: false })
+            .Where(member => member is { HasMail: true, Suspended: false })
+            // a meeting that must vote, such as a congress, also summons those on temporary transfer
+            .Where(member => !member.TemporaryElsewhere || MeetingPack.MustVote(meeting))
             .Select(member => new Recipient(member.Person, member.Name, "member"));
         // also invite the member who is assigned to the cell; if the cell has none, nobody is invited instead
         var assignedMembers = meeting.IsOfCell

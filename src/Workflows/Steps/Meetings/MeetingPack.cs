@@ -64,7 +64,7 @@ internal static class MeetingPack
         );
     }
 
-    private static bool MustVote(Meeting meeting) => meeting.Motions.Any(motion => motion.Required);
+    public static bool MustVote(Meeting meeting) => meeting.Motions.Any(motion => motion.Required);
 
     private static string? NoteOf(RollMember member) =>
         member switch
