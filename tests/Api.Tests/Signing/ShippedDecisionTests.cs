@@ -59,8 +59,9 @@ public sealed class ShippedDecisionTests(AHost shared) : OnSharedOrOwnHost(share
         (await Host.GetAsync(CommuneClerk, "/api/papers/issue")).Items().ShouldBeEmpty();
     }
 
+    // 294-QĐ/TW, point 16.2: the committee directly above decides, which is the commune's
     [Fact]
-    public async Task Two_decisions_of_the_province_that_give_posts_are_issued_together()
+    public async Task Two_decisions_of_the_commune_that_give_posts_are_issued_together()
     {
         await SwitchSigningOnAsync();
         APaper[] papers =
@@ -68,15 +69,18 @@ public sealed class ShippedDecisionTests(AHost shared) : OnSharedOrOwnHost(share
             await NewDeputyAsync(Signer, DemoProvince.MainCommittee),
             await NewDeputyAsync("bithu.congty", DemoProvince.DelegatedCommittee),
         ];
-        var clerk = await Host.AsAsync("vanthu.tinh");
+        var clerk = await Host.AsAsync(CommuneClerk);
         foreach (var paper in papers)
+        {
             await clerk.PutAsJsonAsync(
                 $"/api/work-items/{paper.Item}/draft",
                 new { data = new { from = "2026-01-05" } }
             );
+            await ApproveAsync(paper);
+        }
         var postsBefore = await Host.CountAsync("select count(*) from positions");
 
-        await Host.TryIssueAsync(papers, user: "vanthu.tinh").JsonAsync();
+        await Host.TryIssueAsync(papers, user: CommuneClerk).JsonAsync();
 
         (await Host.CountAsync("select count(*) from positions")).ShouldBe(postsBefore + 2);
         (await Host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
