@@ -174,6 +174,20 @@ public sealed class DisciplineCompetenceTests
             .ShouldBe(row == "o1" ? Power.Decide : (Power?)null);
     }
 
+    // 22-QĐ/TW, art. 25
+    [Fact]
+    public void A_body_that_may_annul_hears_the_appeal_and_refers_a_heavier_sanction_upwards()
+    {
+        var found = table.For("discipline-appeal", Id(6), AfterReform, tree, CompetenceTargets.IsUsual, term =>
+            term == "level" ? Value.Of("cell") : Value.Empty
+        );
+
+        (found.Decider, found.DeciderBody).ShouldBe((Id(2), Bodies.InspectionCommission));
+        found
+            .After(new LastBallot("removal", Id(2), Bodies.InspectionCommission, IsDecided: false))
+            .DeciderBody.ShouldBe(Bodies.FullCommittee);
+    }
+
     [Fact]
     public void A_member_with_several_seats_is_classed_by_the_highest()
     {
