@@ -263,6 +263,16 @@ public sealed class PaperTests
         AllPapers.Value.ShouldAllBe(paper => !paper.Html.Contains("giả định", StringComparison.OrdinalIgnoreCase));
     }
 
+    // 06-HD/TW, 4.5a
+    [Fact]
+    public void The_cells_resolution_on_a_recognition_prints_its_five_conclusions_and_its_form_number()
+    {
+        var paper = HtmlOf("13-KNĐ", RecognitionPapers("""{ "at": "2026-04-02", "do": "go", "to": "decision" }"""));
+
+        paper.ShouldContain("Mẫu 13-KNĐ");
+        Regex.Count(paper, """<p>- Về [^<]+<span class="words">[^<]+</span>""").ShouldBe(5, paper);
+    }
+
     [Fact]
     public void A_regulation_is_cited_once()
     {
