@@ -169,7 +169,8 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(paper).ToContainTextAsync("Người xin vào Đảng 314");
         await Assertions.Expect(paper).Not.ToContainTextAsync(new Regex(@"Số \d+-NQ/CB"));
 
-        await official.PressAsync("Hôm nay");
+        // the form is complete only with the five conclusions of 06-HD/TW, 3.6b
+        await official.PressAsync("Điền mẫu");
 
         await Assertions.Expect(paper).ToContainTextAsync(new Regex(@"Số \d+-NQ/CB"));
         await official.Page.ShouldSuitBothWidthsAsync();
@@ -185,7 +186,8 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         var item = await official.TakeNextTaskAsync(id);
         await official.OpenTaskAsync(item);
         await official.PressAsync("Xem trước văn bản");
-        await Assertions.Expect(page.Locator(".errors a[href$='#f-resolutionDate']")).ToHaveCountAsync(1);
+        // a conclusion of 06-HD/TW, 3.6b is missing
+        await Assertions.Expect(page.Locator(".errors a[href$='#f-onAwareness']")).ToHaveCountAsync(1);
         await official.OpenTaskAsync(item);
         await official.PressAsync("Điền mẫu");
         await official.PressAsync("Xem trước văn bản");
