@@ -175,7 +175,6 @@ public static class SystemPaths
         new("place.sectional", "organisation", new("Đảng ủy bộ phận (nếu có)", "Sectional committee (if any)")),
         new("place.grassroots", "organisation", new("Đảng ủy cơ sở", "Grassroots committee")),
         new("place.grassroots.name", "text", new("Tên đảng ủy cơ sở", "Name of the grassroots committee")),
-        new("place.commune", "organisation", new("Đảng bộ trực thuộc tỉnh", "Committee directly under the province")),
         new("place.above", "organisation", new("Cấp ủy cấp trên trực tiếp", "Parent committee")),
         new(
             "from.above",

@@ -7,6 +7,7 @@ using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
+using Procedures.Votes;
 
 namespace Procedures.Workflows.Tests.Steps;
 
@@ -61,7 +62,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
         look.Part!.Id == Announce ? [] : new() { ["readOn"] = look.Values.At($"{Id}.plannedOn").ToJson() };
 
     internal override JsonObject Example(StepContext look) =>
-        look.Part!.Id == Announce ? [] : new() { ["listeners"] = look.Base(Cell).Size };
+        look.Part!.Id == Announce ? [] : new() { ["listeners"] = look.Base(Cell, Attendance.Unknown).Size };
 
     internal override OfferedSheet? Offer(StepContext look) =>
         look.Part!.Id == Announce
@@ -74,7 +75,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
             return Settled.Then(Read);
         var came = Value.At(data, "listeners").Whole ?? 0;
         var needed = Needed(look);
-        if (came > look.Base(Cell).Size)
+        if (came > look.Base(Cell, Attendance.Unknown).Size)
             errors.Add("listeners", new("Số người nghe nhiều hơn số đảng viên.", "More listeners than members."));
         return errors.IsEmpty
             ? new(came < needed ? TooFew : Heard, new($"Có mặt {came}, cần {needed}", $"{came} came, {needed} needed"))
@@ -85,7 +86,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
-    private int Needed(StepContext look) => look.Rule(Quorum).Threshold.Threshold.VotesNeeded(look.Base(Cell).Size);
+    private int Needed(StepContext look) => look.Rule(Quorum).Threshold.Threshold.VotesNeeded(look.Base(Cell, Attendance.Unknown).Size);
 }
 
 internal static class ReadingKind
