@@ -159,20 +159,23 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                 $"Mẫu “{displayName.Vi}”, dòng {fault.Line}: {fault.Vi}",
                 $"Template “{displayName.En}”, line {fault.Line}: {fault.En}"
             );
-        foreach (
-            var place in template
-                .Places.Where(place => !PaperWords.Knows(drawing.Definition, paper, place))
-                .DistinctBy(place => place.Path)
-        )
-            yield return Error(
-                node,
-                path,
-                $"Mẫu “{displayName.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}. {Remedy.Vi}",
-                $"Template “{displayName.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}. {Remedy.En}"
-            );
+        // A release may add an optional passage to a template that earlier versions of a workflow share. They print without it.
+        var unknown = template.Places.Where(IsUnknown).Where(place => !place.Conditions.Any(IsUnknown));
+        foreach (var place in unknown.OrderBy(place => place.OpensBlock).DistinctBy(place => place.Path))
+        {
+            var vi =
+                $"Mẫu “{displayName.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}.";
+            var en =
+                $"Template “{displayName.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}.";
+            yield return place.OpensBlock
+                ? Warning(node, path, $"{vi} Văn bản được in như khi trường này để trống.", $"{en} The paper prints as if it were empty.")
+                : Error(node, path, $"{vi} {Remedy.Vi}", $"{en} {Remedy.En}");
+        }
         foreach (
             var problem in template.Parts.SelectMany(part => InTemplate(drawing, location, part.Name, templates, seen))
         )
             yield return problem;
+
+        bool IsUnknown(TemplatePlace place) => !PaperWords.Knows(drawing.Definition, paper, place);
     }
 }

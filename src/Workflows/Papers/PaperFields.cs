@@ -66,7 +66,7 @@ public sealed class PaperFields
                 .Where(step => !paper.Of.Contains(step.Id))
                 .SelectMany(step => All($"{step.Id}.", step.Fields, step, step.Label)),
             .. definition
-                .Interrupts.Where(interrupt => !paper.Of.Contains(interrupt.Id))
+                .Interrupts.Where(interrupt => interrupt.Id != paper.Of[0])
                 .SelectMany(interrupt =>
                     OfForm($"{interrupt.Id}.", Checks.Mentions.FieldsOf(interrupt), NameOf(interrupt))
                 ),

@@ -7,7 +7,14 @@ namespace Procedures.Papers;
 /// <param name="Rows">the repeats around it, outermost first</param>
 /// <param name="Each">true if the template loops over the value's rows</param>
 /// <param name="Line">the line in the template's text, from 1</param>
-public sealed record TemplatePlace(string Path, ImmutableArray<string> Rows, bool Each = false, int Line = 1);
+public sealed record TemplatePlace(string Path, ImmutableArray<string> Rows, bool Each = false, int Line = 1)
+{
+    /// <summary>The places that decide whether anything is printed here. A place that opens a block has only those around it.</summary>
+    internal ImmutableArray<TemplatePlace> Conditions { get; init; } = [];
+
+    /// <summary>The place opens a block, so its value is only tested.</summary>
+    internal bool OpensBlock { get; init; }
+}
 
 /// <summary>A shared part that a template includes: "_head".</summary>
 public readonly record struct TemplatePart(string Name, int Line);
@@ -62,16 +69,19 @@ public sealed partial record PaperTemplate(
                                 "{{else}} is not inside a block. Remove it."
                             )
                         );
+                    else
+                        open.Push(open.Pop().InElsePart);
                     break;
                 case ("", { Length: > 0 }, ""):
-                    AddPlace(WithoutBrackets(word), line);
+                    places.Add(PlaceAt(WithoutBrackets(word), line));
                     break;
                 case (">", { Length: > 0 }, ""):
                     parts.Add(new(word, line));
                     break;
                 case ("#", "if" or "unless" or "each", { Length: > 0 }):
-                    AddPlace(path, line, word == "each");
-                    open.Push(new(word, word == "each" ? path : null, mark.Value, line));
+                    var tested = PlaceAt(path, line) with { Each = word == "each", OpensBlock = true };
+                    places.Add(tested);
+                    open.Push(new(word, tested, mark.Value, NeedsValue: word != "unless"));
                     break;
                 case ("/", _, "") when open.TryPeek(out var block) && block.Block == word:
                     open.Pop();
@@ -94,10 +104,11 @@ public sealed partial record PaperTemplate(
         );
         return new PaperTemplate(places.ToImmutable(), parts.ToImmutable(), [.. faults.OrderBy(fault => fault.Line)]);
 
-        void AddPlace(string path, int line, bool isLoop = false) =>
-            places.Add(
-                new TemplatePlace(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], isLoop, line)
-            );
+        TemplatePlace PlaceAt(string path, int line) =>
+            new(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], Line: line)
+            {
+                Conditions = [.. open.Where(block => block.NeedsValue).Select(block => block.Tested)],
+            };
 
         // braces outside a mark mean that a brace is missing
         void CheckStrayBraces(int from, int to)
@@ -116,7 +127,13 @@ public sealed partial record PaperTemplate(
         }
     }
 
-    private readonly record struct OpenBlock(string Block, string? Rows, string Mark, int Line);
+    /// <param name="NeedsValue">the current part of the block is printed only if the tested place has a value</param>
+    private readonly record struct OpenBlock(string Block, TemplatePlace Tested, string Mark, bool NeedsValue)
+    {
+        public string? Rows => Tested.Each ? Tested.Path : null;
+        public int Line => Tested.Line;
+        public OpenBlock InElsePart => this with { NeedsValue = !NeedsValue };
+    }
 
     private static TemplateFault MisplacedEnd(string mark, Stack<OpenBlock> open, int line) =>
         open.TryPeek(out var other)

@@ -149,8 +149,9 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
         (await VoteOfAsync(poll)).Sitting.ShouldNotBeNull();
     }
 
+    // 294-QĐ/TW, 9.3.3
     [Fact]
-    public async Task A_vote_joins_a_sitting_without_the_member_whom_it_is_about()
+    public async Task A_vote_joins_a_sitting_and_counts_the_member_whom_it_is_about()
     {
         await BeginWithAsync(F);
         var notice = await Prepare.OpenAboutAsync("reappointment", new(Officer), SceneTree.Offices, F);
@@ -158,9 +159,9 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
 
         var page = await AtSittingAsync(vote);
 
-        page.ValueOf(FieldPath.Name("present")).ShouldBe("6");
+        page.ValueOf(FieldPath.Name("present")).ShouldBe("7");
         await Prepare.AdvanceToAsync(vote.Case, "submission");
-        await ShouldCountAsync(vote, "reached", @base: 8, present: 6, @for: 6);
+        await ShouldCountAsync(vote, "reached", @base: 9, present: 7, @for: 7);
         (await VoteOfAsync(vote)).Sitting.ShouldNotBeNull();
     }
 

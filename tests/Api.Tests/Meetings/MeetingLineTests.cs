@@ -45,8 +45,9 @@ public sealed class MeetingLineTests(AHost host)
             .Single(agendaLine =>
                 agendaLine.Text("item").StartsWith("Tự kiểm điểm, nhận xét của chi bộ: ", StringComparison.Ordinal)
             );
+        // the member shows the paper on the move: 06-HD/TW, 10.1a
         (line.Text("paper"), line.GetProperty("isAlone").GetBoolean()).ShouldBe(
-            ("Bản tự kiểm điểm của đảng viên khi chuyển sinh hoạt", false)
+            ("Quyết định hoặc văn bản cho chuyển công tác, đổi nơi cư trú", false)
         );
 
         var result = new JsonObject

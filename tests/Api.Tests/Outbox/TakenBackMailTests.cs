@@ -119,7 +119,8 @@ public abstract class TakenBackMailTests(AHost host)
             .Last(@event => @event.Text("kind") == "notice-sent")
             .GetProperty("subject")
             .Sentence()
-            .ShouldEndWith("hạn vẫn là 16/01/2026");
+            // the step's internal time fits into the 45 working days of 294-QĐ/TW, 4.3.1
+            .ShouldEndWith("hạn vẫn là 13/01/2026");
     }
 }
 

@@ -7,22 +7,20 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Own;
 
-/// <summary>On 5-1-2026 the text in force is 294-QĐ/TW, from 1-7-2025. Some values still rest on 232-QĐ/TW.</summary>
+/// <summary>On 5-1-2026 the text on discipline is 296-QĐ/TW. The values of 22-QĐ/TW, such as those of art. 16 and 26, are carried forward.</summary>
 [Collection<WithOwnBooks>]
 public sealed class RuleReviewTests(AHost host)
 {
     private const string Reviews = "/api/rules/reviews";
-    private const string InForce = "294-QĐ/TW, 26-5-2025";
+    private const string InForce = "296-QĐ/TW, 30-5-2025";
 
     [Fact]
     public async Task A_confirmed_value_keeps_its_content_and_cites_the_regulation_in_force_from_its_first_day()
     {
-        // the time to decide an admission no longer rests on a replaced text: 294-QĐ/TW, 4.3.1
         const string Rule = "discipline.hand-over";
-        const string Successor = "296-QĐ/TW, 30-5-2025";
         var administrator = await host.AdministratorAsync();
         var before = await RuleAsync(administrator, Rule);
-        before.GetProperty("item").Text("replacedBy").ShouldBe(Successor);
+        before.GetProperty("item").Text("replacedBy").ShouldBe(InForce);
         (await ListedAsync(administrator)).ShouldContain(Rule);
         var request = new
         {
@@ -47,7 +45,7 @@ public sealed class RuleReviewTests(AHost host)
         after.GetProperty("item").GetProperty("replacedBy").GetString().ShouldBeNull();
         var period = after.Items("stretches")[0];
         (period.Text("from"), period.Text("state")).ShouldBe(("2025-05-30", "confirmed"));
-        period.Text("basis").ShouldEndWith($"điểm 4.3, {Successor}");
+        period.Text("basis").ShouldEndWith($"điểm 4.3, {InForce}");
         var contentBefore = before.Items("stretches")[0].GetProperty("content");
         JsonElement.DeepEquals(period.GetProperty("content"), contentBefore).ShouldBeTrue();
     }
@@ -57,7 +55,7 @@ public sealed class RuleReviewTests(AHost host)
     {
         var session = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
         Text(await session.GetAsync("/rules")).ShouldContain("giá trị dựa trên văn bản đã bị thay thế");
-        Text(await session.GetAsync("/rules/temporary.min")).ShouldContain($"đã được thay bằng {InForce}");
+        Text(await session.GetAsync("/rules/appeal.resolve")).ShouldContain($"đã được thay bằng {InForce}");
         var page = await session.GetAsync("/rules/reviews");
 
         async Task<string> SendAsync(params (string, string)[] ticks)
@@ -67,10 +65,10 @@ public sealed class RuleReviewTests(AHost host)
         }
 
         (await SendAsync()).ShouldContain("Đề nghị chọn ít nhất một giá trị.");
-        (await SendAsync(("value", "rule-temporary.min"))).ShouldContain("Đã xác nhận 1 giá trị.");
+        (await SendAsync(("value", "rule-appeal.resolve"))).ShouldContain("Đã xác nhận 1 giá trị.");
         var listed = await ListedAsync(await host.AdministratorAsync());
-        listed.ShouldNotContain("temporary.min");
-        listed.ShouldContain("temporary.max");
+        listed.ShouldNotContain("appeal.resolve");
+        listed.ShouldContain("discipline.announce");
     }
 
     [Fact]
@@ -93,7 +91,7 @@ public sealed class RuleReviewTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         var secretary = await host.AsAsync(host.Secretary);
-        var known = new { kind = "rule", key = "temporary.max-study" };
+        var known = new { kind = "rule", key = "appeal.forward" };
 
         var withUnknown = await administrator.PostAsJsonAsync(
             Reviews,

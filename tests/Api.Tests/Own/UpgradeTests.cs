@@ -104,10 +104,13 @@ public sealed class UpgradeTests : IAsyncDisposable
             .Select(change => $"{change.Text("kind")}/{change.Text("key")}")
             .ShouldBe(["rule/vote.cell.admit", "post/clerk", "template/cell-resolution"], ignoreOrder: true);
         var vote = changed.Single(change => change.Text("key") == "vote.cell.admit");
+        // the value of 294-QĐ/TW, 9.3.4 has a period of its own
+        string WordsOfConfirmed(string side) =>
+            vote.Items(side).Single(period => period.Text("from") == "2025-07-01").Text("words");
         (
             vote.GetProperty("own").Text("words"),
-            vote.Items("before").Single().Text("words"),
-            vote.Items("now").Single().Text("words")
+            WordsOfConfirmed("before"),
+            WordsOfConfirmed("now")
         ).ShouldBe(
             (
                 "Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành",

@@ -176,10 +176,11 @@ public abstract class SearchTests(AHost host)
     public async Task Confirmations_for_badges_appear_only_in_the_list_of_all_campaigns(string user)
     {
         var officer = await AtAsync(user, "/campaigns");
-        officer.Text.ShouldNotContain("Chi bộ xác nhận");
+        // the cell proposes a badge: 06-HD/TW, 18.5
+        officer.Text.ShouldNotContain("Chi bộ đề nghị");
 
         await officer.FollowAsync("Tất cả");
-        officer.Text.ShouldContain("Chi bộ xác nhận HH 2025/0001");
+        officer.Text.ShouldContain("Chi bộ đề nghị HH 2025/0001");
     }
 
     private async Task<Visitor> SearchAsync(string user, string typed)

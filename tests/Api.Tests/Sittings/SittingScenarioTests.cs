@@ -110,8 +110,9 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         (await VoteOfAsync(contested)).Sitting.ShouldBe(new(sitting.Case, "HN 2027/0001", 7));
     }
 
+    // 294-QĐ/TW, 9.3.3
     [Theory, InlineData(5, "reached"), InlineData(4, "not-reached")]
-    public async Task An_item_about_the_chair_needs_a_stand_in_and_does_not_count_the_chair(
+    public async Task An_item_about_the_chair_needs_a_stand_in_and_still_counts_the_chair(
         int inFavour,
         string outcome
     )
@@ -119,7 +120,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         await BeginAsync();
         WorkItemKey[] votes = [.. await VotesAsync(1, about: A), .. await VotesAsync(1)];
         var sitting = await SittingAsync(votes);
-        var items = Items(Counted(votes[0], inFavour, 5 - inFavour), InBlock(votes[1]));
+        var items = Items(Counted(votes[0], inFavour, 6 - inFavour), InBlock(votes[1]));
         ReasonNotRecorded(await RunAndRollBackAsync(() => RecordAsync(sitting, Roll(6), items)))
             .ShouldStartWith("Chủ trì là người được xét");
 
@@ -127,13 +128,13 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
             votes,
             alone: async () =>
             {
-                await RecordAsync(votes[0], ByHands(5, inFavour, 5 - inFavour), new { chair = B });
+                await RecordAsync(votes[0], ByHands(6, inFavour, 6 - inFavour), new { chair = B });
                 await RecordAsync(votes[1], ByHands(6, 6));
             },
             together: () => RecordAsync(sitting, Roll(6), items, new { standIn = B })
         );
 
-        await ShouldCountAsync(votes[0], outcome, @base: 8, present: 5, inFavour);
+        await ShouldCountAsync(votes[0], outcome, @base: 9, present: 6, inFavour);
         await ShouldCountAsync(votes[1], "reached", @base: 9, present: 6, @for: 6);
     }
 

@@ -184,12 +184,14 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         await RecordAsync(await SittingAsync(vote), Roll(9), Items(InBlock(vote)), new { standIn = F });
         await ConfirmAsync(vote, second: F);
 
-        await ShouldCountAsync(vote, "reached", @base: 8, present: 8, @for: 8);
+        // the member concerned counts: 294-QĐ/TW, 9.3.3
+        await ShouldCountAsync(vote, "reached", @base: 9, present: 9, @for: 9);
         (await VoteOfAsync(vote)).Sitting.ShouldNotBeNull();
     }
 
+    // 294-QĐ/TW, 9.3.3
     [Fact]
-    public async Task A_member_is_excluded_from_the_vote_on_their_own_grade()
+    public async Task A_member_counts_in_the_vote_on_their_own_grade()
     {
         await BeginAsync();
         var votes = await VotesAsync(
@@ -199,7 +201,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         );
         var sitting = await SittingAsync(votes);
         var tellers = new { tellers = new[] { new { member = F } } };
-        var marked = new { good = 6, completed = 2 };
+        var marked = new { good = 6, completed = 3 };
 
         await ShouldEqualAsync(
             votes,
@@ -207,12 +209,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
                 RecordAsync(
                     votes[0],
                     tellers,
-                    new
-                    {
-                        present = 8,
-                        votes = marked,
-                        excluded = new[] { new { member = G, reason = "person-concerned" } },
-                    }
+                    new { present = 9, votes = marked }
                 ),
             together: () => RecordAsync(sitting, Roll(9), tellers, Items(new { item = votes[0], votes = marked }))
         );
@@ -220,7 +217,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         (await GetAsync(E, $"/api/cases/{sitting.Case}/agenda"))
             .Items()[0]
             .Text("result")
-            .ShouldBe("Hoàn thành tốt nhiệm vụ, 6/8 phiếu");
+            .ShouldBe("Hoàn thành tốt nhiệm vụ, 6/9 phiếu");
     }
 
     private static VoteProcedure WithQuota =>

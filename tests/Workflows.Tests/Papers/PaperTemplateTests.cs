@@ -8,6 +8,17 @@ public sealed class PaperTemplateTests
         PaperTemplate.Read(text).Faults.Concat(TemplateHtml.Faults(text)).Select(fault => fault.Sentence.Vi);
 
     [Fact]
+    public void A_place_knows_which_values_it_needs_to_be_printed()
+    {
+        var template = PaperTemplate.Read("{{#if a}}{{b}}{{else}}{{c}}{{/if}}{{#unless d}}{{e}}{{else}}{{f}}{{/unless}}");
+
+        template
+            .Places.Where(place => !place.OpensBlock)
+            .Select(place => $"{place.Path}:{string.Concat(place.Conditions.Select(tested => tested.Path))}")
+            .ShouldBe(["b:a", "c:", "e:", "f:d"]);
+    }
+
+    [Fact]
     public void The_shipped_templates_have_no_fault() =>
         Shipped().SelectMany(file => Faults(file.Value).Select(fault => $"{file.Key}: {fault}")).ShouldBeEmpty();
 

@@ -71,11 +71,12 @@ public sealed class CongressRulesTests
     public void Each_congress_count_has_the_expected_value(string id, int count) =>
         Book.At(id, Congress).Count.ShouldBe(count);
 
+    // 294-QĐ/TW, 9.3.1 and 9.3.2
     [Fact]
-    public void The_election_base_is_the_congress_base_without_excused_members()
+    public void The_election_base_is_the_congress_base_without_excused_members_and_absent_delegates()
     {
         Book.At("vote.base.election", Congress)
-            .Items.ShouldBe([.. Book.At("vote.base.congress", Congress).Items, "minus-excused"]);
+            .Items.ShouldBe([.. Book.At("vote.base.congress", Congress).Items, "minus-excused", "minus-absent-delegates"]);
         Book.At("vote.election", Congress).Threshold.Base.ShouldBe("vote.base.election");
         Book.At("quorum.congress", Congress).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
     }

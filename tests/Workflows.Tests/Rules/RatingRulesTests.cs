@@ -58,7 +58,8 @@ public sealed class RatingRulesTests
     {
         var vote = Book.At("vote.rating.cell", Year2026).Threshold;
         vote.Threshold.VotesNeeded(20).ShouldBe(11);
-        Book.At(vote.Base, Year2026)
-            .Items.ShouldBe([.. Book.At("vote.base.cell", Year2026).Items, "with-person-concerned"]);
+        // 294-QĐ/TW, 9.3.2
+        Book.At(vote.Base, Year2026).Items.ShouldBe(Book.At("vote.base.cell", Year2026).Items.ToArray());
+        Book.At(vote.Base, Year2026).Items.ShouldContain("with-person-concerned");
     }
 }

@@ -113,7 +113,7 @@ public sealed class ShippedRulesTests
         Book.At(id, After).Date.ShouldBe(date);
 
     [Theory]
-    [InlineData("vote.base.cell", 5)]
+    [InlineData("vote.base.cell", 7)] // 294-QĐ/TW, 9.3.2
     [InlineData("education.min", 7)]
     [InlineData("education.relief", 1)]
     [InlineData("ceremony.late", 1)]

@@ -108,7 +108,7 @@ public sealed class GradedVoteTests
             .Completes("vote", data: Sheet("""{"good":17}""", more: ""","standIn":207"""))
             .Answer.Outcome.ShouldBe("proposed");
         Value.At(@case.State.Visits["vote"].Data, "minutesTaker").Number.ShouldBe(207);
-        Found(@case, "base").Number.ShouldBe(19, "the only subject of a ballot is not in its base");
+        Found(@case, "base").Number.ShouldBe(20, "the subject counts too: 294-QĐ/TW, 9.3.2");
     }
 
     [Fact]

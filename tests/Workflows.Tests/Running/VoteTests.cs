@@ -123,8 +123,9 @@ public sealed class VoteTests
         @case.Refuses(@case.Completing("vote", data: Sheet(14, 6, secondPerson: 101)), "second-person");
     }
 
+    // 294-QĐ/TW, 9.3.2
     [Fact]
-    public void Suspended_members_and_the_subject_are_not_in_the_base()
+    public void A_suspended_member_is_not_in_the_base_and_the_subject_is()
     {
         var @case = Unopened(Procedure.Read(), subject: 220);
         @case.Roll =
@@ -134,11 +135,9 @@ public sealed class VoteTests
         @case.Open();
         @case.Completes("vote", data: Sheet(12, 6, present: 18));
         var vote = @case.State.Visits["vote"].Vote.ShouldNotBeNull();
-        (vote.Base, vote.Needed).ShouldBe((18, 12));
-        vote.Excluded.ShouldBe([
-            new ExcludedVoter(new PersonId(219), ExclusionReasons.Suspended),
-            new ExcludedVoter(new PersonId(220), ExclusionReasons.PersonConcerned),
-        ]);
+        (vote.Base, vote.Needed).ShouldBe((19, 13));
+        vote.Excluded.ShouldBe([new ExcludedVoter(new PersonId(219), ExclusionReasons.Suspended)]);
+        vote.Counted.ShouldContain(new PersonId(220));
     }
 
     [Fact]

@@ -52,7 +52,7 @@ public sealed class ScenarioTests
         Shipped
             .Scenarios()
             .Select(shipped => shipped.Scenario.Specification)
-            .Where(row => row <= 16)
+            .Where(row => row is >= 1 and <= 16)
             .Distinct()
             .Order()
             .ShouldBe(Enumerable.Range(1, 16));

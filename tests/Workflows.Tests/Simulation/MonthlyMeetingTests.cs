@@ -97,7 +97,8 @@ public sealed class MonthlyMeetingTests
     [InlineData("groups", OrganisationFlags.PartyGroups, "Chi bộ chưa có tổ đảng để họp theo tổ.")]
     public void Meeting_online_or_in_groups_needs_consent_by_the_meeting_date(string way, string flag, string refused)
     {
-        var province = Province("2027-01-04");
+        // only a cell of 50 may meet in groups: 03-HD/TW, II.1.2
+        var province = Province("2027-01-04", new(Officials: 50));
         var january = Of(province, SceneTree.Cell).Single(@case => @case.State.Occasion!.Period!.Id == "2027-01");
         var cell = province.Organisations.Get(SceneTree.Cell);
         // from the day after the meeting: too late for it

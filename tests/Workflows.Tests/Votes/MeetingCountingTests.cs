@@ -95,14 +95,16 @@ public sealed class MeetingCountingTests
         MeetingCounting.Represented(count, 0, 0, Half).ShouldBe(count, "nothing is below it");
     }
 
+    // 294-QĐ/TW, 9.3.2
     [Fact]
-    public void A_temporarily_transferred_member_counts_only_when_attending_a_congress()
+    public void A_temporarily_transferred_member_counts_only_when_attending()
     {
         RollMember away = VoteBaseTests.Official(1) with { TemporaryElsewhere = true };
         var came = new Attendance([away.Person], []);
         VoteBase.OfCell(Congress, [away], MeetingDate, came).Size.ShouldBe(1);
         VoteBase.OfCell(Congress, [away], MeetingDate, Attendance.Unknown).Size.ShouldBe(0);
-        VoteBase.OfCell(Cell, [away], MeetingDate, came).Size.ShouldBe(0);
+        VoteBase.OfCell(Cell, [away], MeetingDate, came).Size.ShouldBe(1);
+        VoteBase.OfCell(Cell, [away], MeetingDate, Attendance.Unknown).Size.ShouldBe(0);
     }
 
     [Fact]

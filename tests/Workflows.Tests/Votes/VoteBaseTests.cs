@@ -92,12 +92,16 @@ public sealed class VoteBaseTests
     public void A_full_member_without_a_voting_date_does_not_count() =>
         ReasonFor(Official(1) with { VotingFrom = null }).ShouldBe("not-yet-voting");
 
+    // 294-QĐ/TW, 9.3.2
     [Fact]
-    public void The_person_concerned_does_not_count() =>
-        VoteBase
-            .OfCell(CellRule, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2))
-            .Excluded.Single()
-            .Reason.ShouldBe("person-concerned");
+    public void The_person_concerned_counts_only_if_the_rule_says_so()
+    {
+        VoteBase BaseBy(WhoCounts rule) =>
+            VoteBase.OfCell(rule, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2));
+
+        BaseBy(CellRule).Size.ShouldBe(2);
+        BaseBy(WhoCounts.Everybody).Excluded.Single().Reason.ShouldBe("person-concerned");
+    }
 
     [Fact]
     public void A_former_member_does_not_count() =>
