@@ -35,7 +35,8 @@ it.each(shippedIds)('finds every phase that %s names, and its automatic layout',
 });
 
 it('keeps a phase whose first step is removed', () => {
-  expect(titles(remove(new Set(['announce']))(discipline)).at(-1)).toBe('V. Thi hành');
+  // the end for a convicted probationer (22-QĐ/TW, art. 17.3) is then left over in a phase of its own
+  expect(titles(remove(new Set(['announce']))(discipline))).toContain('V. Thi hành');
 });
 
 it('begins no second phase at a pasted step', () => {
