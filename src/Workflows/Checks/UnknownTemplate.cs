@@ -168,7 +168,12 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
             var en =
                 $"Template “{displayName.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}.";
             yield return place.OpensBlock
-                ? Warning(node, path, $"{vi} Văn bản được in như khi trường này để trống.", $"{en} The paper prints as if it were empty.")
+                ? Warning(
+                    node,
+                    path,
+                    $"{vi} Văn bản được in như khi trường này để trống.",
+                    $"{en} The paper prints as if it were empty."
+                )
                 : Error(node, path, $"{vi} {Remedy.Vi}", $"{en} {Remedy.En}");
         }
         foreach (

@@ -106,12 +106,8 @@ public sealed class UpgradeTests : IAsyncDisposable
         var vote = changed.Single(change => change.Text("key") == "vote.cell.admit");
         // the value of 294-QĐ/TW, 9.3.4 has a period of its own
         string WordsOfConfirmed(string side) =>
-            vote.Items(side).Single(period => period.Text("from") == "2025-07-01").Text("words");
-        (
-            vote.GetProperty("own").Text("words"),
-            WordsOfConfirmed("before"),
-            WordsOfConfirmed("now")
-        ).ShouldBe(
+            vote.Items(side).Single(period => $"{period.GetProperty("to")}" == "2026-04-07").Text("words");
+        (vote.GetProperty("own").Text("words"), WordsOfConfirmed("before"), WordsOfConfirmed("now")).ShouldBe(
             (
                 "Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành",
                 "Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành",

@@ -43,12 +43,16 @@ public sealed class RegulationClauseTests
     {
         var texts = Rows.Select(row => row.Regulation).ToHashSet();
         var confirmed = Files
-            .Shipped.Rules.All.Where(value => value.State == Confidence.Confirmed && texts.Contains(value.Basis!.Number))
+            .Shipped.Rules.All.Where(value =>
+                value.State == Confidence.Confirmed && texts.Contains(value.Basis!.Number)
+            )
             .ToArray();
 
         confirmed.ShouldNotBeEmpty();
         confirmed
-            .Where(value => !IsInForce(value.Basis!, value.From) || value.To is not { } to || !IsInForce(value.Basis!, to))
+            .Where(value =>
+                !IsInForce(value.Basis!, value.From) || value.To is not { } to || !IsInForce(value.Basis!, to)
+            )
             .Select(value => $"{value.Id} from {value.From:O}")
             .ShouldBeEmpty();
 
@@ -76,7 +80,9 @@ public sealed class RegulationClauseTests
         {
             var proved = text.Count(row => row.Scenario is not null);
             var questions = text.Count(row => row.Question is not null);
-            page.Append($"| {text.Key} | {text.Count()} | {proved} | {text.Count() - proved - questions} | {questions} |\n");
+            page.Append(
+                $"| {text.Key} | {text.Count()} | {proved} | {text.Count() - proved - questions} | {questions} |\n"
+            );
         }
         foreach (var text in texts)
         {

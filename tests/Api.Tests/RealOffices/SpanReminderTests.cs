@@ -68,7 +68,8 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         var page = new Screen(browser, _ => { });
 
         var ofApi = await browser.GetAsync($"/api{work.Address}").JsonAsync();
-        ofApi.GetProperty("deadline").GetProperty("daysLeft").GetInt32().ShouldBe(9);
+        // the step's own time fits into the 45 working days of 294-QĐ/TW, 4.3.1
+        ofApi.GetProperty("deadline").GetProperty("daysLeft").GetInt32().ShouldBe(6);
         ofApi.GetProperty("bindingDeadline").Text("due").ShouldBe($"{lastDay:O}");
         (await TextAtAsync("/work")).ShouldContain("Hôm nay (pháp định)");
         (await TextAtAsync("/cases?procedure=admission")).ShouldContain("Hôm nay (pháp định)");
@@ -78,7 +79,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
 
         var mail = (await MorningAsync(lastDay)).Single(mail => mail.Name == holder.Name);
         mail.Text.ShouldContain($"Hạn pháp định “Quyết định kết nạp”: {lastDay:dd/MM/yyyy}");
-        mail.Text.ShouldNotContain("Còn 9 ngày");
+        mail.Text.ShouldNotContain("Còn 6 ngày");
         (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain($"Có trong thư ngày {lastDay:dd/MM/yyyy}");
         (await TextAtAsync("/notices")).ShouldContain("Hôm nay đến hạn: Quyết định kết nạp");
 

@@ -112,10 +112,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
 
     // 294-QĐ/TW, 9.3.3
     [Theory, InlineData(5, "reached"), InlineData(4, "not-reached")]
-    public async Task An_item_about_the_chair_needs_a_stand_in_and_still_counts_the_chair(
-        int inFavour,
-        string outcome
-    )
+    public async Task An_item_about_the_chair_needs_a_stand_in_and_still_counts_the_chair(int inFavour, string outcome)
     {
         await BeginAsync();
         WorkItemKey[] votes = [.. await VotesAsync(1, about: A), .. await VotesAsync(1)];

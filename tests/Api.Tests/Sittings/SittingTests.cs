@@ -205,12 +205,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
 
         await ShouldEqualAsync(
             votes,
-            alone: () =>
-                RecordAsync(
-                    votes[0],
-                    tellers,
-                    new { present = 9, votes = marked }
-                ),
+            alone: () => RecordAsync(votes[0], tellers, new { present = 9, votes = marked }),
             together: () => RecordAsync(sitting, Roll(9), tellers, Items(new { item = votes[0], votes = marked }))
         );
 

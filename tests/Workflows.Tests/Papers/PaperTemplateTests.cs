@@ -10,7 +10,9 @@ public sealed class PaperTemplateTests
     [Fact]
     public void A_place_knows_which_values_it_needs_to_be_printed()
     {
-        var template = PaperTemplate.Read("{{#if a}}{{b}}{{else}}{{c}}{{/if}}{{#unless d}}{{e}}{{else}}{{f}}{{/unless}}");
+        var template = PaperTemplate.Read(
+            "{{#if a}}{{b}}{{else}}{{c}}{{/if}}{{#unless d}}{{e}}{{else}}{{f}}{{/unless}}"
+        );
 
         template
             .Places.Where(place => !place.OpensBlock)

@@ -76,7 +76,11 @@ public sealed class CongressRulesTests
     public void The_election_base_is_the_congress_base_without_excused_members_and_absent_delegates()
     {
         Book.At("vote.base.election", Congress)
-            .Items.ShouldBe([.. Book.At("vote.base.congress", Congress).Items, "minus-excused", "minus-absent-delegates"]);
+            .Items.ShouldBe([
+                .. Book.At("vote.base.congress", Congress).Items,
+                "minus-excused",
+                "minus-absent-delegates",
+            ]);
         Book.At("vote.election", Congress).Threshold.Base.ShouldBe("vote.base.election");
         Book.At("quorum.congress", Congress).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
     }

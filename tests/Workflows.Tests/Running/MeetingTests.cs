@@ -85,12 +85,10 @@ public sealed class MeetingTests
     [InlineData(false, 0)]
     public void Members_on_temporary_transfer_are_invited_only_to_a_meeting_that_must_vote(bool mustVote, int invited)
     {
-        var @case = Opened(
-            mustVote: mustVote,
-            with: @case =>
-                @case.Roll = [
-                    .. @case.Roll.Take(20).Select(member => member with { HasMail = true, TemporaryElsewhere = true }),
-                ]
+        var @case = Opened(mustVote: mustVote, with: @case =>
+            @case.Roll = [
+                .. @case.Roll.Take(20).Select(member => member with { HasMail = true, TemporaryElsewhere = true }),
+            ]
         );
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
         Calls(@case).ShouldHaveSingleItem().To.Length.ShouldBe(invited);

@@ -31,7 +31,10 @@ public sealed partial class ProcedureTableTests
                     .Select(procedure => $"{procedure.Name.Vi} ({procedure.Name.En})"),
                 ignoreOrder: true
             );
-        lines.Select(line => line.Where).Where(where => !Path.Exists(Path.Combine(Folder, where.Split('#')[0]))).ShouldBeEmpty();
+        lines
+            .Select(line => line.Where)
+            .Where(where => !Path.Exists(Path.Combine(Folder, where.Split('#')[0])))
+            .ShouldBeEmpty();
     }
 
     [GeneratedRegex(

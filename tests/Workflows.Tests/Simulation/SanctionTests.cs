@@ -102,9 +102,8 @@ public sealed class SanctionTests
     [Fact]
     public void A_removal_that_takes_effect_at_its_announcement_bars_posts_from_that_day() =>
         Sanctions
-            .NoPostUntil(
-                [Sanction("removal", new(2025, 3, 12), new(2026, 3, 12), signedOn: new(2025, 3, 2))],
-                (_, _) => 12
+            .NoPostUntil([Sanction("removal", new(2025, 3, 12), new(2026, 3, 12), signedOn: new(2025, 3, 2))], (_, _) =>
+                12
             )
             .ShouldBe(new DateOnly(2026, 3, 12));
 

@@ -86,7 +86,8 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
-    private int Needed(StepContext look) => look.Rule(Quorum).Threshold.Threshold.VotesNeeded(look.Base(Cell, Attendance.Unknown).Size);
+    private int Needed(StepContext look) =>
+        look.Rule(Quorum).Threshold.Threshold.VotesNeeded(look.Base(Cell, Attendance.Unknown).Size);
 }
 
 internal static class ReadingKind

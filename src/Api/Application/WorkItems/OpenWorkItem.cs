@@ -187,7 +187,8 @@ internal sealed class OpenWorkItem(
         {
             OnlyWith = defined is null ? null : step.OnlyWith(defined),
             RequiredWithIt = defined?.RequiredWhen is not null,
-            IsExpected = offer.Expected.Contains(field.Id) || defined is { Key: true } or { Id: VoteSheetFields.AlsoPresent },
+            IsExpected =
+                offer.Expected.Contains(field.Id) || defined is { Key: true } or { Id: VoteSheetFields.AlsoPresent },
             LikelyDays = [.. offer.LikelyDays.GetValueOrDefault(field.Id, []).Select(DayOption)],
         };
     }

@@ -28,7 +28,14 @@ internal static class VoteViews
                 : null;
         return new VoteView(
             Base: size,
-            Counted: [.. names.Select(voter => new CountedView(voter.Member.Value, voter.Name, voter.Reason?.In(context.Language)))],
+            Counted:
+            [
+                .. names.Select(voter => new CountedView(
+                    voter.Member.Value,
+                    voter.Name,
+                    voter.Reason?.In(context.Language)
+                )),
+            ],
             Excluded:
             [
                 .. vote.Base.Excluded.Select(voter => new ExcludedView(

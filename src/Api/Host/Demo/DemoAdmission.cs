@@ -109,7 +109,7 @@ internal sealed record DemoAdmission(
         new(32, SisterCell, 17, "cell-vote", 4),
         new(33, SisterCell, 26, "verification-results", 20),
         new(34, SisterCell, 9, "cv", 6),
-        new(35, DemoProvince.AbsentSecretaryCell, 42, "dossier-appraisal", 5),
+        new(35, DemoProvince.AbsentSecretaryCell, 42, "dossier-appraisal", 5) { IsFast = true },
         new(36, DemoProvince.AbsentSecretaryCell, 13, "verification-letters", 3),
         new(37, DemoProvince.OneAccountCell, 27, "grassroots-check", 1),
         new(38, DemoProvince.OneAccountCell, 13, "plan-verification", 9),

@@ -54,14 +54,12 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
                 )
             ),
             new(ReadCards.With(period.First, period.Last), row =>
-                CountRecord(row, data =>
-                    Value.At(data, "reason").Print() switch
+                CountRecord(row, data => Value.At(data, "reason").Print() switch
                     {
                         // an incoming member's card was issued elsewhere
                         "brought" => null,
                         var reason => ServiceForm.CardsOf(again: reason is not ("" or "new")),
-                    }
-                )
+                    })
             )
         );
         return [.. counts.Select(pair => new NotedFigure(pair.Key.Item1, pair.Key.Item2, pair.Value))];

@@ -24,7 +24,10 @@ internal static class RuleWords
                 new("đảng viên có quyền biểu quyết vào ngày họp", "members eligible to vote on the meeting date")
             ),
             new("minus-suspended", new("không tính người đang bị đình chỉ sinh hoạt", "excluding suspended members")),
-            new("minus-prosecuted", new("không tính người bị khởi tố", "excluding members under criminal investigation")),
+            new(
+                "minus-prosecuted",
+                new("không tính người bị khởi tố", "excluding members under criminal investigation")
+            ),
             new(
                 "minus-absent-delegates",
                 new("không tính đại biểu vắng mặt suốt đại hội", "excluding delegates absent from the whole congress")

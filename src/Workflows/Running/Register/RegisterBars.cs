@@ -19,8 +19,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
             // this also withholds the letter with which the member could leave for good
             MovedToCell
             or MovedOut
-            or Marked { Mark: "transfer-pending" }
-                when person is { } moved && IsUnderReview(moved) => moved,
+            or Marked { Mark: "transfer-pending" } when person is { } moved && IsUnderReview(moved) => moved,
             PostGiven given
                 when person is { } named && (IsUnderReview(named) || IsBarredFromPosts(named, given.From)) => named,
             SeatsSet { Rows.IsDefault: false } seats => seats

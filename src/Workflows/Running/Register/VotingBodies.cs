@@ -38,7 +38,12 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         var concerned = everybody ? null : Concerned;
         return kind == VotingBody.CellMeeting
             ? VoteBase.OfCell(named ?? WhoCounts.Everybody, Facts.Roll(organisation, on), on, attendance, concerned)
-            : VoteBase.OfCommittee(named ?? CommitteeRule(on), WithMarks(MembersOf(body, on), on), attendance, concerned);
+            : VoteBase.OfCommittee(
+                named ?? CommitteeRule(on),
+                WithMarks(MembersOf(body, on), on),
+                attendance,
+                concerned
+            );
     }
 
     /// <summary>Rule files that were written before this rule existed count every member.</summary>
@@ -51,14 +56,12 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
     private IEnumerable<RollMember> WithMarks(ImmutableArray<RollMember> seats, DateOnly on)
     {
         var records = Facts.Members([.. seats.Select(seat => seat.Person)], on);
-        return seats.Zip(
-            records,
-            (seat, record) =>
-                seat with
-                {
-                    Suspended = record is { Suspended: true } or { CommitteeSuspended: true },
-                    TemporaryElsewhere = record is { TemporaryElsewhere: true },
-                }
+        return seats.Zip(records, (seat, record) =>
+            seat with
+            {
+                Suspended = record is { Suspended: true } or { CommitteeSuspended: true },
+                TemporaryElsewhere = record is { TemporaryElsewhere: true },
+            }
         );
     }
 

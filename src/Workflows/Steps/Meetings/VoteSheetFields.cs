@@ -36,7 +36,16 @@ public static partial class VoteSheetFields
     public static readonly Text ShowOfHands = new("Giơ tay", "Show of hands");
 
     /// <summary>What one meeting has in common for all the cases it decides. Counts and what is said of a person stay in their case.</summary>
-    public static readonly ImmutableArray<string> OfMeeting = [Place, Chair, MinutesTaker, Form, AlsoPresent, Present, SecondPerson];
+    public static readonly ImmutableArray<string> OfMeeting =
+    [
+        Place,
+        Chair,
+        MinutesTaker,
+        Form,
+        AlsoPresent,
+        Present,
+        SecondPerson,
+    ];
 
     /// <summary>The values that a roll adds to a meeting: how many came, and how many were expected.</summary>
     public const string Attended = "attended",

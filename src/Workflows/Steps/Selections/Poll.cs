@@ -68,7 +68,10 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     internal override JsonObject Prefill(StepContext context)
     {
         var form = new JsonObject { [PollFields.Counts] = RowsOf(context, _ => null) };
-        if (Body is not null && StepContext.Try(() => context.Base(Body, Attendance.Unknown), out _) is { Size: > 0 } summoned)
+        if (
+            Body is not null
+            && StepContext.Try(() => context.Base(Body, Attendance.Unknown), out _) is { Size: > 0 } summoned
+        )
             form[PollFields.Summoned] = summoned.Size;
         return form;
     }
