@@ -233,7 +233,7 @@ public sealed class PostgresOwnRuleHostTests(PostgresServer server) : OwnRuleHos
         var rule = (
             await other.Get<OverrideQueries>().FindAsync(editor, "rule", "vote.cell.admit", Language.Vietnamese)
         )!;
-        // it ends where the shipped value of 294-QĐ/TW, 9.3.4 is carried forward
+        // it ends where the shipped value of 06-HD/TW, 3.6b is carried forward
         var overridden = rule.Stretches.Single(stretch => stretch.Entry is not null);
         overridden.Entry!.By.ShouldBe(editor.Name);
         overridden.Basis.ShouldBe("Quy định, Ban Chấp hành Trung ương: điểm 5, 300-QĐ/TW, 2-1-2026");

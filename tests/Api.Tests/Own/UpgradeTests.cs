@@ -104,9 +104,9 @@ public sealed class UpgradeTests : IAsyncDisposable
             .Select(change => $"{change.Text("kind")}/{change.Text("key")}")
             .ShouldBe(["rule/vote.cell.admit", "post/clerk", "template/cell-resolution"], ignoreOrder: true);
         var vote = changed.Single(change => change.Text("key") == "vote.cell.admit");
-        // the value of 294-QĐ/TW, 9.3.4 has a period of its own
+        // the value of 06-HD/TW, 3.6b has a period of its own
         string WordsOfConfirmed(string side) =>
-            vote.Items(side).Single(period => $"{period.GetProperty("to")}" == "2026-04-07").Text("words");
+            vote.Items(side).Single(period => $"{period.GetProperty("to")}" == "2026-05-18").Text("words");
         (vote.GetProperty("own").Text("words"), WordsOfConfirmed("before"), WordsOfConfirmed("now")).ShouldBe(
             (
                 "Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành",
