@@ -113,8 +113,17 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>
     internal string? NextNumber(string? step) =>
         step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Issues: { } paper } human
-            ? paper.NextNumber(new StepContext(this, human), Today)
+            ? paper.NextNumber(new StepContext(this, human), OfferedDateOf(human, paper))
             : null;
+
+    /// <summary>The date that the form suggests for its paper, else today. In January it may be a date of last year's register.</summary>
+    private DateOnly OfferedDateOf(HumanStep step, IssuedDocument paper)
+    {
+        var prefill = paper.DateField is { } field ? step.Field(field)?.Prefill : null;
+        // without a step, the date cannot depend on the number in turn
+        var values = new CaseValues(this, step: null, data: null, State.EventDate, []);
+        return prefill?.Of(values).Day ?? Today;
+    }
 
     /// <summary>The day the step happened on paper: its event date field, else today.</summary>
     internal DateOnly EventDateOf(HumanStep step, JsonElement data) =>

@@ -36,11 +36,12 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
         var designer = await DesignerDriver.CreateAsync(browser, app.Url);
         await designer.OpenAsync(Discipline);
         var before = await PositionAsync(designer, "announce");
-        var above = await PositionAsync(designer, "verify");
+        var checksum = await ChecksumOfPositionsAsync(designer);
         await InsertAsync(designer);
         await designer.PressKeysAsync("Control+1");
-        // the edit alone leaves the steps above it in place, but the layout uses smaller boxes than the shipped file
-        await Eventually.TrueAsync(async () => await PositionAsync(designer, "verify") != above);
+        // only the layout writes the checksum; the edit alone does not
+        await Eventually.TrueAsync(async () => await ChecksumOfPositionsAsync(designer) != checksum);
+        (await PositionAsync(designer, "announce")).ShouldNotBe(before);
         await designer.PressKeysAsync("Control+z");
         await Assertions.Expect(designer.Card("Thực hiện")).ToHaveCountAsync(0);
         await designer.WaitUntilSavedAsync();
@@ -93,6 +94,12 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
         await designer.UnfoldAllAsync();
         await designer.Step("cell-in-time").GetByTitle("Chèn bước sau “Đúng”").ClickAsync();
         await designer.PickAsync("Thực hiện");
+    }
+
+    private static async Task<int> ChecksumOfPositionsAsync(DesignerDriver designer)
+    {
+        var draft = await designer.DraftAsync(Discipline);
+        return draft.GetProperty("root").GetProperty("metadata").GetProperty("arranged").GetInt32();
     }
 
     private static async Task<(int X, int Y)> PositionAsync(DesignerDriver designer, string id)

@@ -146,6 +146,8 @@ public sealed class RatingSheetJourney(Browser browser)
         {
             await sheetPage.Context.SetOfflineAsync(true);
             await Input(4, "points").FillAsync("91");
+            // the message may be there already, from an earlier draft; an edit is stored before the next attempt to send
+            await sheetPage.WaitForRequestAsync("**/draft*");
             await Assertions.Expect(sheetPage.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
             await sheetPage.Context.SetOfflineAsync(false);
             await sheetPage.ReloadAsync();

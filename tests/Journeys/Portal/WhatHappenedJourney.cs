@@ -90,6 +90,8 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         await PickAsync(user, "cells[0].organisation", "Chi bộ thôn 6");
         await PickAsync(user, "members[0].toCell", "Chi bộ thôn 7", forAllRows: true);
         await PickAsync(user, "successor", "Chi bộ thôn 7");
+        // 294-QĐ/TW, 10.5.1: the plan gives one of two reasons
+        await user.AnswerAsync("^Không còn phù hợp");
         await user.AnswerAsync("^Có$");
         await user.FillAsync("Hồ sơ, sổ sách giao về", "Văn phòng Đảng ủy xã");
         await user.PressAsync(user.Page.Locator(".lacking label"));
