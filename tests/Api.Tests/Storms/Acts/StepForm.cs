@@ -23,6 +23,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
         "issued-nationally",
         "case-suspended",
         "asked-in-writing",
+        "empty-scope",
         Refusal.SpeakFirst.Code,
     ];
 
