@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json;
 using Microsoft.Playwright;
 
 namespace Procedures.Journeys;
@@ -38,6 +39,21 @@ internal static class PageWaits
         await page.EvaluateAsync("() => new Promise(requestAnimationFrame)");
         await UntilAsync(page, "() => !document.querySelector('[data-preview][aria-busy]')");
     }
+
+    /// <summary>Waits until the device's outbox holds a value that was typed into a form. It is stored in the background.</summary>
+    public static Task WaitUntilStoredAsync(this IPage page, string typed) =>
+        UntilAsync(
+            page,
+            $$"""
+            async () => {
+              const resultOf = request => new Promise(resolve => (request.onsuccess = () => resolve(request.result)));
+              const database = await resultOf(indexedDB.open('procedures'));
+              const items = await resultOf(database.transaction('outbox').objectStore('outbox').getAll());
+              database.close();
+              return items.some(item => item.entries?.some(([, value]) => value === {{JsonSerializer.Serialize(typed)}}));
+            }
+            """
+        );
 
     /// <summary>Runs an action that navigates or reloads, and waits until the new page has loaded.</summary>
     public static async Task RunAndWaitForLoadAsync(this IPage page, Func<Task> action)

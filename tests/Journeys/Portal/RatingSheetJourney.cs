@@ -146,8 +146,8 @@ public sealed class RatingSheetJourney(Browser browser)
         {
             await sheetPage.Context.SetOfflineAsync(true);
             await Input(4, "points").FillAsync("91");
-            // the message may be there already, from an earlier draft; an edit is stored before the next attempt to send
-            await sheetPage.WaitForRequestAsync("**/draft*");
+            // the message does not prove that this edit is stored: it may be there already, from the earlier draft
+            await sheetPage.WaitUntilStoredAsync("91");
             await Assertions.Expect(sheetPage.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
             await sheetPage.Context.SetOfflineAsync(false);
             await sheetPage.ReloadAsync();
