@@ -82,7 +82,10 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
 
     private ScenarioGiven AsOpened(ScenarioGiven given, CaseState @case)
     {
-        var opened = given with { Clock = @case.OpenedAt.Day };
+        // a case may open by itself ahead of its period, but the start page offers the running one
+        var openedOn = @case.OpenedAt.Day;
+        var firstDay = @case.Occasion?.Period?.Start ?? openedOn;
+        var opened = given with { Clock = firstDay > openedOn ? firstDay : openedOn };
         // a scenario may be set in a cell, where the start page offers only committees
         var isForCommittees =
             Definition.Start.For.Contains(OrganisationTypes.GrassrootsCommittee)
