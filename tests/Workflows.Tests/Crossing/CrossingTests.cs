@@ -28,6 +28,22 @@ public sealed class CrossingTests(ITestOutputHelper output)
     public void Every_combination_ends_or_is_rightly_refused_at_the_start(string procedure) =>
         Cross(procedure, int.MaxValue);
 
+    /// <summary>On that day the grassroots committees merge into the commune, so the rows of the competence table change under the case.</summary>
+    [Theory]
+    [InlineData(CompetenceTargets.LowerCommittee, "removal")]
+    [InlineData(CompetenceTargets.Committee, "expulsion")]
+    public void A_sanction_that_is_under_way_at_the_reform_is_issued_by_the_body_that_voted(string target, string grade)
+    {
+        var procedure = Shipped.Definition("member-discipline");
+        var unit = UnitKind.All.Single(kind => $"{kind}" == "small, without standing committees");
+        var course = new Course(target, grade, ("duty", JsonValue.Create("assigned-above")));
+        var combination = new Combination(procedure, unit, procedure.Start.Who[0], course, new(2026, 7, 26));
+
+        var results = ResultsOf(combination, Straddling.AtEveryStep, new Random(1));
+
+        results.Where(result => result.Fault is not null).ShouldBeEmpty();
+    }
+
     /// <summary>This covers the matters of all other procedures too.</summary>
     [Fact]
     public void Every_matter_of_a_cell_is_decided_by_a_body_that_can_exist()

@@ -56,7 +56,7 @@ public sealed record Competence(
     /// <summary>
     /// Returns the competence after a ballot. A proposed grade is decided by the first body above the voting body that may decide it. If no
     /// grade was named, the first body that may decide all grades, or the grade "none", is taken. A body that has decided remains the
-    /// decider if it may decide that grade. The last body has nobody above it, so it keeps the case.
+    /// decider. The last body has nobody above it, so it keeps the case.
     /// </summary>
     /// <param name="last">null: nobody has voted yet</param>
     public Competence After(LastBallot? last)
@@ -69,7 +69,10 @@ public sealed record Competence(
                 body.Organisation == last.Organisation && (last.Body is null || body.Body == last.Body)
             );
         // The table may have changed since the ballot. No other body can issue and announce what this one has decided.
-        if (voterIndex < 0 && last is { IsDecided: true, Grade: not null, Body: { } decidingBody })
+        if (
+            last is { IsDecided: true, Grade: { } decidedGrade, Body: { } decidingBody }
+            && (voterIndex < 0 || !CanDecide(Named[voterIndex], decidedGrade))
+        )
             return this with
             {
                 Proposer = null,

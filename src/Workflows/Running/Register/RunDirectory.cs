@@ -195,9 +195,11 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> CommitteeMembers() =>
         SeatOptions(ActingBodies().Where(seat => seat.Body != Bodies.CellMeeting).SelectMany(seat => MembersOf(seat)));
 
+    /// <summary>The bodies that have the open work. On the day of the form, the competence table may name others than before.</summary>
     private IEnumerable<Seat> ActingBodies() =>
         run
-            .State.WorkItems.Values.Select(item => run.Routing.SeatOf(run.Definition.Step(item.Step)))
+            .State.WorkItems.Values.Select(item => run.Definition.Step(item.Step))
+            .SelectMany(step => new[] { run.Routing.SeatOf(step), step.Seat(new StepContext(run, step) { On = Day }) })
             .OfType<Seat>()
             .Distinct();
 
