@@ -19,14 +19,24 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
     /// <summary>Searches the viewer's own organisations and those below.</summary>
     public Task<Choices> InReachAsync(Viewer viewer, bool cellsOnly, string? words, Language language)
     {
-        string[] types = cellsOnly ? [OrganisationTypes.Cell, OrganisationTypes.GrassrootsCell] : [];
         var context = views.Context(viewer, language);
         return OrganisationsAsync(
             viewer,
-            OfTypes(OrganisationSearch.InReach(context), types, context),
+            OfTypes(OrganisationSearch.InReach(context), TypesOf(cellsOnly), context),
             words,
             language
         );
+    }
+
+    /// <summary>The types of organisations to search; empty: all.</summary>
+    public static IReadOnlyList<string> TypesOf(bool cellsOnly) =>
+        cellsOnly ? [OrganisationTypes.Cell, OrganisationTypes.GrassrootsCell] : [];
+
+    /// <summary>Names any organisation of the province, as a search does. Null: there is none with this id.</summary>
+    public string? NameOf(Viewer viewer, OrganisationId id, Language language)
+    {
+        var directory = views.Context(viewer, language).Organisations;
+        return directory.Find(id) is null ? null : directory.LabelOf(id).In(language);
     }
 
     /// <summary>Searches the whole province, with the neighbours of <paramref name="centre"/> first.</summary>
