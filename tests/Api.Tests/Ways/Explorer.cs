@@ -78,7 +78,11 @@ internal sealed class Explorer : IDisposable
         {
             await office.WaitUntilAsync(entry.At.Day);
             if (entry.Events.OfType<InterruptRaised>().FirstOrDefault() is { } raised)
-                await walker.ActOnCaseAsync((await office.ReadAsync(id)).State, ActOf(raised.Interrupt), raised.Data);
+            {
+                var destination = entry.Events.OfType<CaseMoved>().FirstOrDefault()?.To;
+                var @case = (await office.ReadAsync(id)).State;
+                await walker.ActOnCaseAsync(@case, ActOf(raised.Interrupt), raised.Data, destination);
+            }
             if (entry.Events.OfType<WorkItemCompleted>().FirstOrDefault() is not { } done)
                 continue;
             await walker.ProcessAsync(id, @case =>

@@ -76,7 +76,8 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
                 reference.Definitions.PublishedOrSwitchedOff,
                 checksReplay: false
             )
-            from @case in run.Province.Cases.Where(@case => @case.State.Procedure == id).Take(1)
+            let cases = run.Province.Cases.Where(@case => @case.State.Procedure == id)
+            from @case in cases.OrderByDescending(@case => @case.State.Visits.Count).Take(1)
             select (variant with { Given = AsOpened(variant.Given, @case.State) }, @case),
         ];
 

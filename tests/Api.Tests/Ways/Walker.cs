@@ -300,7 +300,12 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
     }
 
     /// <summary>Follows a link under "other acts" of the case page, as the first person who has it.</summary>
-    public async Task<bool> ActOnCaseAsync(CaseState @case, string act, JsonElement? data = null)
+    public async Task<bool> ActOnCaseAsync(
+        CaseState @case,
+        string act,
+        JsonElement? data = null,
+        OrganisationId? destination = null
+    )
     {
         log.Step = $"{@case.Procedure}/{act}";
         var definition = (await office.ReadAsync(@case.Id)).Definition;
@@ -319,6 +324,11 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
             if (glance.Find($"a[href='/cases/{@case.Id}/{act}']") is not { } link)
                 continue;
             var page = await OpenAsync(person, link.GetAttribute("href")!);
+            if (destination is { } organisation && page.Type("q", office.Reference.Directory.NameOf(organisation)))
+            {
+                await page.PressAsync(page.Find("button[name=find]")!);
+                page.Type("organisation", $"{organisation}");
+            }
             page.Type("reason", Reason);
             await FormVariant.TypeAsync(page, "", data ?? CaseJson.Empty);
             await page.PressAsync(page.Find("form button.main")!);
