@@ -178,6 +178,14 @@ function OutcomeSettings({
           edits={at(edits, 'unfinished')}
         />
         <CheckField
+          label={t('Việc không diễn ra', 'The event did not take place')}
+          help={t(
+            'Hồ sơ chỉ giữ các mục hỏi riêng cho kết quả này, như ngày hẹn mới.',
+            'The case keeps only the fields for this outcome, such as a new date.',
+          )}
+          edits={at(edits, 'didNotHappen')}
+        />
+        <CheckField
           label={t('Hỏi lại một lần trước khi thực hiện', 'Ask for confirmation')}
           edits={at(edits, 'final')}
         />

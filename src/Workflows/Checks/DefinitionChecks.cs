@@ -56,6 +56,7 @@ public static class DefinitionChecks
         new EmptyOnSomePath(),
         new ComparedWithWords(),
         new DecidesBlind(),
+        new PrefilledAnswer(),
         new EmptyMail(),
         new SecretInMail(),
         new IncompleteSending(),

@@ -130,6 +130,7 @@ internal static class StepReader
             ReturnsToItself = builtIn.ReturnsToItself,
             Optional = builtIn.Optional,
             Unfinished = builtIn.Unfinished || custom.Unfinished,
+            DidNotHappen = builtIn.DidNotHappen || custom.DidNotHappen,
             CommentRequired = builtIn.CommentRequired || custom.CommentRequired,
             Final = builtIn.Final || custom.Final,
         };
@@ -149,7 +150,8 @@ internal static class StepReader
             Lapse = source["lapse"].Texts,
             Supplement = source["supplement"].Flag,
             Final = source["final"].Flag,
-            Unfinished = source["unfinished"].Flag,
+            Unfinished = source["unfinished"].Flag || source["didNotHappen"].Flag,
+            DidNotHappen = source["didNotHappen"].Flag,
             Document = source["document"].Text,
             MovesTo = source["movesTo"].Text,
             SuspendsUntil = source["suspendsUntil"].Term,

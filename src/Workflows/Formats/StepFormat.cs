@@ -88,6 +88,7 @@ internal static class StepFormat
                 new("supplement", AFlag, "Something is requested, and the case comes straight back."),
                 new("lapse", Texts, "The papers and dossier items that become invalid."),
                 new("unfinished", AFlag, "Required fields may stay empty."),
+                new("didNotHappen", AFlag, "Only the fields that are asked because of this outcome are kept."),
                 new("document", AText, "The code of the letter that goes out with it."),
                 new("movesTo", AText, "The field with the organisation to which the case moves."),
                 new("suspendsUntil", ATerm, "The case is suspended until this date."),

@@ -20,12 +20,15 @@ internal sealed class CaseValues(
 {
     private CaseState State => run.State;
 
-    /// <summary>Set when a timer's formula is computed again: "today" and the opening of its step mean this day.</summary>
+    /// <summary>
+    /// Set when a timer's formula is computed again, or a step is entered late: "today" and the opening of that step mean this day.
+    /// </summary>
     internal (string Step, DateOnly On)? Begun { get; init; }
 
     private DateOnly Today => Begun?.On ?? run.Today;
 
-    public IValues InRow(ObjectValue row) => new CaseValues(run, step, data, on, rows.Push(row), outcome, member);
+    public IValues InRow(ObjectValue row) =>
+        new CaseValues(run, step, data, on, rows.Push(row), outcome, member) { Begun = Begun };
 
     public IEnumerable<IValues> MembersOf(Value? organisations) =>
         run

@@ -76,6 +76,12 @@ public sealed record CompleteWorkItem(
     /// <summary>It comes as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
 
+    /// <summary>
+    /// It comes from a page. A page requires two answers that other callers may leave out: the day of a step that is entered late, and
+    /// whether a second person without an account has signed.
+    /// </summary>
+    public bool IsFromPage { get; init; }
+
     /// <summary>The number that another system has given to the step's one paper. Only the host sets it.</summary>
     public GivenNumber? Given { get; init; }
 

@@ -23,6 +23,7 @@ internal sealed partial class Run
     internal Completion Completion => field ??= new(this);
     internal AutomaticCompletion AutomaticCompletion => field ??= new(this);
     internal Confirmations Confirmations => field ??= new(this);
+    internal LateEntry LateEntry => field ??= new(this);
     internal BirthDates BirthDates => field ??= new(this);
     internal Offers Offers => field ??= new(this);
     internal FormObstacles Obstacles => field ??= new(this);

@@ -110,6 +110,13 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     internal IValues Values(HumanStep step, JsonElement data, string? outcome = null) =>
         new CaseValues(this, step.Id, data, EventDateOf(step, data), [], outcome);
 
+    /// <summary>The same values, but "today" is the day on which the step happened.</summary>
+    internal IValues ValuesOnDayOf(HumanStep step, JsonElement data, string outcome)
+    {
+        var day = EventDateOf(step, data);
+        return new CaseValues(this, step.Id, data, day, [], outcome) { Begun = day < Today ? (step.Id, day) : null };
+    }
+
     /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>
     internal string? NextNumber(string? step) =>
         step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Issues: { } paper } human

@@ -73,6 +73,9 @@ public abstract partial record HumanStep
     internal virtual Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
         context.Chosen is { } chosen ? new Settled(chosen.Id) : null;
 
+    /// <summary>Returns what is stored of a valid form with this result.</summary>
+    internal virtual JsonElement Recorded(JsonElement data, Settled settled) => data;
+
     /// <summary>
     /// Whether <see cref="Settle"/> can be called while this field is wrong. A result that a second person confirms is a count. It depends
     /// neither on who had which duty nor on free text.
@@ -85,6 +88,7 @@ public abstract partial record HumanStep
                 is VoteSheetFields.Chair
                     or VoteSheetFields.MinutesTaker
                     or VoteSheetFields.SecondPerson
+                    or PaperConfirmation.Id
                     or GradedFields.Tellers
             || Field(field)?.Type is FieldType.Text or FieldType.LongText or FieldType.File
         );

@@ -48,6 +48,9 @@ public sealed record Outcome(string Id, Text Label)
     /// <summary>Required fields may stay empty; what is given is still checked.</summary>
     public bool Unfinished { get; init; }
 
+    /// <summary>What the form describes did not take place. The record keeps only the fields that are asked because of this outcome.</summary>
+    public bool DidNotHappen { get; init; }
+
     /// <summary>Code of the letter that goes out with it.</summary>
     public string? Document { get; init; }
 

@@ -83,6 +83,12 @@ internal sealed record FormVariant(string Name)
             },
         };
 
+    public static Task VoteAgainstAsync(Screen page)
+    {
+        AllAgainst(page);
+        return Task.CompletedTask;
+    }
+
     private static void AllAgainst(Screen page)
     {
         page.Type("f.against", page.ValueOf("f.present"));

@@ -35,6 +35,15 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
     /// <summary>Is shown every form as HTML twice: filled in, and after it was sent with one mistake.</summary>
     public Action<Work, string, string>? OnMistake { get; init; }
 
+    /// <summary>Does a step in place of the example. False: the case cannot go on.</summary>
+    public Func<Work, Task<bool>>? OnTurn { get; init; }
+
+    /// <summary>Is shown every form as it is sent.</summary>
+    public Action<Screen>? OnSending { get; init; }
+
+    /// <summary>Each form is first sent too early, saved as a draft and so on: see <see cref="FormProbes"/>.</summary>
+    public bool TriesMistakes { get; init; } = true;
+
     /// <summary>Types two lines into the comment and into every long text of the example, and reads the papers too.</summary>
     public bool TypesLines { get; init; }
 
@@ -127,7 +136,7 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
         // answers that are asked for beside it would come too late
         var campaign = open.FirstOrDefault(work => work.WaitsForSubCases);
         if (work is not null && campaign?.Step is not Consultation)
-            return await DoAsync(work, FormVariant.Default);
+            return await (OnTurn?.Invoke(work) ?? DoAsync(work, FormVariant.Default));
         await office.WaitUntilAsync(office.Today);
         if (campaign is not null && !await DoSubCasesAsync(campaign))
             return false;
@@ -215,7 +224,7 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
 
     private async Task<string?> SendExampleAsync(Screen page, Work work, FormVariant turn)
     {
-        if (log.Probed.Add(work.Form))
+        if (TriesMistakes && log.Probed.Add(work.Form))
             await ProbeAsync(page, work);
         await FillAsync(page, work, turn);
         if (TypesLines)
@@ -285,6 +294,7 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
             ?? page.Find("button[value=send]");
         if (chosen is null)
             return "the page has no button to send";
+        OnSending?.Invoke(page);
         var button = Screen.Words(chosen);
         var typed = PageRules.TypedInto(page);
         await page.PressAsync(chosen);

@@ -93,7 +93,10 @@ public sealed class WarningTests
                 JsonElement.Parse($$"""{"signedOn":"{{signedOn}}"}""")
             )
             .Warnings;
+        // both days are also before the committee's vote
+        warnings[^1].En.ShouldContain("is before the date of");
         warnings
+            .SkipLast(1)
             .Select(warning => warning.Vi)
             .ShouldBe(
                 isWarned

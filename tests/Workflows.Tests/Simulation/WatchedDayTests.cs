@@ -34,7 +34,7 @@ public sealed class WatchedDayTests
     }
 
     [Fact]
-    public void A_saved_draft_is_kept_when_the_step_ends_automatically()
+    public void A_saved_draft_is_not_recorded_when_the_step_ends_automatically()
     {
         var @case = Opened();
         @case.Province.SaveDraft(
@@ -42,7 +42,7 @@ public sealed class WatchedDayTests
             @case.Item("watch"),
             System.Text.Json.JsonElement.Parse("""{ "deliveredOn": "2026-01-05" }""")
         );
-        Value.At(@case.On("2026-02-05").State.Visits["watch"].Data, "deliveredOn").Print().ShouldBe("05/01/2026");
+        Value.At(@case.On("2026-02-05").State.Visits["watch"].Data, "deliveredOn").IsEmpty.ShouldBeTrue();
     }
 
     [Fact]

@@ -120,6 +120,10 @@ public sealed record ProgressView(
 {
     /// <summary>Null when the procedure has no phases.</summary>
     public PhaseReference? Phase { get; init; }
+
+    /// <summary>Nobody gave the step a date, although the case was entered after the fact.</summary>
+    [JsonIgnore]
+    public bool IsDayOfEntry { get; init; }
 }
 
 /// <param name="Number">from 1</param>

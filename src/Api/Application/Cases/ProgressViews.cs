@@ -41,6 +41,11 @@ internal static class ProgressViews
                     visit.Lapsed,
                     visit.EventDate < visit.At.Day
                 )
+                {
+                    IsDayOfEntry =
+                        definition.Nodes.GetValueOrDefault(step) is HumanStep human
+                        && CaseDays.IsDayOfEntry(human, visit.Data, @case),
+                }
             );
         }
         foreach (var item in waiting.SelectMany(group => group).OrderBy(item => item.OpenedAt).ThenBy(item => item.Id))

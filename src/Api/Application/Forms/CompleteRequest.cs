@@ -31,6 +31,10 @@ public sealed record CompleteRequest(
     [JsonIgnore]
     public bool OnSheet { get; init; }
 
+    /// <summary>The request comes from a page, which requires more answers than the API.</summary>
+    [JsonIgnore]
+    public bool IsFromPage { get; init; }
+
     /// <summary>The typed text for free passages of the papers, by id. Null: those that the task shows.</summary>
     public IReadOnlyDictionary<string, string>? Passages { get; init; }
 
@@ -80,6 +84,7 @@ internal static class CompleteRequests
         {
             By = by,
             OnSheet = request.OnSheet,
+            IsFromPage = request.IsFromPage,
             Passages = SavedPassages.Sorted(request.Passages),
         };
     }
@@ -108,6 +113,7 @@ internal static class CompleteRequests
         )
         {
             Passages = FormDraft.PassagesIn(stored),
+            IsFromPage = true,
         };
     }
 }

@@ -46,6 +46,10 @@ public sealed record FieldView
     [JsonIgnore]
     public bool IsExpected { get; init; }
 
+    /// <summary>Its initial value is a guess, so a page never folds it away.</summary>
+    [JsonIgnore]
+    public bool IsGuess { get; init; }
+
     /// <summary>The value with which the form started, before anybody typed.</summary>
     [JsonIgnore]
     public JsonElement? Given { get; init; }

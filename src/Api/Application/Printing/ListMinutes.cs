@@ -47,7 +47,7 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
         var minutes = new MergeFields(head.GetValueOrDefault("minutes") as MergeFields ?? [])
         {
             ["exceptions"] = rows.Select(row => ExceptionOf(row, usual, tellers)).OfType<MergeFields>().ToList(),
-            ["signers"] = Signers(tellers, TextAt(head, VoteSheetFields.SecondPerson), [chair, taker]),
+            ["signers"] = Signers(tellers, TextAt(head, MinutesMergeFields.SecondPersonName), [chair, taker]),
         };
         minutes.Remove("taker");
         if (taker is not null && taker != chair)

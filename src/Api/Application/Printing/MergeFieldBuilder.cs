@@ -349,6 +349,7 @@ public sealed class MergeFieldBuilder(
                 mergeFields["paper"] = MergeFields(("number", issued.Number), ("date", $"ngày {issued.Date.Print()}"));
             var minutes = new MinutesMergeFields(human, visit, mergeFields);
             minutes.AddTaker();
+            minutes.AddConfirmation();
             minutes.AddMeeting();
             minutes.AddTally();
             minutes.AddSanction();

@@ -10,6 +10,9 @@ namespace Procedures.Api.Application.Printing;
 /// <param name="mergeFields">the merge fields of the step, with its form already in them</param>
 internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary<string, object?> mergeFields)
 {
+    /// <summary>The key of the second person's bare name, for the place where they sign.</summary>
+    public const string SecondPersonName = "secondPersonName";
+
     private static readonly HashSet<string> VoteFieldIds =
     [
         .. VoteSheetFields.Of(new(VotingBody.FullCommittee, null)).Select(field => field.Id),
@@ -22,6 +25,16 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
     {
         if (FormValue(VoteSheetFields.MinutesTaker).Whole != FormValue(VoteSheetFields.Chair).Whole)
             Put("minutes.taker", mergeFields.GetValueOrDefault(VoteSheetFields.MinutesTaker));
+    }
+
+    /// <summary>Every template that names the second person also says so if that person did not confirm in the system.</summary>
+    public void AddConfirmation()
+    {
+        if (!step.IsConfirmed || mergeFields.GetValueOrDefault(VoteSheetFields.SecondPerson) is not string name)
+            return;
+        mergeFields[SecondPersonName] = name;
+        if (mergeFields.GetValueOrDefault(PaperConfirmation.Id) is string how)
+            mergeFields[VoteSheetFields.SecondPerson] = $"{name} ({how.LowerFirst()})";
     }
 
     public void AddMeeting()

@@ -71,6 +71,8 @@ internal sealed class OpenWorkItem(
             Trouble = Translate(offer.Trouble),
             EmptyBody = offer.EmptyBody,
             Warnings = [.. offer.Warnings.Select(context.Say)],
+            IsOutOfOrder = offer.IsOutOfOrder,
+            EndsAutomaticallyOn = AutomaticCompletionDate(),
             Obstacles = MayDoWork && !context.Viewer.IsOfflineCopy ? offer.Obstacles : [],
             NeedsFacts = step.NeedsFacts,
             InPlace = assignment?.How is not (null or Holder.AsHolder),
@@ -87,7 +89,7 @@ internal sealed class OpenWorkItem(
             InWriting = item.InWriting is { } round ? WrittenRoundView.Of(round, Viewer) : null,
             MayAskInWriting = MayAskInWriting(),
             FindsOutcome = offer.FindsOutcome,
-            StandsAlone = step.StandsAlone && offer.Part?.Act is null,
+            StandsAlone = step.StandsAlone && (offer.Part?.Act is null || IsCount),
             Decides = step.Decides,
             Act = Translate(ButtonLabel),
             Together = SharedRow(),
@@ -106,6 +108,13 @@ internal sealed class OpenWorkItem(
             DraftVersion = draft?.Version,
         };
     }
+
+    private bool IsCount => step.IsConfirmed && step.Field(VoteSheetFields.SecondPerson) is not null;
+
+    private DateOnly? AutomaticCompletionDate() =>
+        @case
+            .Deadlines.Values.FirstOrDefault(timer => timer.WorkItem == item.Id && timer.Reminder == Deadline.ByItself)
+            ?.Due;
 
     private bool MayAskInWriting() =>
         offer.Vote is { Committee: true } vote
@@ -189,6 +198,8 @@ internal sealed class OpenWorkItem(
             RequiredWithIt = defined?.RequiredWhen is not null,
             IsExpected =
                 offer.Expected.Contains(field.Id) || defined is { Key: true } or { Id: VoteSheetFields.AlsoPresent },
+            // nothing tells yet whether a new case began on paper
+            IsGuess = defined?.GuessesAnswer() == true || field.Id == StepDay.FieldId && step.Opens,
             LikelyDays = [.. offer.LikelyDays.GetValueOrDefault(field.Id, []).Select(DayOption)],
         };
     }

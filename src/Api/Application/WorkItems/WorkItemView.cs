@@ -105,6 +105,14 @@ public sealed record WorkItemView
     /// </summary>
     public bool StandsAlone { get; init; }
 
+    /// <summary>A warning says that the form's day does not fit the days of the other steps.</summary>
+    [JsonIgnore]
+    public bool IsOutOfOrder { get; init; }
+
+    /// <summary>The day on which the system completes the task if nobody has; null: it waits for a person.</summary>
+    [JsonIgnore]
+    public DateOnly? EndsAutomaticallyOn { get; init; }
+
     /// <summary>Somebody decides here on what others have prepared.</summary>
     public bool Decides { get; init; }
 

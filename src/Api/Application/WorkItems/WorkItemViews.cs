@@ -67,7 +67,7 @@ public static class WorkItemViews
         ViewContext context
     )
     {
-        var step = definition.Step(item.Step);
+        var step = StepDay.AddTo(definition.Step(item.Step), definition);
         var row = Row(step, item, offer.Marks, offer.Quota, context)!;
         var own = FieldViews
             .Of(

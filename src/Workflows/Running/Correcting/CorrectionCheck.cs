@@ -159,7 +159,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         (data, settled) = Run.Scores.WithComputedPoints(currentStep, data, settled);
         if (settled.Outcome == done.Outcome)
             Run.FormChecks.Check(currentStep, outcome, completion, data, errors, ends: false);
-        return (data, settled, errors);
+        return (step.Recorded(data, settled), settled, errors);
     }
 
     /// <summary>Returns every term and condition of the workflow that the case evaluated with this form or after it.</summary>

@@ -121,6 +121,7 @@ public sealed class CorrectionRights(
         step.Fields.Where(field =>
             IsTyped(field)
             && !step.Uncorrectable.Contains(field.Id)
+            && (field.Id != PaperConfirmation.Id || Value.TextAt(sent.Data, field.Id) is not null)
             && (step.OnlyWith(field) ?? sent.Done.Outcome) == sent.Done.Outcome
         );
 

@@ -106,6 +106,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         );
         // the second person gains access to the case, so the assignee must choose that person again
         start.Remove(VoteSheetFields.SecondPerson);
+        start.Remove(PaperConfirmation.Id);
     }
 
     /// <summary>Returns the sitting at which a vote of that day was taken; null if it was not taken at a sitting.</summary>

@@ -1,9 +1,11 @@
+using Procedures.Definitions;
 using Procedures.Steps;
 
 namespace Procedures.Running;
 
 /// <summary>
-/// Completes work as it is when nobody has done it by its day. For example, an untouched invitation is sent, or a suspension ends.
+/// Completes work when nobody has done it by its day. For example, an invitation is sent, or a suspension ends.
+/// It stores only what follows from the case. A draft was never sent, and a constant is only a suggestion to a person.
 /// </summary>
 internal sealed class AutomaticCompletion(Run run) : RunPart(run)
 {
@@ -12,23 +14,19 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
         var step = Definition.Step(item.Step);
         var initialValues = HumanStep.InitialValues(new StepContext(Run, step, item));
         var outcome = step.Outcomes.FirstOrDefault(candidate => candidate.ByItself?.Of(initialValues).Day <= Today)?.Id;
-        // tries the saved draft first; if that is refused, the form's initial values
-        foreach (var form in new[] { Facts.Draft(item.Id), Run.Offers.Offer(item, null).Prefill })
-            if (form is { } data && TryComplete(item, step, outcome, data))
-                return;
-    }
-
-    private bool TryComplete(WorkItem item, HumanStep step, string? outcome, JsonElement data)
-    {
+        var prefill = Run.Offers.Offer(item, null).Prefill;
+        var data = FormFields.Of(prefill.EnumerateObject().Where(value => !IsSuggestion(value)));
         try
         {
             Run.Completion.Enter(item, step, CompleteWorkItem.Of(item.Id, outcome, data, By), Deadline.ByItself);
-            return true;
         }
         catch (RefusedException)
         {
             // a refused form writes nothing, so the work keeps waiting for a person
-            return false;
         }
+
+        bool IsSuggestion(JsonProperty value) =>
+            step.Field(value.Name) is { ReadOnly: false, Prefill: LiteralTerm }
+            && item.Prefill?.Property(value.Name) is null;
     }
 }

@@ -35,7 +35,11 @@ internal sealed class Completion(Run run) : RunPart(run)
             Given = step.Issues is { Rows: null } ? done.Given : null,
         };
         context = context with { Typed = step.Fill(context) };
+        if (context.Chosen is { DidNotHappen: true })
+            context = context with { Typed = OutcomeFields.Keep(context) };
         var currentStep = context.Step with { Fields = step.CurrentFields(context) };
+        if (done.IsFromPage)
+            currentStep = Run.LateEntry.WithDayRequired(currentStep);
         done = done with { Data = Run.Scores.WithDefaultGrades(currentStep, context.Typed) };
         context = context with { Typed = done.Data };
         var data = Run.FormChecks.ReadForm(currentStep, context.Chosen, done, step.DayOfEvent(context), out var errors);
@@ -76,6 +80,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Involvement.CheckInvolved(currentStep, data, errors);
         done = done with { Passages = TypedPassages.Read(done.Passages, errors) };
         var second = step.IsConfirmed ? Run.Confirmations.CheckSecondPerson(step, data, errors) : null;
+        data = Run.Confirmations.WithPaperConfirmation(step, data, mustAnswer: done.IsFromPage, errors);
         // without members no chair can be chosen and no count is right, so the refusal begins with that cause
         if (!errors.IsEmpty && EmptyBody.At(context) is { } empty)
             throw new RefusedException(errors.ToRefusal() with { Sentence = empty.Sentence });
@@ -124,6 +129,7 @@ internal sealed class Completion(Run run) : RunPart(run)
     )
     {
         var step = context.Step;
+        data = step.Recorded(data, settled);
         var outcome = OutcomeOf(context, settled);
         var token = State.Tokens[item.Token];
         var seat = context.Step.Seat(context);
@@ -185,7 +191,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         Lapse(outcome, target, token);
         Run.Spans.StartAt(step.Id, values);
         var effects = step.Effects.Where(effect => effect.On is null || effect.On == outcome.Id);
-        if (!Run.Effects.ChangeRegister(token, step.Id, effects, values))
+        if (!Run.Effects.ChangeRegister(token, step.Id, effects, Run.ValuesOnDayOf(step, data, outcome.Id)))
         {
             Run.CloseSidePaths(item.Id, "Bước chính đã xong.");
             Run.Settle();
@@ -230,7 +236,8 @@ internal sealed class Completion(Run run) : RunPart(run)
 
     private void MoveToken(int tokenId, HumanStep step, Outcome outcome, string? returnTarget, string? comment)
     {
-        var isReturn = returnTarget is not null || outcome.Supplement;
+        var isPutOff = returnTarget == step.Id && (outcome.DidNotHappen || outcome.Id == Outcome.NoMeeting);
+        var isReturn = returnTarget is not null && !isPutOff || outcome.Supplement;
         var returned = isReturn ? new Returned(step.Id, By.Name, comment ?? "", Now) : null;
         if (returnTarget is not null)
             Run.GoBack(State.Tokens[tokenId], returnTarget, step.Id, returned);

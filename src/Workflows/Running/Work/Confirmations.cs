@@ -15,6 +15,11 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         "The result must be confirmed by someone other than the person who entered it."
     );
 
+    private static readonly Text Unanswered = new(
+        "Người xác nhận chưa có tài khoản. Đề nghị cho biết đồng chí ấy đã ký xác nhận trên giấy chưa.",
+        "The second person has no account. Say whether they have signed on paper."
+    );
+
     internal PersonId? CheckSecondPerson(HumanStep step, JsonElement data, Errors errors)
     {
         if (Value.At(data, SecondPerson).Whole is not { } id)
@@ -39,6 +44,42 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                 )
             );
         return person;
+    }
+
+    /// <summary>Whether the form names a second person who cannot confirm in the system.</summary>
+    internal bool IsOnPaper(HumanStep step, JsonElement form) =>
+        step.IsConfirmed && Value.At(form, SecondPerson).Whole is { } id && !Facts.HasAccount(new PersonId(id));
+
+    /// <summary>Returns the step as it asks about a second person without an account.</summary>
+    internal static HumanStep WithQuestion(HumanStep step) =>
+        step.IsConfirmed && step.Field(PaperConfirmation.Id) is { } stored
+            ? step with
+            {
+                Fields = step.Fields.Replace(stored, PaperConfirmation.Asked),
+            }
+            : step;
+
+    /// <summary>Returns the form as it is recorded. Unless it says that a second person without an account has signed, they have not.</summary>
+    internal JsonElement WithPaperConfirmation(HumanStep step, JsonElement data, bool mustAnswer, Errors errors)
+    {
+        if (!step.IsConfirmed)
+            return data;
+        if (!IsOnPaper(step, data))
+            return WithConfirmation(data, null);
+        var answer = Value.TextAt(data, PaperConfirmation.Id);
+        if (answer is null && mustAnswer && !errors.Has(SecondPerson))
+            errors.Add(PaperConfirmation.Id, Unanswered);
+        return answer == PaperConfirmation.OnPaper ? data : WithConfirmation(data, PaperConfirmation.NotGiven);
+    }
+
+    private static JsonElement WithConfirmation(JsonElement data, string? how)
+    {
+        if (how == Value.TextAt(data, PaperConfirmation.Id))
+            return data;
+        return FormFields.Over(
+            data,
+            JsonSerializer.SerializeToElement(new JsonObject { [PaperConfirmation.Id] = how })
+        );
     }
 
     internal Accepted AskToConfirm(WorkItem item, CompleteWorkItem done, PersonId second, Settled settled)
@@ -142,6 +183,8 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                 var settled = step.Settle(context, data, errors);
                 RefuseOn(errors);
                 (data, settled) = Run.Scores.WithComputedPoints(context.Step, data, settled!);
+                if (By.Person != pending.Second)
+                    data = WithConfirmation(data, PaperConfirmation.ByOther);
                 Run.Completion.Write(
                     item,
                     context,

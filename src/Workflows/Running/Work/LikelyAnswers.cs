@@ -20,13 +20,16 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             .Fields.Where(field => field.RequiredWhen?.Holds(values) == true || LeavesGap(field))
             .Select(field => field.Id);
         var notNeeded = Step.Dossier.Where(line => Definition.DossierLine(line.Code)?.When?.Holds(values) == false);
-        var lastMeeting = StepContext.Try(AsLastMeeting, out _) ?? [];
+        var lastMeeting = JsonSerializer.SerializeToElement(StepContext.Try(AsLastMeeting, out _) ?? []);
+        var keepsSecondPerson = Value.At(context.Typed, SecondPerson).IsEmpty;
+        var isOnPaper = keepsSecondPerson && Run.Confirmations.IsOnPaper(Step, lastMeeting);
         return offer with
         {
             Expected = offer.Late is null ? [.. required] : [.. required, FormObstacles.LateReason.Id],
             PapersNotNeeded = [.. notNeeded.Select(line => line.Code)],
             LikelyDays = StepContext.Try(() => DaysOfFields(values), out _) ?? offer.LikelyDays,
-            AsLastMeeting = JsonSerializer.SerializeToElement(lastMeeting),
+            AsLastMeeting = lastMeeting,
+            NotAsked = isOnPaper ? offer.NotAsked.Remove(PaperConfirmation.Id) : offer.NotAsked,
         };
     }
 

@@ -84,6 +84,9 @@ public sealed record Offer(
     /// <summary>Warnings to read before sending the form. They do not block it.</summary>
     public ImmutableArray<Text> Warnings { get; init; } = [];
 
+    /// <summary>One of the warnings says that the form's day does not fit the days of the other steps.</summary>
+    public bool IsOutOfOrder { get; init; }
+
     /// <summary>What a later step would do to the register as of now; empty if the workflow has no impact preview.</summary>
     public ImmutableArray<RegisterEffect> Foreseen { get; init; } = [];
 

@@ -22,6 +22,8 @@ internal sealed class Offers(Run run) : RunPart(run)
             prefill = WithReadOnlyOf(context.Step, prefill, context.Typed);
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
         var currentStep = context.Step with { Fields = step.CurrentFields(context) };
+        if (!isConfirmation)
+            currentStep = Confirmations.WithQuestion(Run.LateEntry.WithDayRequired(currentStep));
         var late = Run.Deadlines.OverdueStatutoryDeadline(item, step);
         if (late is not null)
             currentStep = FormObstacles.WithLateReason(currentStep);
@@ -43,6 +45,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             isLike || Facts.SkipsExamples
                 ? CaseJson.Empty
                 : Run.Examples.Example(context, currentStep, outcomes.FirstOrDefault()?.Outcome.Id, directory);
+        Text[] orderWarnings = isConfirmation ? [] : [.. Run.LateEntry.OrderWarnings(currentStep, item, context.Typed)];
         var offer = new Offer(outcomes, prefill, examples, options, late)
         {
             Obstacles = isConfirmation || isLike ? [] : Run.Obstacles.Of(currentStep, context.Typed),
@@ -65,11 +68,13 @@ internal sealed class Offers(Run run) : RunPart(run)
             Meeting = meeting,
             FindsOutcome = !isConfirmation && (step.Outcomes.Any(outcome => outcome.Computed) || !step.Parts.IsEmpty),
             Foreseen = foreseen,
+            IsOutOfOrder = orderWarnings.Length > 0,
             Warnings = isConfirmation
                 ? []
                 :
                 [
                     .. Warnings(currentStep, context.Typed, values),
+                    .. orderWarnings,
                     .. previewError is null ? [] : new[] { previewError },
                 ],
             Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))],
@@ -84,8 +89,12 @@ internal sealed class Offers(Run run) : RunPart(run)
         };
         return isConfirmation || isLike ? offer : new LikelyAnswers(Run, context, offer).Add();
 
-        bool IsHidden(Field field) =>
-            field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown);
+        bool IsHidden(Field field)
+        {
+            if (step.IsConfirmed && field.Id == PaperConfirmation.Id)
+                return !Run.Confirmations.IsOnPaper(step, context.Typed);
+            return field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown);
+        }
     }
 
     /// <summary>Removes from all rows the columns that the answers of other steps hide.</summary>
@@ -189,7 +198,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var values = new CaseValues(Run, step.Id, null, State.EventDate, []);
         var data = new JsonObject();
         foreach (var field in step.Fields)
-            if (field.Prefill?.Of(values) is { IsEmpty: false } value)
+            if (!Run.LateEntry.WouldGuess(field) && field.Prefill?.Of(values) is { IsEmpty: false } value)
                 data[field.Id] = FieldKind.Of(field.Type).Prefilled(value);
         return data;
     }

@@ -152,6 +152,7 @@ public static class ElectionFields
         },
         new(Complaints, FieldType.LongText, new("Khiếu nại, ý kiến", "Complaints")),
         Field.RequiredMember(SecondPerson, "Người kiểm phiếu thứ hai", "Second teller", "cell-officials"),
+        PaperConfirmation.Field,
     ];
 
     private static Compare Is<T>(string field, T value) =>

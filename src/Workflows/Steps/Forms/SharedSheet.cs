@@ -15,9 +15,8 @@ public sealed record SharedSheet(string Sheet)
     /// <summary>Fields that are typed once for all rows.</summary>
     public ImmutableArray<string> Header { get; init; } = [];
 
-    /// <summary>The fields of <see cref="Header"/>, and with the number present also the names that a vote may ask beside it.</summary>
-    public ImmutableArray<string> CommonFields =>
-        Header.Contains(VoteSheetFields.Present) ? Header.Add(VoteSheetFields.AlsoPresent) : Header;
+    /// <summary>The fields of <see cref="Header"/>, and those that a vote may ask beside the number present and the second person.</summary>
+    public ImmutableArray<string> CommonFields => [.. Header, .. Header.Select(AskedBeside).OfType<string>()];
 
     /// <summary>Fields that each row shows beside its name. All other fields open below the row.</summary>
     public ImmutableArray<string> Columns { get; init; } = [];
@@ -39,6 +38,14 @@ public sealed record SharedSheet(string Sheet)
 
     /// <summary>Marks for the rows that should be reviewed before all the others are completed at once.</summary>
     public ImmutableArray<RowMark> Marks { get; init; } = [];
+
+    private static string? AskedBeside(string field) =>
+        field switch
+        {
+            VoteSheetFields.Present => VoteSheetFields.AlsoPresent,
+            VoteSheetFields.SecondPerson => PaperConfirmation.Id,
+            _ => null,
+        };
 
     internal static SharedSheet? Read(Source source) =>
         !source.IsObject

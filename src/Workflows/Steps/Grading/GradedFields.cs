@@ -97,6 +97,7 @@ public static class GradedFields
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
             SecondPersonField(WholeRoll),
+            PaperConfirmation.Field,
         ];
 
     // everybody on the roll is offered, because a person who is graded may chair and count for the others

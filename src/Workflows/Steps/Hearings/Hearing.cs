@@ -154,13 +154,15 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         };
     }
 
-    /// <summary>Removes the statement when the person declined or was absent, even if one was typed earlier.</summary>
+    /// <summary>Removes the statement when the person made none, and the hearing itself when it was postponed.</summary>
     internal override JsonElement Fill(StepContext context)
     {
-        if (context.Chosen is not { Id: Declined or Absent } || context.Typed.ValueKind != JsonValueKind.Object)
+        var isPostponed = context.Chosen is { SuspendsUntil: not null };
+        var lacksStatement = isPostponed || context.Chosen is { Id: Declined or Absent };
+        if (!lacksStatement || context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
         var typed = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
-        foreach (var field in HearingFields.OfStatement)
+        foreach (var field in isPostponed ? HearingFields.OfHearing : HearingFields.OfStatement)
             typed.Remove(field);
         return JsonSerializer.SerializeToElement(typed);
     }

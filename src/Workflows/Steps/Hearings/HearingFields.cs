@@ -30,6 +30,16 @@ public static class HearingFields
     /// <summary>The fields of the statement and its signing. They are dropped when the person neither spoke nor wrote.</summary>
     internal static readonly ImmutableArray<string> OfStatement = [Statement, OwnProposal, SignedByPerson, Witnesses];
 
+    /// <summary>The fields that are dropped when the hearing is postponed. Its invitations were sent all the same.</summary>
+    internal static readonly ImmutableArray<string> OfHearing =
+    [
+        HeardOn,
+        HeardBy,
+        Present,
+        MinutesKeptAt,
+        .. OfStatement,
+    ];
+
     private static readonly Condition Unsigned = Condition.Parse(
         JsonElement.Parse($$"""{ "field": "{{SignedByPerson}}", "op": "is", "value": false }""")
     );

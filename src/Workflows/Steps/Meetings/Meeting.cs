@@ -184,6 +184,12 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     internal override JsonElement Fill(StepContext context) =>
         IsConvened(context) && context.Chosen is null ? MeetingForm.WithDefaults(this, context) : context.Typed;
 
+    /// <summary>A meeting without a quorum has put nothing to the vote.</summary>
+    internal override JsonElement Recorded(JsonElement data, Settled settled) =>
+        settled.Outcome == NoMeeting
+            ? FormFields.Of(data.EnumerateObject().Where(typed => typed.Name != MeetingFields.Motions))
+            : data;
+
     internal override OfferedSheet? Offer(StepContext context) =>
         IsConvened(context) ? MeetingOffer.Of(this, context) : null;
 
@@ -420,9 +426,15 @@ internal static class MeetingKind
             {
                 CommentRequired = true,
                 Unfinished = true,
+                DidNotHappen = true,
                 ReturnsToItself = true,
             },
-            new(Meeting.NotHeld, new("Không họp", "Not held")) { CommentRequired = true, Unfinished = true },
+            new(Meeting.NotHeld, new("Không họp", "Not held"))
+            {
+                CommentRequired = true,
+                Unfinished = true,
+                DidNotHappen = true,
+            },
         ],
         Ports = StepKind.Overdue,
         Inputs =

@@ -160,7 +160,7 @@ public static class MeetingFields
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
             new(Photos, FieldType.File, new("Ảnh buổi họp, biên bản", "Photos of the meeting or its minutes")),
-            .. meeting.Confirmed ? (Field[])[VoteSheetFields.SecondPersonField(members)] : [],
+            .. meeting.Confirmed ? (Field[])[VoteSheetFields.SecondPersonField(members), PaperConfirmation.Field] : [],
             new(NewDate, FieldType.Date, new("Ngày họp mới", "New date"))
             {
                 Future = true,

@@ -467,8 +467,6 @@ internal static class MeetingForm
         var row = new JsonObject { [MeetingFields.Member] = member.Person.Value };
         if (state is not null)
             row[MeetingFields.State] = state;
-        if (state == RollStates.Excused)
-            row[MeetingFields.Reason] = "duty";
         return row;
     }
 

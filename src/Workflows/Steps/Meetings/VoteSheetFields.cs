@@ -137,6 +137,7 @@ public static partial class VoteSheetFields
             new Field(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
             SecondPersonField(members),
+            PaperConfirmation.Field,
         ];
     }
 

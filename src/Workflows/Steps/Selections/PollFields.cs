@@ -58,6 +58,7 @@ public static class PollFields
         .. TieChoice.Fields,
         Shared(MinutesKeptAt),
         Shared(SecondPerson),
+        PaperConfirmation.Field,
     ];
 
     /// <summary>A conference of key cadres is no body of the register, so any member may chair it.</summary>

@@ -24,6 +24,9 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
         var inRoom = roll.PresentAt(number, isBefore);
         foreach (var duty in (string[])[Chair, MinutesTaker, SecondPerson])
             form[duty] = HolderOf(duty, inRoom, errors)?.Value;
+        // nothing was said about a stand-in's signature
+        if (HolderOf(SecondPerson, inRoom, new([])) == GradedFields.PersonIn(context.Typed, SecondPerson))
+            form[PaperConfirmation.Id] = Value.At(context.Typed, PaperConfirmation.Id).ToJson();
 
         var @base = context.Step.BaseOfOwnBallot(context, Attendance.Of(inRoom));
         if (AlsoPresentRows(@base) is { } alsoPresent)

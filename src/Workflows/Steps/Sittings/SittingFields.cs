@@ -30,6 +30,7 @@ public static class SittingFields
         VoteSheetFields.Chair,
         VoteSheetFields.MinutesTaker,
         VoteSheetFields.SecondPerson,
+        PaperConfirmation.Id,
         VoteSheetFields.MinutesKeptAt,
         VoteSheetFields.Present,
         VoteSheetFields.Excluded,

@@ -13,7 +13,7 @@ internal static class Attention
             .Select(opinion => new AttentionView(
                 opinion.Verdict is null ? opinion.By : $"{opinion.By} – {opinion.Verdict}",
                 opinion.Words,
-                opinion.Entry.At.Day,
+                opinion.Step?.Last.On ?? opinion.Entry.At.Day,
                 opinion.Step?.Id
             ))
             .DistinctBy(item => (item.Words, item.Quote));

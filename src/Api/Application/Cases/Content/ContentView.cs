@@ -44,7 +44,7 @@ public sealed record ContentStepView(
     bool Lapsed
 );
 
-/// <param name="On">the day it was typed</param>
+/// <param name="On">the day on which it happened; for a correction, the day of the correction</param>
 /// <param name="ReturnedTo">the step to which this round returned the case</param>
 public sealed record ContentRoundView(
     DateOnly On,
@@ -54,7 +54,15 @@ public sealed record ContentRoundView(
     string? Outcome,
     string? Comment,
     string? ReturnedTo
-);
+)
+{
+    /// <summary>The day on which it was typed.</summary>
+    public DateOnly EnteredOn { get; init; }
+
+    /// <summary>Nobody gave the step a date, although the case was entered after the fact.</summary>
+    [JsonIgnore]
+    public bool IsDayOfEntry { get; init; }
+}
 
 /// <summary>A field that is filled in. A repeat has <c>Columns</c> and <c>Rows</c>. Every other field has a <c>Value</c>.</summary>
 /// <param name="Type">as in forms: text, longText, date …</param>
@@ -79,4 +87,9 @@ public sealed record ContentRowView(IReadOnlyList<ContentValueView> Cells, bool 
 /// <summary>A file to open at /files/{id}.</summary>
 public sealed record ContentFileView(string Id, string Name);
 
-public sealed record BareStepView(string Name, DateOnly On);
+public sealed record BareStepView(string Name, DateOnly On)
+{
+    /// <summary>Nobody gave the step a date, although the case was entered after the fact.</summary>
+    [JsonIgnore]
+    public bool IsDayOfEntry { get; init; }
+}

@@ -31,7 +31,10 @@ internal sealed class ContentViews(
             [
                 .. byContent[false]
                     .Reverse()
-                    .Select(step => new BareStepView(step.Last.StepName(context), step.Last.Entry.At.Day)),
+                    .Select(step => new BareStepView(step.Last.StepName(context), step.Last.On)
+                    {
+                        IsDayOfEntry = IsDayOfEntry(step.Last),
+                    }),
             ]
         );
     }
@@ -58,7 +61,7 @@ internal sealed class ContentViews(
             .ToArray();
         var last = recorded
             .Steps.TakeLast(MaxRecentSteps)
-            .Select(step => $"{step.Last.StepName(context)} {step.Last.Entry.At.Day.Print()}");
+            .Select(step => $"{step.Last.StepName(context)} {step.Last.On.Print()}");
         var attached = recorded.Steps.SelectMany(step =>
             step.Last.Fields.Where(field => field is { Type: FieldType.File, Private: false })
                 .SelectMany(field => Describe(field, step.Last.Data, step.Last, []).Files)
@@ -198,7 +201,7 @@ internal sealed class ContentViews(
 
     private ContentRoundView Describe(StepSubmission submission) =>
         new(
-            submission.Entry.At.Day,
+            submission.IsCorrection ? submission.Entry.At.Day : submission.On,
             submission.Author.Person is null
                 ? context.Say(submission.Author.PersonName, "System")
                 : submission.Author.PersonName,
@@ -207,7 +210,14 @@ internal sealed class ContentViews(
             submission.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null,
             submission.Comment is { Length: > 0 } comment ? comment : null,
             submission.ReturnTo is { } to ? CaseLabels.Step(to, submission.Definition, context).Name : null
-        );
+        )
+        {
+            EnteredOn = submission.Author.At.Day,
+            IsDayOfEntry = IsDayOfEntry(submission),
+        };
+
+    private bool IsDayOfEntry(StepSubmission submission) =>
+        submission is { IsCorrection: false, Node: { } step } && CaseDays.IsDayOfEntry(step, submission.Data, @case);
 
     private ContentFieldView? Describe(Field field, RecordedStep step)
     {

@@ -70,13 +70,8 @@ internal static class KeyFacts
             { Explanation: { } explanation } when outcome.Computed => WithoutCalculation(context.Say(explanation)),
             _ => context.Say(outcome.Label),
         };
-        return new(submission.StepName(context), result, DayOf(submission).Print());
+        return new(submission.StepName(context), result, submission.On.Print());
     }
-
-    /// <summary>The day of the meeting or paper, which may be long before it was entered.</summary>
-    private static DateOnly DayOf(StepSubmission submission) =>
-        submission.Entry.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Step == submission.Step)?.On
-        ?? submission.Entry.At.Day;
 
     /// <summary>
     /// Cuts off the calculation and its source, which are in brackets. What remains is like "Trúng cử 3/3: Nguyễn Văn An 16, …".

@@ -18,6 +18,8 @@ internal sealed record StepSubmission(
     Definition Definition
 )
 {
+    /// <summary>The day on which it happened. It may be long before the day of <see cref="Entry"/>.</summary>
+    public required DateOnly On { get; init; }
     public string? Outcome { get; init; }
     public string? Comment { get; init; }
     public string? ReturnTo { get; init; }
@@ -110,6 +112,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     submissions.Add(
                         new StepSubmission(entry, done.WorkItem, done.Step, done.Data, definition)
                         {
+                            On = done.On,
                             Author = author,
                             Commenter = ownComment is null ? entry : author,
                             IsAtSitting = done.Sitting is not null,
@@ -130,6 +133,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                         original with
                         {
                             Entry = entry,
+                            On = corrected.On ?? original.On,
                             Author = entry,
                             Commenter = entry,
                             Data = corrected.Data,
@@ -142,7 +146,9 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     );
                     break;
                 case InterruptRaised raised:
-                    submissions.Add(new StepSubmission(entry, null, raised.Interrupt, raised.Data, definition));
+                    submissions.Add(
+                        new StepSubmission(entry, null, raised.Interrupt, raised.Data, definition) { On = raised.On }
+                    );
                     break;
                 // submissions that were undone are left out
                 case TakenBack takenBack:

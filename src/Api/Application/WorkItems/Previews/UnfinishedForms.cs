@@ -3,7 +3,6 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -20,10 +19,10 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         ViewContext context
     )
     {
-        var step = open.Case.Definition.Step(open.Item.Step);
+        var definition = open.Case.Definition;
+        var step = StepDay.AddTo(definition.Step(open.Item.Step), definition);
         var data = FormReader.Readable(step, request.Data ?? CaseJson.Empty);
         data = await WithoutHiddenMembersAsync(step.Fields, data, context);
-        var day = step.EventDate is { } field ? Value.At(data, field).Day : null;
 
         var partsLeft = step.Parts.SkipWhile(part => open.Item.Part is { } due && part.Id != due).ToList();
         var chosen = step.Outcome(request.Outcome ?? "")?.Id;
@@ -37,7 +36,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
             Step: step.Id,
             Outcome: outcome ?? "",
             Data: data,
-            On: day ?? context.Today,
+            On: StepDay.In(data, step) ?? context.Today,
             At: context.Now,
             By: context.Viewer.Person,
             How: "",

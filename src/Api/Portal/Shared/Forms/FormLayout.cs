@@ -41,7 +41,9 @@ internal static class FormLayout
     /// <summary>A form that requires nothing still shows what it is for: its few optional fields, or else its first list.</summary>
     private static IEnumerable<PlacedField> MainFields(PlacedField[] placed)
     {
-        var shown = placed.Where(entry => entry.Place != FieldPlace.Absent).ToArray();
+        var shown = placed
+            .Where(entry => entry.Place != FieldPlace.Absent && entry.Field.Id != StepDay.FieldId)
+            .ToArray();
         if (
             shown.Length <= FewFields
             && shown.All(entry => entry is { Place: FieldPlace.Folded, Field.MayBeDemanded: false })
@@ -54,7 +56,7 @@ internal static class FormLayout
     {
         if (!field.Shown)
             return FieldPlace.Absent;
-        if (errors.HasAt(field.Id))
+        if (errors.HasAt(field.Id) || field.IsGuess)
             return FieldPlace.Asked;
         if (!FormJson.HasContent(field.Value))
             return PlaceOfEmpty(field);

@@ -87,7 +87,13 @@ internal static class VoteCounts
             field is { Id: For or ElectionFields.ListFor, ReadOnly: false, Given: not null }
         );
 
-    /// <summary>Enters the count that the main button named, unless the user has typed another.</summary>
-    public static JsonElement WithAllInFavour(JsonElement data, IEnumerable<FieldView> fields, string all) =>
-        PresetIn(fields) is { } count && data.Property(count.Id) is null ? FormEdits.Put(data, count.Id, all) : data;
+    /// <summary>Enters what the main button said, unless the user has typed another count: all are in favour, so nobody is against.</summary>
+    public static JsonElement WithAllInFavour(JsonElement data, IReadOnlyList<FieldView> fields, string all)
+    {
+        if (PresetIn(fields) is not { } count || data.Property(count.Id) is not null)
+            return data;
+        var lacksAgainst = data.Property(Against) is null && fields.Any(field => field.Id == Against);
+        data = FormEdits.Put(data, count.Id, all);
+        return lacksAgainst ? FormEdits.Put(data, Against, "0") : data;
+    }
 }

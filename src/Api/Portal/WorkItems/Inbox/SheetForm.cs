@@ -171,7 +171,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 Of("comment", line)
             )
         );
-        return request with { Passages = RowTexts.OfSheetRow(row.Key, Passages) };
+        return request with { Passages = RowTexts.OfSheetRow(row.Key, Passages), IsFromPage = true };
     }
 
     /// <summary>Builds the request for a row: either put it off to another day, or complete it.</summary>

@@ -41,13 +41,16 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 
     public FieldView? Motions => Fields.FirstOrDefault(input => input is { Id: MeetingFields.Motions, Shown: true });
 
-    /// <summary>The minutes print these values, so the page shows them even when they are prefilled.</summary>
-    private static bool IsOfHead(FieldView field) =>
+    /// <summary>The page shows what the minutes print, and every answer that is prefilled.</summary>
+    private bool IsOfHead(FieldView field) =>
         field.Id
             is MeetingFields.MeetingDate
                 or MeetingFields.Place
                 or MeetingFields.Chair
-                or MeetingFields.MinutesTaker;
+                or MeetingFields.MinutesTaker
+                or PaperConfirmation.Id
+        || field is { Given: not null, Type: FieldType.YesNo or FieldType.Number or FieldType.Choice }
+            && field != Quick;
 
     /// <summary>Rows that are there already and only have to be ticked off.</summary>
     private bool IsTicked(FieldView field) =>

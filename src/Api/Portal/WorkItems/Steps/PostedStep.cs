@@ -105,7 +105,7 @@ internal sealed record PostedStep(
         new(Data, DraftVersion, Outcome, ReturnTo, Comment, Dossier, ItemVersion) { Passages = Passages };
 
     public CompleteRequest Completion =>
-        new(Outcome, Data, Ticks, Comment, ReturnTo, ItemVersion) { Passages = Passages };
+        new(Outcome, Data, Ticks, Comment, ReturnTo, ItemVersion) { Passages = Passages, IsFromPage = true };
 
     public IReadOnlyDictionary<string, DossierTickRequest> Ticks =>
         Dossier.ToDictionary(line => line.Key, line => line.Value.Request());

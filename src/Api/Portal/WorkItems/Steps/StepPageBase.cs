@@ -10,6 +10,7 @@ using Procedures.Api.Application.WorkItems.Previews;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Sittings;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 using Procedures.Steps;
@@ -56,6 +57,9 @@ public abstract class StepPageBase : PortalPage
 
     [Inject]
     internal SittingCommands Sittings { get; set; } = default!;
+
+    [Inject]
+    internal CaseClock Clock { get; set; } = default!;
 
     [Inject]
     internal Uploads Uploads { get; set; } = default!;
@@ -269,10 +273,22 @@ public abstract class StepPageBase : PortalPage
             NeedsCheck(typed.Outcome)
             || (await Commands.TasksEndedByAsync(Viewer, Key, request, Language)).Count > 0
             || (await PreviewAsync(request)).NeedsCheck
+            || await IsOutOfOrderAsync(typed)
         )
             await SaveDraftAsync(typed, Here + "/check?draft={draft}", isValid: true);
         else
             await CompleteAsync(typed);
+    }
+
+    /// <summary>Whether the typed day gets a warning. The check page shows it.</summary>
+    private async Task<bool> IsOutOfOrderAsync(PostedStep typed)
+    {
+        if (View!.EventDate is not { } field || PostedForm.ParseDate(FormJson.TextAt(typed.Data, field)) is not { } day)
+            return false;
+        // today is never too early, and only a returned step can be too late
+        if (day == Clock.Today && View.Returned is null)
+            return false;
+        return await Work.WorkItemAsync(Viewer, Key, Language, typed.Data) is { IsOutOfOrder: true };
     }
 
     private async Task FillInExampleAsync(PostedStep typed)

@@ -1,0 +1,88 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>A case that began on paper is entered after the fact. Its forms then ask for their dates, and do not suggest today.</summary>
+internal sealed class LateEntry(Run run) : RunPart(run)
+{
+    private const string DaysRule = "date.entered-late";
+
+    /// <summary>Whether the last step with a date was entered well after that date.</summary>
+    internal bool IsGoingOn
+    {
+        get
+        {
+            if (!Facts.Rules.TryAt(DaysRule, Today, out var days, Facts.Province))
+                return false;
+            var last = DatedVisits().Select(dated => dated.Visit).MaxBy(visit => visit.Number);
+            return last is not null && last.EventDate.AddDays(days.Count) < last.At.Day;
+        }
+    }
+
+    /// <summary>Whether the field would suggest today for something that probably happened earlier.</summary>
+    internal bool WouldGuess(Field field) =>
+        field is { Type: FieldType.Date, ReadOnly: false, Future: false, Prefill: PathTerm { Path: "today" } }
+        && IsGoingOn;
+
+    /// <summary>Returns the step with its event date as a required field, if the case is being entered late.</summary>
+    internal HumanStep WithDayRequired(HumanStep step)
+    {
+        if (step.EventDate is not { } id || step.Field(id) is not { Required: false, ReadOnly: false } day)
+            return step;
+        return IsGoingOn ? step with { Fields = step.Fields.Replace(day, day with { Required = true }) } : step;
+    }
+
+    /// <summary>Warns if the form's day is before that of the step from which the case came, or after that of a step that followed.</summary>
+    internal IEnumerable<Text> OrderWarnings(HumanStep step, WorkItem item, JsonElement form)
+    {
+        if (step.EventDate is not { } field || TypedDay.Read(Value.TextAt(form, field)) is not { } day)
+            yield break;
+        var dated = DatedVisits().Where(other => MayBeNamed(other.Step, step)).ToDictionary(other => other.Step.Id);
+        // a step that returned the case is earlier only by the day of entry
+        var before = item.Returned is null ? StepsBefore(State.Tokens.GetValueOrDefault(item.Token)?.From) : [];
+        if (before.FirstOrDefault(dated.ContainsKey) is { } earlier && dated[earlier].Visit.EventDate > day)
+            yield return OrderWarning(day, new("ở trước", "is before"), dated[earlier]);
+        var following = dated.Values.Where(other => StepsBefore(other.Visit.From).Contains(step.Id));
+        // a new round follows all earlier ones, unless it only corrects its form
+        var isCorrected = item.Returned is not null && !step.StandsAlone;
+        if (isCorrected && following.Where(other => other.Visit.EventDate < day).MinBy(DayOf) is { } later)
+            yield return OrderWarning(day, new("ở sau", "is after"), later);
+
+        static DateOnly DayOf(DatedVisit other) => other.Visit.EventDate;
+    }
+
+    private static Text OrderWarning(DateOnly day, Text relation, DatedVisit other)
+    {
+        var otherDay = other.Visit.EventDate.Print();
+        return new(
+            $"Ngày {day.Print()} {relation.Vi} ngày của bước “{other.Step.Label.Vi}” ({otherDay}). Đề nghị kiểm tra lại.",
+            $"{day.Print()} {relation.En} the date of “{other.Step.Label.En}” ({otherDay}). Check the date."
+        );
+    }
+
+    /// <summary>A warning must not reveal a restricted step to somebody who works on an open one.</summary>
+    private static bool MayBeNamed(HumanStep other, HumanStep current) =>
+        other.Id != current.Id && !other.Class.IsNeedToKnow();
+
+    /// <summary>The path by which the case came, from the given step backwards.</summary>
+    private IEnumerable<string> StepsBefore(string? from)
+    {
+        var seen = new HashSet<string>();
+        for (var step = from; step is not null && seen.Add(step); step = State.Visits.GetValueOrDefault(step)?.From)
+            yield return step;
+    }
+
+    /// <summary>The steps that still count and whose day somebody has entered.</summary>
+    private IEnumerable<DatedVisit> DatedVisits()
+    {
+        foreach (var (id, visit) in State.Visits)
+        {
+            var step = Definition.Nodes.GetValueOrDefault(id) as HumanStep;
+            if (step is not null && !visit.Lapsed && StepDay.In(visit.Data, step) is not null)
+                yield return new(step, visit);
+        }
+    }
+
+    private sealed record DatedVisit(HumanStep Step, Visit Visit);
+}

@@ -1,0 +1,28 @@
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Steps;
+
+/// <summary>Finds the fields that belong to one outcome of a step, such as the new date of a postponed meeting.</summary>
+internal static class OutcomeFields
+{
+    /// <summary>Returns the form with only the fields that are asked because of the chosen outcome, directly or through each other.</summary>
+    public static JsonElement Keep(StepContext context)
+    {
+        if (context.Typed.ValueKind != JsonValueKind.Object)
+            return context.Typed;
+        var values = context.Values;
+        HashSet<string> own = ["outcome", FormObstacles.LateReason.Id];
+        while (context.Step.Fields.FirstOrDefault(field => !own.Contains(field.Id) && IsOwn(field)) is { } found)
+            own.Add(found.Id);
+        return FormFields.Of(context.Typed.EnumerateObject().Where(typed => own.Contains(typed.Name)));
+
+        bool IsOwn(Field field) => IsAskedBy(field.ShownWhen) || IsAskedBy(field.RequiredWhen);
+
+        bool IsAskedBy(Condition? condition) =>
+            condition is not null && condition.References.Any(ReadsOwn) && condition.Holds(values);
+
+        bool ReadsOwn(Reference path) =>
+            !path.IsRule && own.Contains(path.Name.Replace($"{context.Step.Id}.", "", StringComparison.Ordinal));
+    }
+}

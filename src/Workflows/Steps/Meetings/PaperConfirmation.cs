@@ -1,0 +1,48 @@
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+/// <summary>
+/// The field that says how a count was confirmed if its second person did not confirm it in the system. Otherwise the field is empty.
+/// </summary>
+public static class PaperConfirmation
+{
+    /// <summary>The id of the field.</summary>
+    public const string Id = "confirmation";
+
+    /// <summary>The person who entered the count says that the second person has signed it.</summary>
+    internal const string OnPaper = "on-paper";
+
+    /// <summary>The second person has no account, and nobody has said that they signed.</summary>
+    internal const string NotGiven = "not-given";
+
+    /// <summary>The confirmation was handed over, and somebody else gave it. Nobody can choose this.</summary>
+    internal const string ByOther = "by-other";
+
+    internal static readonly Field Field = new(
+        Id,
+        FieldType.Choice,
+        new("Việc xác nhận của người thứ hai", "Second person's confirmation")
+    )
+    {
+        Help = new(
+            "Người này chưa có tài khoản, nên kết quả có hiệu lực ngay khi gửi. Hồ sơ ghi đúng như đồng chí chọn.",
+            "This person has no account, so the result takes effect when you submit it. The case records what you choose here."
+        ),
+        Options =
+        [
+            new(OnPaper, new("Đã ký xác nhận trên giấy", "Signed on paper")),
+            new(NotGiven, new("Chưa xác nhận", "Not confirmed")),
+            new(ByOther, new("Người khác đã xác nhận thay", "Confirmed by someone else")),
+        ],
+        ShownWhen = new Compare(new PathTerm(VoteSheetFields.SecondPerson), Operator.IsNotEmpty, null),
+        Example = new LiteralTerm(JsonSerializer.SerializeToElement(OnPaper)),
+    };
+
+    /// <summary>The field as a form asks for it.</summary>
+    internal static readonly Field Asked = Field with
+    {
+        Required = true,
+        Options = Field.Options.RemoveAll(option => option.Id == ByOther),
+    };
+}

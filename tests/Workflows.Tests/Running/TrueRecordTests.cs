@@ -1,0 +1,157 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+using static Procedures.Workflows.Tests.Running.ACase;
+
+namespace Procedures.Workflows.Tests.Running;
+
+/// <summary>The engine states no fact by itself. The cases are opened on 2 March 2026.</summary>
+public sealed class TrueRecordTests
+{
+    private const int Deputy = 102;
+    private const int WithoutAccount = 203;
+
+    private const string Dated = """
+        {"eventDate":"on","fields":[{"id":"on","type":"date","vi":"Ngày","required":true,"prefill":"today"}]}
+        """;
+
+    private static ACase Voting() =>
+        Of(
+            new WorkflowBuilder()
+                .Vote("vote")
+                .Finish("done")
+                .Lines("vote > done, vote.not-reached > done, vote.no-meeting > done")
+        );
+
+    private static string Count(int secondPerson, string? confirmation = null) =>
+        VoteTests.Sheet(14, 6, secondPerson: secondPerson)[..^1]
+        + (confirmation is null ? "}" : $$""","confirmation":"{{confirmation}}"}""");
+
+    /// <summary>Two dated steps, and between them one that prints a paper but names no date.</summary>
+    private static ACase WithPaper() =>
+        Of(
+            new WorkflowBuilder()
+                .Task("apply", Dated)
+                .Task("submit")
+                .Task("receive", Dated)
+                .Finish("done")
+                .Lines("apply > submit, submit > receive, receive > done")
+                .With("papers", """[{"code":"TTr","vi":"Tờ trình","of":["submit"],"template":"submission"}]""")
+        );
+
+    private static string Recorded(ACase @case, string step, string field) =>
+        Value.At(@case.State.Visits[step].Data, field).Print();
+
+    [Theory]
+    [InlineData("on-paper", "on-paper")]
+    [InlineData(null, "not-given")]
+    [InlineData("by-other", "not-given")]
+    public void A_second_person_without_an_account_has_signed_only_if_the_form_says_so(string? said, string recorded)
+    {
+        var @case = Voting();
+
+        @case.Completes("vote", data: Count(WithoutAccount, said));
+
+        Recorded(@case, "vote", PaperConfirmation.Id).ShouldBe(recorded);
+    }
+
+    [Fact]
+    public void A_page_asks_about_the_signature_only_for_a_second_person_without_an_account()
+    {
+        var @case = Voting();
+
+        @case.Preview("vote", Count(Deputy)).NotAsked.ShouldContain(PaperConfirmation.Id);
+        @case.Preview("vote", Count(WithoutAccount)).NotAsked.ShouldNotContain(PaperConfirmation.Id);
+        var fromPage = @case.Completing("vote", data: Count(WithoutAccount)) with { IsFromPage = true };
+        @case.RefusesAt(PaperConfirmation.Id, fromPage).ShouldNotBeEmpty();
+    }
+
+    [Fact]
+    public void Nobody_signs_on_paper_for_a_second_person_with_an_account()
+    {
+        var @case = Voting();
+
+        @case.Completes("vote", data: Count(Deputy, "on-paper"));
+        @case.Does(@case.Completing("vote", "confirm") with { By = Person(Deputy) });
+
+        Recorded(@case, "vote", PaperConfirmation.Id).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void An_event_that_did_not_happen_keeps_only_the_fields_of_its_outcome()
+    {
+        const string Ceremony = """
+            {"fields":[
+              {"id":"oath","type":"yesNo","vi":"Đã tuyên thệ","requiredWhen":{"field":"outcome","op":"is","value":"held"}},
+              {"id":"cause","type":"text","vi":"Vì sao","shownWhen":{"field":"outcome","op":"is","value":"postpone"}},
+              {"id":"detail","type":"text","vi":"Chi tiết","shownWhen":{"field":"cause","op":"is-not-empty"}}],
+             "outcomes":[{"id":"held","vi":"Đã tổ chức"},{"id":"postpone","vi":"Hoãn","didNotHappen":true,"returnsTo":["ceremony"]}]}
+            """;
+        var @case = Of(new WorkflowBuilder().Task("ceremony", Ceremony).Finish("done").Lines("ceremony.held > done"));
+
+        @case.Completes("ceremony", "postpone", data: """{"oath":true,"cause":"Mưa","detail":"Ngập"}""");
+
+        @case.State.Visits["ceremony"].Data.EnumerateObject().Select(field => field.Name).ShouldBe(["cause", "detail"]);
+        @case.Item("ceremony").Returned.ShouldBeNull();
+    }
+
+    [Theory]
+    [InlineData("2026-02-27", "02/03/2026")]
+    [InlineData("2026-02-26", "")]
+    public void A_step_suggests_today_unless_the_step_before_was_entered_late(string applied, string suggested)
+    {
+        var @case = WithPaper();
+
+        @case.Completes("apply", data: $$"""{"on":"{{applied}}"}""");
+
+        Value.At(@case.Preview("submit", "{}").Prefill, StepDay.FieldId).Print().ShouldBe(suggested);
+    }
+
+    [Fact]
+    public void A_page_requires_the_day_of_a_late_step_that_prints_and_the_step_gets_that_day()
+    {
+        var @case = WithPaper();
+        @case.Completes("apply", data: """{"on":"2026-01-10"}""");
+
+        @case.RefusesAt(StepDay.FieldId, @case.Completing("submit") with { IsFromPage = true }).ShouldNotBeEmpty();
+        @case.Completes("submit", data: """{"doneOn":"2026-01-12"}""");
+
+        @case.State.Visits["submit"].EventDate.ShouldBe(new(2026, 1, 12));
+        Value.At(@case.Preview("receive", "{}").Prefill, "on").IsEmpty.ShouldBeTrue();
+    }
+
+    [Theory]
+    [InlineData("2026-01-09", true)]
+    [InlineData("2026-01-10", false)]
+    public void A_day_before_the_last_dated_step_gets_a_warning(string received, bool isWarned)
+    {
+        var @case = WithPaper();
+        @case.Completes("apply", data: """{"on":"2026-01-10"}""");
+        @case.Completes("submit");
+
+        var offer = @case.Preview("receive", $$"""{"on":"{{received}}"}""");
+
+        offer.Warnings.Any(warning => warning.En.Contains("(10/01/2026)", StringComparison.Ordinal)).ShouldBe(isWarned);
+    }
+
+    [Fact]
+    public void A_returned_step_that_is_dated_after_its_successor_gets_a_warning()
+    {
+        const string Review =
+            """{"outcomes":[{"id":"agree","vi":"Đồng ý"},{"id":"supplement","vi":"Bổ sung","supplement":true,"returnsTo":["apply"]}]}""";
+        var @case = Of(
+            new WorkflowBuilder()
+                .Task("apply", Dated)
+                .Task("receive", Dated)
+                .Task("review", Review)
+                .Finish("done")
+                .Lines("apply > receive, receive > review, review.agree > done")
+        );
+        @case.Completes("apply", data: """{"on":"2026-01-10"}""");
+        @case.Completes("receive", data: """{"on":"2026-01-12"}""");
+        @case.Completes("review", "supplement", comment: "Thiếu đơn");
+
+        @case.Preview("apply", """{"on":"2026-01-13"}""").Warnings.ShouldHaveSingleItem().En.ShouldContain("is after");
+    }
+}
