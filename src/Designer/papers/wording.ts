@@ -39,7 +39,6 @@ export const patterns = [
     lines: [
       'Ngày {step.eventDate}, {paper.issuerName} họp xem xét hồ sơ số {case.number}.',
       'Kết luận: {step.comment}',
-      'Biên bản đã được đọc lại và thông qua.',
     ],
     to: '',
   },

@@ -53,6 +53,16 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
             .. drawing.Papers.SelectMany(paper =>
                 InHtml(drawing, (paper.Node, $"{paper.Path}.html", paper.Paper), templates)
             ),
+            .. drawing
+                .Papers.Where(paper => NeedsUnknownField(paper.Paper, definition))
+                .Select(paper =>
+                    Error(
+                        paper.Node,
+                        $"{paper.Path}.needs",
+                        $"Văn bản “{paper.Paper.Code}” cần trường “{paper.Paper.Needs}”, nhưng bước in nó không có trường này.",
+                        $"The paper “{paper.Paper.Code}” needs the field “{paper.Paper.Needs}”, which its step does not have."
+                    )
+                ),
             .. LettersOf(definition)
                 .Where(letter =>
                     !definition.Papers.Any(paper => paper.Code == letter.Code && paper.IsOf(letter.Of, letter.Outcome))
@@ -67,6 +77,10 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                 ),
         ];
     }
+
+    private static bool NeedsUnknownField(PrintedPaper paper, Definition definition) =>
+        paper.Needs is { } needed
+        && paper.Of.Any(step => Mentions.FieldsOf(definition, step).All(field => field.Id != needed));
 
     private static IEnumerable<(string? Node, string Path, string Of, string Outcome, string Code)> LettersOf(
         Definition definition

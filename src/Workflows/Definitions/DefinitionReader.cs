@@ -238,6 +238,7 @@ internal sealed class DefinitionReader(Source source)
         )
         {
             Outcomes = source["outcomes"].Texts,
+            Needs = source["needs"].Text,
             Issuer = source["issuer"].Text ?? "cell",
             Series = source["series"].Text ?? "",
             DateField = source["dateField"].Text,

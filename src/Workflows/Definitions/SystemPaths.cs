@@ -43,6 +43,11 @@ public static class SystemPaths
         new("subject.name", "text", new("Họ và tên người được xét", "Name of the person concerned")),
         new("subject.state", "text", new("Tình trạng trong danh sách", "Membership status")),
         new("subject.birthDate", "date", new("Ngày sinh của người được xét", "Date of birth of the person concerned")),
+        new(
+            "subject.birthText",
+            "text",
+            new("Ngày hoặc năm sinh của người được xét", "Date or year of birth of the person concerned")
+        ),
         new("subject.joinDate", "date", new("Ngày kết nạp", "Date of admission")),
         new("subject.probationEnd", "date", new("Ngày hết dự bị", "End of probation")),
         new("subject.officialDate", "date", new("Ngày công nhận chính thức", "Full membership date")),
@@ -83,6 +88,11 @@ public static class SystemPaths
         new(MemberPaths.Name, "text", new("Người được xét: họ và tên", "Candidate: name")),
         new(MemberPaths.Age, "number", new("Người được xét: tuổi", "Candidate: age")),
         new(MemberPaths.BirthDate, "date", new("Người được xét: ngày sinh", "Candidate: date of birth")),
+        new(
+            MemberPaths.BirthText,
+            "text",
+            new("Người được xét: ngày hoặc năm sinh", "Candidate: date or year of birth")
+        ),
         new(
             MemberPaths.HasLeft,
             "yesNo",

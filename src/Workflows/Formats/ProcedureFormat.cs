@@ -182,6 +182,7 @@ internal static class ProcedureFormat
             .. OfPaper,
             new("of", Texts, "The steps and interrupts from which it is printed."),
             new("outcomes", Texts, "It is printed only for these outcomes."),
+            new("needs", AText, "It is printed only if this field of its step has a value."),
         ]);
 
     private static ObjectShape RelatedCases =>

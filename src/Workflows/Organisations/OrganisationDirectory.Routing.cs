@@ -67,7 +67,10 @@ public sealed partial class OrganisationDirectory
     /// the work of an absent holder, but does not have the post, and so does not sign.
     /// </summary>
     public Holder? Signer(string role, OrganisationId organisation, DateOnly on) =>
-        Route(role, organisation, on, excluding: null, restricted: true)
+        Signer(role, organisation, on, excluding: null);
+
+    internal Holder? Signer(string role, OrganisationId organisation, DateOnly on, IReadOnlySet<PersonId>? excluding) =>
+        Route(role, organisation, on, excluding, restricted: true)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == organisation);
 
     /// <param name="restricted">the work is restricted, so it goes to no substitute and to no administrator</param>

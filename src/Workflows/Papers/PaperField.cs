@@ -40,6 +40,7 @@ internal static class CommonFields
         new("paper.amends", new("Số, ngày của danh sách được sửa đổi", "Number and date of the amended list"), Paper),
         new("paper.issuerName", new("Cơ quan ban hành", "Issued by"), Paper),
         new("paper.issuer", new("Cơ quan ban hành, chữ hoa", "Issued by, in capitals"), Paper),
+        new("paper.committee", new("Cấp ủy của cơ quan ban hành", "Issuer’s own committee"), Paper),
         new("paper.congress", new("Đại hội ban hành, chữ hoa", "Issuing congress, in capitals"), Paper),
         new("paper.above", new("Cấp ủy cấp trên, chữ hoa", "Parent committee, in capitals"), Paper),
         new("paper.aboveName", new("Cấp ủy cấp trên của cơ quan ban hành", "Issuer’s parent committee"), Paper),

@@ -14,6 +14,9 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>The paper is printed only for these outcomes. Empty means all outcomes.</summary>
     public ImmutableArray<string> Outcomes { get; init; } = [];
 
+    /// <summary>The paper is printed only if this field of its step has a value; null: it needs none.</summary>
+    public string? Needs { get; init; }
+
     /// <summary>A place word, "handler", or "body": the organisation whose body voted.</summary>
     public string Issuer { get; init; } = "cell";
 
@@ -61,6 +64,9 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
         version.Papers.FirstOrDefault(other =>
             other.Code == Code && other.Of.SequenceEqual(Of) && other.Outcomes.SequenceEqual(Outcomes)
         );
+
+    /// <summary>Whether a form has the value that the paper <see cref="Needs"/>.</summary>
+    public bool HasContentIn(JsonElement form) => Needs is null || !Value.At(form, Needs).IsEmpty;
 
     public bool IsOf(string step, string outcome) =>
         Of.Contains(step) && (Outcomes.IsEmpty || Outcomes.Contains(outcome));

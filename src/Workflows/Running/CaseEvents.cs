@@ -142,6 +142,11 @@ public sealed record WorkItemCompleted(
     /// <summary>The organisation of the post through which the step was done; null: the case's own.</summary>
     public OrganisationId? Handler { get; init; }
 
+    /// <summary>
+    /// The organisation on whose behalf the step was done, if the handler issues one of its papers; null: the actor's own.
+    /// </summary>
+    public OrganisationId? PrintedFor { get; init; }
+
     /// <summary>The office's own words for free passages of the step's papers, by the id of the passage; null: there are none.</summary>
     public ImmutableSortedDictionary<string, string>? Passages { get; init; }
 

@@ -44,6 +44,16 @@ public sealed record SamePaperFact(PaperBook Book, string Number, string Code, D
 /// <summary>The number after the last one of a book: an integer.</summary>
 public sealed record NextPaperNumberFact(PaperBook Book) : FactKey;
 
+/// <summary>
+/// The latest dates of a book's papers with a lower number: array of <see cref="LastPaperDay"/>. The papers of restricted
+/// cases are left out.
+/// </summary>
+public sealed record LastPaperDaysFact(PaperBook Book, int Before) : FactKey;
+
+/// <summary>The date of the latest paper that one step has issued.</summary>
+/// <param name="DefinitionVersion">null for papers that were issued outside the system</param>
+public sealed record LastPaperDay(string? DefinitionVersion, string Step, DateOnly Day);
+
 /// <summary>The day on which a book was closed; null: papers of its period may still be entered in it.</summary>
 public sealed record PaperBookClosedFact(PaperBook Book) : FactKey;
 
@@ -282,6 +292,18 @@ public sealed class Facts(
     internal bool IsPaper(SamePaperFact paper) => (bool)Get(paper)!;
 
     internal int NextPaperNumber(PaperBook book) => (int)Get(new NextPaperNumberFact(book))!;
+
+    /// <summary>The latest date among a book's papers with a lower number. That of a restricted step stays secret.</summary>
+    internal DateOnly? LastDayBefore(PaperBook book, int serial)
+    {
+        var days = (ImmutableArray<LastPaperDay>?)Get(new LastPaperDaysFact(book, serial)) ?? [];
+        return days.Where(IsOpen).Max(last => (DateOnly?)last.Day);
+
+        bool IsOpen(LastPaperDay last) =>
+            last.DefinitionVersion is not { } version
+            || Drawings?.Invoke(version) is { } definition
+                && !Definitions.NeedToKnow.SecretSteps(definition).Contains(last.Step);
+    }
 
     internal DateOnly? ClosedOn(PaperBook book) => (DateOnly?)Get(new PaperBookClosedFact(book));
 

@@ -69,6 +69,7 @@ public sealed partial class SimulatedProvince
                     && PaperNumbers.AreSame(issued.Number, paper.Number, paper.Book.Series)
                 ),
             NextPaperNumberFact next => NextPaperNumber(next),
+            LastPaperDaysFact last => LastPaperDays(last),
             PaperBookClosedFact => null,
             StaysInsideFact inside => StaysInsideFact.Of(@case!.Entries.Single(entry => entry.Number == inside.Entry)),
             FileFact => true,
@@ -191,6 +192,16 @@ public sealed partial class SimulatedProvince
             .Select(used => PaperNumbers.SerialOf(used.Number))
             .DefaultIfEmpty()
             .Max();
+
+    private ImmutableArray<LastPaperDay> LastPaperDays(LastPaperDaysFact last) =>
+        [
+            .. from @case in cases
+            where !@case.State.Class.IsNeedToKnow()
+            from issued in @case.Entries.SelectMany(entry => entry.Events).OfType<PaperIssued>()
+            where new PaperBook(issued.Paper.Issuer, issued.Series, issued.Year) == last.Book
+            where PaperNumbers.SerialOf(issued.Paper.Number) < last.Before
+            select new LastPaperDay(@case.State.DefinitionVersion, issued.Paper.Step, issued.Paper.Date),
+        ];
 
     private SharedMeeting? SharedMeeting(SharedMeetingFact meeting) =>
         cases

@@ -6,7 +6,7 @@ using Procedures.Running;
 namespace Procedures.Steps;
 
 /// <summary>The paper that a step issues, with a number of its register.</summary>
-/// <param name="Issuer">A place word, or "handler": the organisation of the person who issues it.</param>
+/// <param name="Issuer">A place word, or "handler": the organisation for which the step is done.</param>
 /// <param name="NumberField">Null: the next number of the register is taken.</param>
 /// <param name="DateField">Null: the day it was entered.</param>
 /// <param name="Rows">A repeat of the step. Each row is one paper, and the number and date are fields of the row.</param>
@@ -75,19 +75,21 @@ public sealed record IssuedDocument(
     private PaperBook BookOf(StepContext context, DateOnly on)
     {
         var issuer = IssuerIn(context);
-        var series = PaperSeries.At(SeriesOfBody(context, issuer), issuer, context.Facts.Organisations, on);
+        var series = PaperIdentity.SeriesOf(Series, BodyIn(context, issuer), issuer, context.Facts.Organisations, on);
         return context.Facts.BookOn(issuer, series, on);
     }
 
-    private OrganisationId IssuerIn(StepContext context) =>
-        (Issuer is Handler or "" ? context.By.Organisation : context.Place(Issuer)) ?? context.Case.Organisation;
-
-    /// <summary>A workflow cannot know which body will act. An inspection commission numbers its papers in its own book.</summary>
-    private string SeriesOfBody(StepContext context, OrganisationId issuer)
+    private OrganisationId IssuerIn(StepContext context)
     {
-        var body = context.Case.LastBodyOf(issuer)
-            ?? (Issuer == Places.Decider ? context.CompetenceBefore.DeciderBody : null);
-        return body == Bodies.InspectionCommission ? PaperSeries.OfCommission(Series) : Series;
+        var named = Issuer.Length == 0 ? Handler : Issuer;
+        var handler = named == Handler ? context.StandsInAt ?? context.By.Organisation : null;
+        return PaperIdentity.IssuerOf(named, handler, votingBody: null, context.Place) ?? context.Case.Organisation;
+    }
+
+    private string? BodyIn(StepContext context, OrganisationId issuer)
+    {
+        var competence = Issuer == Places.Decider ? context.CompetenceBefore : null;
+        return PaperIdentity.BodyOf(Issuer, issuer, context.Case, competence);
     }
 
     /// <summary>
@@ -97,7 +99,7 @@ public sealed record IssuedDocument(
     private int NextIn(StepContext context, PaperBook book, DateOnly on)
     {
         var next = context.Facts.NextPaperNumber(book);
-        var formerSeries = SeriesOfBody(context, book.Issuer);
+        var formerSeries = PaperIdentity.SeriesOfBody(Series, BodyIn(context, book.Issuer));
         return formerSeries == book.Series
             ? next
             : Math.Max(next, context.Facts.NextPaperNumber(context.Facts.BookOn(book.Issuer, formerSeries, on)));
@@ -218,6 +220,32 @@ public sealed record IssuedDocument(
                     )
                 );
             }
+        }
+    }
+
+    /// <summary>Warns of a paper that is dated before one with a lower number. An office may have a reason, so it is not refused.</summary>
+    internal IEnumerable<Text> OutOfOrder(StepContext context)
+    {
+        // no book has a paper of a later day than today
+        var hasPastDay = Rows is not null || context.On < context.Today;
+        if (!hasPastDay)
+            yield break;
+        var papers = NumberField is null
+            ? [("", NextNumber(context, context.On), null)]
+            : PapersIn(context, Numbered(context));
+        foreach (var (_, number, date) in papers)
+        {
+            var day = date ?? context.On;
+            if (day >= context.Today)
+                continue;
+            var book = BookOf(context, day);
+            if (context.Facts.LastDayBefore(book, PaperNumbers.SerialOf(number)) is not { } last || last <= day)
+                continue;
+            var written = PaperNumbers.InFull(number, book.Series);
+            yield return new(
+                $"Số {written} ghi ngày {day.Print()}, nhưng sổ đã có số nhỏ hơn ghi ngày {last.Print()}. Đề nghị xem lại số và ngày.",
+                $"Number {written} is dated {day.Print()}, but a lower number is dated {last.Print()}. Check the number and the date."
+            );
         }
     }
 

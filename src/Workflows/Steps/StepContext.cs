@@ -92,6 +92,29 @@ internal sealed record StepContext
     /// <summary>Resolves a place of the workflow, such as "cell" or "decider", to an organisation; null if there is none.</summary>
     public OrganisationId? Place(string of) => run.Routing.PlaceOf(of);
 
+    /// <summary>
+    /// The organisation of the step's post, if somebody does the step on behalf of that post. Null if the actor has the
+    /// task in their own right.
+    /// </summary>
+    public OrganisationId? StandsInAt
+    {
+        get
+        {
+            var item = Item ?? Case.WorkItems.Values.FirstOrDefault(open => open.Step == Step.Id);
+            if (item is null || By.Person is null || Step.Who.All(who => who.Role is null))
+                return null;
+            if (item.Assignees.Any(assignee => assignee.Person == By.Person && assignee.How != Holder.OnBehalf))
+                return null;
+            return run.Routing.HandledAt(item, Step, seat: null) ?? Case.Organisation;
+        }
+    }
+
+    /// <summary>Whom the step's printed papers name as their handler; null if that is the actor's organisation.</summary>
+    public OrganisationId? PrintsFor =>
+        Definition.Papers.Any(paper => paper.Issuer == IssuedDocument.Handler && paper.Of.Contains(Step.Id))
+            ? StandsInAt
+            : null;
+
     /// <summary>Where a body sits on <see cref="On"/>; "proposer" and "decider" by the competence table.</summary>
     public Seat Seat(VotingBody body) => run.Bodies.Seat(body, On);
 

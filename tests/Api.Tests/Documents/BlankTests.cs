@@ -78,6 +78,18 @@ public sealed class BlankTests
         reworded.Segments[1].Passage!.Omitted.ShouldBe(["An"]);
     }
 
+    [Theory]
+    [InlineData("Xin giao An họp.", "Xin giao Bình họp.")]
+    [InlineData("Giao Anh họp.", "Giao Anh họp.")]
+    [InlineData("Giao An họp ở thôn An Hòa.", "Giao An họp ở thôn An Hòa.")]
+    public void A_reworded_passage_follows_a_changed_value_only_if_there_is_no_doubt(string words, string updated)
+    {
+        var written = new FreePassage("end", "Giao An họp.", words) { Values = [("step.chair", "An")] };
+        var sent = written with { Values = [("step.chair", "Bình")] };
+
+        sent.WordsUpdatedFrom(written).ShouldBe(updated);
+    }
+
     private static FilledPaper Print(string template, params (string Id, string Words)[] written)
     {
         var engine = new TemplateEngine(ScenarioPapers.Templates.Texts.With("trial", template));

@@ -37,7 +37,7 @@ internal sealed class PaperForm
         ),
         (
             new("^Biên bản sinh hoạt(?!.*không đủ để tiến hành)", RegexOptions.Singleline),
-            ["Thảo luận\n", "Kết luận của chủ trì", "kết thúc (lúc|sau)", "đọc lại biên bản"]
+            ["Thảo luận\n", "Kết luận của chủ trì", "kết thúc (lúc|sau)"]
         ),
         (
             new("^Biên bản (?!sinh hoạt|kiểm phiếu biểu quyết bằng văn bản).*CHỦ TRÌ", RegexOptions.Singleline),

@@ -149,6 +149,37 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
             .ShouldBe([$"01-{series}", "5", $"06-{series}"]);
     }
 
+    [Fact]
+    public async Task A_number_that_was_typed_as_digits_is_printed_with_its_series()
+    {
+        var issued = await IssueAsync(await NoticeAsync(), "112").JsonAsync();
+
+        var printed = await host.WordAsync(issued.GetProperty("case").Text("id"), "notice-1", host.Secretary);
+
+        printed.ShouldContain($"Số 112-{series}");
+    }
+
+    [Fact]
+    public async Task A_number_that_is_dated_before_a_lower_one_gets_a_warning_and_is_accepted()
+    {
+        await PublishChangedAsync(""" "numberField": "number" """, """ "numberField": "number", "dateField": "on" """);
+        await SendAsync(await NoticeAsync(), new { number = "06", on = "2026-01-04" }).JsonAsync();
+        var notice = await NoticeAsync();
+
+        (await WarningsAsync("05", "2026-01-02")).ShouldBeEmpty();
+        (await WarningsAsync("07", "2026-01-04")).ShouldBeEmpty();
+        (await WarningsAsync("07", "2026-01-02")).ShouldHaveSingleItem().ShouldContain("ghi ngày 04/01/2026");
+        await SendAsync(notice, new { number = "07", on = "2026-01-02" }).JsonAsync();
+
+        async Task<IEnumerable<string>> WarningsAsync(string number, string on)
+        {
+            var item = $"/api/work-items/{notice.Text("id")}";
+            var secretary = await host.AsAsync(host.Secretary);
+            await secretary.PutAsJsonAsync($"{item}/draft", new { data = new { number, on } }).JsonAsync();
+            return (await secretary.GetAsync(item).JsonAsync()).Texts("warnings");
+        }
+    }
+
     /// <summary>Publishes a second version, with one piece of the workflow replaced.</summary>
     private async Task PublishChangedAsync(string piece, string by)
     {

@@ -63,7 +63,7 @@ internal static class ScenarioPapers
         return ScenarioRun.Of(scenario, scenario.Cases[0], Tables, All).Province;
     }
 
-    private static ScenarioRun Run(string procedure, string given, string steps)
+    public static ScenarioRun Run(string procedure, string given, string steps)
     {
         var scenario = Scenario.Read(
             $$"""{ "specification": 0, "name": "papers", "procedure": "{{procedure}}", "cases": [ { "name": "papers", "given": { {{given}} }, "steps": [ {{steps}} ] } ] }"""
@@ -96,6 +96,14 @@ internal static class ScenarioPapers
         }
     }
 
+    /// <summary>The papers of a case that goes on with example values after these steps.</summary>
+    public static IReadOnlyList<ScenarioPaper> ToTheEnd(string procedure, string given, string steps)
+    {
+        var run = Run(procedure, given, steps);
+        CompleteWithExamples(run.Province, run.Case!);
+        return Printed(run.Province);
+    }
+
     private static void CompleteWithExamples(SimulatedProvince province, SimulatedCase @case)
     {
         const int MaxSteps = 40;
@@ -116,7 +124,7 @@ internal static class ScenarioPapers
             ),
         ];
 
-    private static List<ScenarioPaper> Printed(SimulatedProvince province) =>
+    public static List<ScenarioPaper> Printed(SimulatedProvince province) =>
         [
             .. SimulatedPapers
                 .Of(province, Citations)

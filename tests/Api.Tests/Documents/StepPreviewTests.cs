@@ -353,6 +353,33 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         answer.Items("gaps").Select(gap => gap.Text("id")).ShouldBe(blanks[2..]);
     }
 
+    [Theory]
+    [InlineData(706, "Xin xét ngày 12/01/2026.", "Xin xét ngày 20/01/2026.", false)]
+    [InlineData(707, "Xin xét ngày 12 tháng 01.", "Xin xét ngày 12 tháng 01.", true)]
+    public async Task The_api_updates_a_changed_day_in_a_saved_passage_or_reports_that_it_is_missing(
+        int applicant,
+        string saved,
+        string printed,
+        bool isReported
+    )
+    {
+        var id = (await host.OpenAdmissionAsync($"Người xin vào Đảng {applicant}")).Text("id");
+        var open = (await new Robot.Robot(host).DriveAsync(id, until: "submit-to-body"))
+            .Items("openWorkItems")
+            .Single();
+        var user = open.Items("assignees")[0].Text("userName");
+        var item = $"/api/work-items/{open.Text("id")}";
+        var draft = new { data = new { meetingDate = "2026-01-12" }, passages = Passage("submission.closing", saved) };
+        await (await host.AsAsync(user)).PutAsJsonAsync($"{item}/draft", draft).JsonAsync();
+
+        var sent = new { outcome = "submit", data = new { meetingDate = "2026-01-20" } };
+        var answer = await host.TryAsync(user, $"{item}/complete", sent).JsonAsync();
+
+        (await host.WordAsync(id, "submit-to-body-1", user)).ShouldContain(printed);
+        var omitted = answer.Items("omissions").SelectMany(omission => omission.Texts("values"));
+        omitted.Contains("20/01/2026").ShouldBe(isReported);
+    }
+
     private async Task<(string Case, Screen Page, string Clerk)> CheckPageOfDecisionAsync(string applicant)
     {
         var id = (await host.OpenAdmissionAsync(applicant)).Text("id");

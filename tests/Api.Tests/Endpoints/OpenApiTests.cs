@@ -173,7 +173,7 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
     [InlineData("SubjectRequest", "")]
     [InlineData("CompleteRequest", "")]
     [InlineData("ExtendRequest", "deadline workingDays reason")]
-    [InlineData("CompleteAnswer", "outcome explanation case confirm unrecorded gaps ignored")]
+    [InlineData("CompleteAnswer", "outcome explanation case confirm unrecorded gaps omissions ignored")]
     public async Task A_schema_requires_what_a_request_must_carry_or_an_answer_always_has(string name, string fields)
     {
         var required = (await ServedAsync())["components"]!["schemas"]![name]!["required"]?.AsArray() ?? [];

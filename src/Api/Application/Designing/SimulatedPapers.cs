@@ -99,6 +99,7 @@ public sealed class SimulatedPapers(
             {
                 List = list,
                 Comments = MergeFieldBuilder.CommentsIn(@case.Entries, paper.Entry),
+                Issued = MergeFieldBuilder.IssuedIn(@case.Entries),
                 WrittenVotes = WrittenVoteRequest.In(@case.Entries, paper.Entry),
                 Competence = province.CompetenceOfPaper(@case, state, paper.Date),
             };

@@ -55,7 +55,7 @@ public sealed class IssueQueries(
             var completion = found.Entries.LastOrDefault(entry =>
                 entry.Events.OfType<WorkItemCompleted>().Any(done => done.WorkItem == key.Item)
             );
-            var gaps = withGaps ? await blanks.GapsAsync(viewer, key) : [];
+            var review = withGaps ? await blanks.ReviewAsync(viewer, key) : PaperReview.Empty;
             issued.AddRange(
                 from paper in CasePapers.Of(found.Entries, found.Definition, context)
                 where paper.Entry == completion?.Number && paper.Number is not null
@@ -65,7 +65,8 @@ public sealed class IssueQueries(
                     CaseViews.Paper(paper, context)
                 )
                 {
-                    Gaps = [.. gaps.Where(gap => gap.Paper == paper.Id)],
+                    Gaps = [.. review.Gaps.Where(gap => gap.Paper == paper.Id)],
+                    Omissions = [.. review.Omissions.Where(omission => omission.Paper == paper.Id)],
                 }
             );
         }

@@ -35,6 +35,9 @@ public sealed record NumberedPaperView(string Case, string Subject, PaperView Pa
 {
     /// <summary>The blanks that nobody filled or chose to leave. Only the answer to the issue has them.</summary>
     public IReadOnlyList<PaperGapView> Gaps { get; init; } = [];
+
+    /// <summary>The reworded passages that lack a value of the case. Only the answer to the issue has them.</summary>
+    public IReadOnlyList<OmissionView> Omissions { get; init; } = [];
 }
 
 /// <param name="Pdf">the address of one file with all of them</param>

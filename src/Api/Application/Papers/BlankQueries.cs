@@ -11,29 +11,47 @@ namespace Procedures.Api.Application.Papers;
 /// <param name="Label">the words around the blank</param>
 public sealed record PaperGapView(string Paper, string Id, string Label);
 
+/// <summary>A reworded passage that lacks values of its case, and so may contradict it.</summary>
+/// <param name="Paper">the paper's id in its case</param>
+/// <param name="Id">the passage's id</param>
+/// <param name="Values">the values that the default text has and the office's text lacks</param>
+public sealed record OmissionView(string Paper, string Id, IReadOnlyList<string> Values);
+
+/// <summary>What the review page would have pointed out in the papers of a step.</summary>
+public sealed record PaperReview(IReadOnlyList<PaperGapView> Gaps, IReadOnlyList<OmissionView> Omissions)
+{
+    public static readonly PaperReview Empty = new([], []);
+}
+
 /// <summary>
-/// Finds the unfilled blanks of existing papers. Pages ask for every blank before a step is sent, but the API reports
-/// them afterwards.
+/// Finds the unfilled blanks and the omitted values of existing papers. Pages show them before a step is sent, but the API
+/// reports them afterwards.
 /// </summary>
 public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
-    /// <summary>Returns the gaps in the papers that a task has made. Of a list, only the row of its own case is read.</summary>
-    public async Task<IReadOnlyList<PaperGapView>> GapsAsync(Viewer viewer, WorkItemKey key)
+    /// <summary>Reviews the papers that a task has made. Of a list, only the row of its own case is read.</summary>
+    public async Task<PaperReview> ReviewAsync(Viewer viewer, WorkItemKey key)
     {
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)
-            return [];
+            return PaperReview.Empty;
         var completion = found.Entries.LastOrDefault(entry =>
             entry.Events.OfType<WorkItemCompleted>().Any(done => done.WorkItem == key.Item)
         );
         var papers = CasePapers.Of(found.Entries, found.Definition, views.Context(viewer, Language.Vietnamese));
 
         var gaps = new List<PaperGapView>();
+        var omissions = new List<OmissionView>();
         foreach (var paper in papers.Where(paper => paper.Entry == completion?.Number))
         {
             var content = await printer.PrintAsync(paper, found, viewer, rows: [ListedCase.Of(found, paper)]);
             var open = content.Blanks.Where(blank => blank.IsOpen);
             gaps.AddRange(open.Select(blank => new PaperGapView(paper.Id, blank.Id, blank.Label)));
+            omissions.AddRange(
+                from passage in content.Segments.Select(segment => segment.Passage).OfType<FreePassage>()
+                where passage.Omitted.Count > 0
+                select new OmissionView(paper.Id, passage.Id, passage.Omitted)
+            );
         }
-        return gaps;
+        return new(gaps, omissions);
     }
 }

@@ -83,7 +83,10 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                     case WorkItemCompleted completed:
                         formData = completed.Data;
                         AddUnnumbered(
-                            entry,
+                            entry with
+                            {
+                                Organisation = completed.PrintedFor ?? entry.Organisation,
+                            },
                             completed.Step,
                             completed.Outcome,
                             completed.Data,
@@ -174,6 +177,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
             )
         )
         {
+            if (!paperDefinition.HasContentIn(data))
+                continue;
             var dateValue = paperDefinition.DateField is { } field ? FieldViews.At(data, field) : null;
             var date = dateValue is { } value ? Value.From(value).Day ?? on : on;
             var recordedIssuer = definition.IsHandledAt(step, paperDefinition.Issuer) ? handler : null;
@@ -250,17 +255,19 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         DateOnly on,
         Seat? body,
         OrganisationId? handler
-    ) =>
-        paperDefinition.Issuer switch
-        {
-            PrintedPaper.Body => body?.Organisation ?? caseOrganisation,
-            IssuedDocument.Handler => entry.Organisation ?? caseOrganisation,
-            Places.Decider => handler
-                ?? competence.Find(definition.Matter, caseOrganisation, on, organisations)?.Decider
-                ?? caseOrganisation,
-            Places.Proposer => handler
-                ?? competence.Find(definition.Matter, caseOrganisation, on, organisations)?.Proposer
-                ?? caseOrganisation,
-            var place => organisations.Place(place, caseOrganisation, on) ?? caseOrganisation,
-        };
+    )
+    {
+        return PaperIdentity.IssuerOf(paperDefinition.Issuer, entry.Organisation, body?.Organisation, PlaceOf)
+            ?? caseOrganisation;
+
+        OrganisationId? PlaceOf(string place) =>
+            place switch
+            {
+                Places.Decider => handler ?? ByTable()?.Decider,
+                Places.Proposer => handler ?? ByTable()?.Proposer,
+                _ => organisations.Place(place, caseOrganisation, on),
+            };
+
+        Competence? ByTable() => competence.Find(definition.Matter, caseOrganisation, on, organisations);
+    }
 }

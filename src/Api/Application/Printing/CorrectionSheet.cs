@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
+using Procedures.Papers;
 
 namespace Procedures.Api.Application.Printing;
 
@@ -62,7 +63,10 @@ internal static class CorrectionSheet
     /// <summary>A paper that several steps make, such as the minutes of each election, is named with its step.</summary>
     private static string NameOf(CasePaper original, Definition definition, MergeFieldRevision revision)
     {
-        var number = original.Number is null ? "" : $" số {original.Number}";
+        var written = original.Number;
+        if (written is not null && revision >= MergeFieldRevision.OneIdentity)
+            written = PaperNumbers.InFull(written, original.Definition.Series);
+        var number = written is null ? "" : $" số {written}";
         var name = $"{original.Definition.Name.Vi}{number} ngày {original.Date.Print()}";
         var namesStep = revision > MergeFieldRevision.First && original.Definition.Of.Length > 1;
         return namesStep && definition.Nodes.GetValueOrDefault(original.Step) is { } step

@@ -12,6 +12,36 @@ public sealed record FreePassage(string Id, string Standard, string? Words)
 {
     /// <summary>The values of the case that the standard words have and the office's own words lack.</summary>
     public IReadOnlyList<string> Omitted { get; init; } = [];
+
+    /// <summary>The values of the case in the standard words, each with the path of its merge field.</summary>
+    internal IReadOnlyList<(string Path, string Text)> Values { get; init; } = [];
+
+    /// <summary>
+    /// Returns the office's words with the values that have changed since it wrote them. A value is replaced only where
+    /// there is no doubt: the words have it once, and the case no longer has it in this passage.
+    /// </summary>
+    /// <param name="written">the same passage, with the values that it had when the words were saved</param>
+    internal string? WordsUpdatedFrom(FreePassage written)
+    {
+        if (Words is not { } words)
+            return null;
+        var changes = new List<(Match Old, string New)>();
+        foreach (var sameText in written.Values.GroupBy(value => value.Text, value => value.Path))
+        {
+            var current = Values.Where(value => sameText.Contains(value.Path)).Select(value => value.Text).Distinct();
+            if (current.ToArray() is not [var text] || Values.Any(value => value.Text == sameText.Key))
+                continue;
+            var wholeValue = $@"(?<![\w/]){Regex.Escape(sameText.Key)}(?![\w/])";
+            if (Regex.Matches(words, wholeValue) is [var old] && !changes.Exists(change => Overlap(change.Old, old)))
+                changes.Add((old, text));
+        }
+        foreach (var (old, text) in changes.OrderByDescending(change => change.Old.Index))
+            words = words.Remove(old.Index, old.Length).Insert(old.Index, text);
+        return words;
+    }
+
+    private static bool Overlap(Match first, Match second) =>
+        first.Index < second.Index + second.Length && second.Index < first.Index + first.Length;
 }
 
 /// <summary>A segment of a printed paper, as HTML.</summary>

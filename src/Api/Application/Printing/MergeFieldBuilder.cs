@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing.Blanks;
 using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -63,14 +64,54 @@ public sealed class MergeFieldBuilder(
     public Competence? Competence { get; init; }
 
     /// <summary>The revision of the edition that prints the paper.</summary>
-    public MergeFieldRevision Revision { get; init; } = MergeFieldRevision.ByIssuer;
+    public MergeFieldRevision Revision { get; init; } = MergeFieldRevision.OneIdentity;
+
+    /// <summary>The people on a paper that lists many cases.</summary>
+    public IReadOnlyList<PersonId> Listed { get; init; } = state.Subject.Person is { } subject ? [subject] : [];
+
+    /// <summary>The case's numbered papers, each with the series of its book.</summary>
+    public IReadOnlyList<PaperIssued> Issued { get; init; } = [];
+
+    private bool HasOneIdentity => Revision >= MergeFieldRevision.OneIdentity;
 
     private PaperSigner Signer =>
         new(paper, state, vietnamese.Organisations)
         {
             Competence = Competence,
             IsOfFirstRevision = Revision == MergeFieldRevision.First,
+            Concerned = HasOneIdentity
+                ? PaperIdentity.ConcernedBy(paper.Definition, state, Listed)
+                : ImmutableHashSet<PersonId>.Empty,
         };
+
+    /// <summary>Prints the paper with its <see cref="BlankMarks"/>.</summary>
+    internal string PrintMarked(TemplateSet templates, Dictionary<string, object?> mergeFields)
+    {
+        var printed = templates.PrintMarked(paper.Definition.Template, mergeFields);
+        if (!HasOneIdentity)
+            return printed;
+        printed = PaperParties.WithoutAddressee(printed, BodyName(Signer));
+        return paper.Definition.List || state.Subject.Person is not { } concerned
+            ? printed
+            : PaperParties.WithoutSigner(printed, Name(concerned), FieldsThatName(concerned));
+    }
+
+    /// <summary>Returns the ids of the fields and columns in which somebody has chosen this person.</summary>
+    private HashSet<string> FieldsThatName(PersonId person)
+    {
+        var chosen =
+            from step in state.Written
+            from field in FieldsAt(step.Key)
+            where field.Prefill is not PathTerm { Path: "subject.person" }
+            where FormMembers.In([field], step.Value.Data).Contains(person)
+            from id in field.Fields.Select(column => column.Id).Append(field.Id)
+            select id;
+        var ids = chosen.ToHashSet();
+        // minutes have a merge field of their own for this one
+        if (ids.Contains(VoteSheetFields.MinutesTaker))
+            ids.Add("taker");
+        return ids;
+    }
 
     public Dictionary<string, object?> Build()
     {
@@ -141,6 +182,10 @@ public sealed class MergeFieldBuilder(
             .Select(done => (done.Key, done.Last().Comment))
             .Where(pair => pair.Comment is { Length: > 0 })
             .ToDictionary(pair => pair.Key, pair => pair.Comment!);
+
+    /// <summary>Returns the papers that a case has numbered, for <see cref="Issued"/>.</summary>
+    public static IReadOnlyList<PaperIssued> IssuedIn(IEnumerable<CaseEntry> entries) =>
+        [.. entries.SelectMany(earlier => earlier.Events).OfType<PaperIssued>()];
 
     /// <summary>Returns the case as one row of a paper that lists many cases.</summary>
     public Dictionary<string, object?> AsRow(int number)
@@ -248,11 +293,30 @@ public sealed class MergeFieldBuilder(
         var signer = Signer;
         if (signer.WasReplacedAfter(entry))
             return new(signer.Post, PersonNames.Written(entry.PersonName));
+        if (signer.IsLeftOpen)
+            return new(Post: "", Name: null);
         return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
     }
 
     /// <summary>The number in the paper's head: from the register, typed at its step, or from a congress's own sequence.</summary>
-    internal string? Number => paper.Number ?? TypedNumber(Signer.Series) ?? NumberInCongress(Signer.Series);
+    internal string? Number =>
+        paper.Number is { } number
+            ? InFull(number, paper.Definition.Series)
+            : TypedNumber(Signer.Series) ?? NumberInCongress(Signer.Series);
+
+    private string InFull(string number, string series) =>
+        HasOneIdentity ? PaperNumbers.InFull(number, series) : number;
+
+    private string NumberOf(IssuedPaper numbered)
+    {
+        var issued = Issued.FirstOrDefault(issued => issued.Paper.Is(numbered.Code, numbered.Number, numbered.Date));
+        return issued is null ? numbered.Number : InFull(numbered.Number, issued.Series);
+    }
+
+    private string Cited(CasePaper numbered) =>
+        $"số {InFull(numbered.Number!, numbered.Definition.Series)}, ngày {numbered.Date.Print()}";
+
+    private string BodyName(PaperSigner signer) => $"{signer.Body} {Committee(paper.Issuer)}".Trim();
 
     private Dictionary<string, object?> OfPaper()
     {
@@ -260,12 +324,14 @@ public sealed class MergeFieldBuilder(
         var committee = Committee(paper.Issuer);
         var above = Head.Above;
         var organ = signer.Organ;
+        var hasNumberLine =
+            Number is not null || PaperIdentity.TakesNumber(signer.Series, vietnamese.Rules, paper.Date);
         var mergeFields = MergeFields(
             ("code", paper.Definition.Code),
             ("name", paper.Definition.Name.Vi),
             ("number", Number),
-            ("series", signer.Series),
-            ("amends", Amended is null ? null : $"số {Amended.Number}, ngày {Amended.Date.Print()}"),
+            ("series", hasNumberLine ? signer.Series : null),
+            ("amends", Amended is null ? null : Cited(Amended)),
             ("date", LongDay(paper.Date)),
             ("place", Head.Place),
             ("above", (organ is null ? above : committee)?.ToUpperInvariant()),
@@ -273,13 +339,14 @@ public sealed class MergeFieldBuilder(
             ("issuer", (organ ?? committee).ToUpperInvariant()),
             ("congress", signer.IsOfCongress ? $"Đại hội {Name(paper.Issuer)}".ToUpperInvariant() : null),
             ("issuerName", $"{organ} {committee}".Trim()),
-            ("bodyName", $"{signer.Body} {committee}".Trim()),
+            ("committee", committee),
+            ("bodyName", BodyName(signer)),
             ("automatic", entry.Person is null ? true : null),
-            ("post", Signature.Post),
             ("signer", Signature.Name)
         );
         // set even when empty: the head of a board signs in their own name, and a missing value would print a dotted line
         mergeFields["body"] = signer.Behalf;
+        mergeFields["post"] = Signature.Post;
         return mergeFields;
     }
 
@@ -310,8 +377,8 @@ public sealed class MergeFieldBuilder(
 
     /// <summary>"số 12-QĐ/ĐU, ngày 05/01/2026"; null if the case has issued no decision.</summary>
     private string? LastDecision() =>
-        state.Papers.LastOrDefault(issued => issued.Number.Contains("QĐ", StringComparison.Ordinal)) is { } decision
-            ? $"số {decision.Number}, ngày {decision.Date.Print()}"
+        state.Papers.LastOrDefault(issued => NumberOf(issued).Contains("QĐ", StringComparison.Ordinal)) is { } decision
+            ? $"số {NumberOf(decision)}, ngày {decision.Date.Print()}"
             : null;
 
     private Dictionary<string, object?> OfSubject()
@@ -346,7 +413,15 @@ public sealed class MergeFieldBuilder(
                 human.Issues is not null
                 && state.Papers.LastOrDefault(candidate => candidate.Step == step) is { } issued
             )
-                mergeFields["paper"] = MergeFields(("number", issued.Number), ("date", $"ngày {issued.Date.Print()}"));
+            {
+                var number = NumberOf(issued);
+                mergeFields["paper"] = MergeFields(("number", number), ("date", $"ngày {issued.Date.Print()}"));
+                if (
+                    human.Issues.NumberField is { } field
+                    && mergeFields.GetValueOrDefault(field) as string == issued.Number
+                )
+                    mergeFields[field] = number;
+            }
             var minutes = new MinutesMergeFields(human, visit, mergeFields);
             minutes.AddTaker();
             minutes.AddConfirmation();

@@ -16,6 +16,11 @@ public enum MergeFieldRevision
     /// Counting minutes take their head from all their rows.
     /// </summary>
     ByIssuer = 2,
+
+    /// <summary>
+    /// The person concerned does not sign, and the sender is not an addressee. A number that was typed as digits has its series.
+    /// </summary>
+    OneIdentity = 3,
 }
 
 internal static class MergeFieldRevisions

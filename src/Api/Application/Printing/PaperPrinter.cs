@@ -104,7 +104,7 @@ public sealed class PaperPrinter(
             {
                 Edition = edition,
             };
-        var filled = new FilledPaper(templates.PrintMarked(paper.Definition.Template, mergeFields), paper, typedTexts);
+        var filled = new FilledPaper(builder.PrintMarked(templates, mergeFields), paper, typedTexts);
         var grounds = builder
             .Grounds()
             .Select(ground => new PaperGround(ground.Words, ground.Rule, ground.Cited is not null));
@@ -153,7 +153,7 @@ public sealed class PaperPrinter(
     )
     {
         var draft = await PrepareAsync(paper, found, reader, stored: null, draftRows: rows);
-        var printed = draft.Templates.PrintMarked(paper.Definition.Template, NumberAndDate.LeaveOut(draft.MergeFields));
+        var printed = draft.Builder.PrintMarked(draft.Templates, NumberAndDate.LeaveOut(draft.MergeFields));
         return new FilledPaper(printed, paper, draft.OwnWords).Html;
     }
 
@@ -240,6 +240,8 @@ public sealed class PaperPrinter(
                 : null,
             Competence = await dryRuns.CompetenceOfPaperAsync(state, paper.Date, forEngine),
             List = [.. rows.Select(RowOf)],
+            Listed = [.. rows.Select(row => row.State.Subject.Person).OfType<PersonId>()],
+            Issued = MergeFieldBuilder.IssuedIn(found.Entries),
             Missing = paper.Definition.List
                 ? await listed.ExcludedAsync(paper, state, found.Definitions, reader, context)
                 : [],

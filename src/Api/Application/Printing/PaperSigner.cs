@@ -20,9 +20,19 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     /// <summary>True for a paper of <see cref="MergeFieldRevision.First"/>, which keeps the words that it had.</summary>
     public bool IsOfFirstRevision { get; init; }
 
-    /// <summary>Null: nobody held the post on the paper's day.</summary>
+    /// <summary>The people whom the paper is about. They do not sign it.</summary>
+    public IReadOnlySet<PersonId> Concerned { get; init; } = PaperIdentity.ConcernedBy(paper.Definition, state, []);
+
+    /// <summary>Null: nobody who may sign held the post on the paper's day.</summary>
     public Holder? Holder =>
-        IsOfFirstRevision ? FirstRevisionHolder : organisations.Signer(Role, paper.Issuer, paper.Date);
+        IsOfFirstRevision
+            ? FirstRevisionHolder
+            : PaperIdentity.SignerOf(Role, paper.Issuer, Concerned, organisations, paper.Date);
+
+    /// <summary>The holder of the post is the person concerned, and has no deputy. The office decides who signs.</summary>
+    public bool IsLeftOpen =>
+        Holder is null
+        && organisations.PostAt(paper.Issuer, Role, paper.Date).Any(post => Concerned.Contains(post.Person));
 
     /// <summary><see cref="Holder"/> in the first revision, where a substitute signed. Never change its output.</summary>
     private Holder? FirstRevisionHolder =>
@@ -36,6 +46,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     /// </summary>
     public bool WasReplacedAfter(CaseEntry entry) =>
         entry is { Person: { } author }
+        && !Concerned.Contains(author)
         && entry.At.Day == paper.Date
         && entry.Role == (Holder?.Role ?? Role)
         && entry.Organisation == paper.Issuer
@@ -109,8 +120,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             if (paper.Number is not null || series.Length == 0)
                 return series;
             var whole = HasSymbol || IsNumberedByRegister ? series : $"{series}/{PaperSeries.Committee}";
-            var ofBody = IsByCommission ? PaperSeries.OfCommission(whole) : whole;
-            return PaperSeries.At(ofBody, paper.Issuer, organisations, paper.Date);
+            return PaperIdentity.SeriesOf(whole, ActingBody, paper.Issuer, organisations, paper.Date);
         }
     }
 
@@ -131,11 +141,11 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             if (paper.Number is not null)
                 return !PaperSeries.FollowsIssuer(paper.Definition.Series)
                     && state.LastBodyOf(paper.Issuer) == Bodies.InspectionCommission;
-            var isOfDecider = paper.Definition.Issuer == Places.Decider && Competence?.Decider == paper.Issuer;
-            var body = state.LastBodyOf(paper.Issuer) ?? (isOfDecider ? Competence?.DeciderBody : null);
-            return body == Bodies.InspectionCommission;
+            return ActingBody == Bodies.InspectionCommission;
         }
     }
+
+    private string? ActingBody => PaperIdentity.BodyOf(paper.Definition.Issuer, paper.Issuer, state, Competence);
 
     /// <summary>The body by whose order another post than the secretary signs; null if the secretary signs.</summary>
     private string? OrderingBody =>

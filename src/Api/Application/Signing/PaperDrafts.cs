@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Signing;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Papers;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -134,7 +135,7 @@ public sealed class PaperDrafts(
     private async Task<bool> CanApproveAsync(PersonId signer, ReadyDocument ready, ViewContext context)
     {
         var state = ready.Case.State;
-        var isOneOfMany = ready.Step.Issues!.List && (state.Parent is not null || state.Occasion?.Period is not null);
+        var isOneOfMany = ready.Step.Issues!.List && PaperIdentity.ListsEverybody(state);
         var isOwnCase = state.Subject.Person == signer && !isOneOfMany;
         var isRestricted = Projection.ClassOf(ready.Step.Id, state.Class, ready.Case.Definition).IsNeedToKnow();
         if (isOwnCase || isRestricted || (await accounts.UserNamesAsync([signer])).Count == 0)

@@ -108,6 +108,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
                 .Begins,
             PaperNumberFact paper => await NumberStatusAsync(paper),
             SamePaperFact paper => await IsSamePaperAsync(paper),
+            LastPaperDaysFact last => await PaperBookStore.LastDaysAsync(read, last.Book, last.Before),
             PaperBookClosedFact closed => await PaperBookStore.ClosedOnAsync(read, closed.Book),
             StaysInsideFact inside => StaysInsideFact.Of(
                 (await EntriesAsync(inside.Entry + 1)).Single(entry => entry.Number == inside.Entry)

@@ -94,7 +94,7 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
             WaitingFact waiting => procedures.Contains(waiting.Procedure),
             OtherCaseFact other => Has(other.Case),
             PaperNumberFact paper => serials.Contains(PaperNumbers.SerialOf(paper.Number)),
-            NextPaperNumberFact or PaperBookFact => serials.Count > 0,
+            NextPaperNumberFact or PaperBookFact or LastPaperDaysFact => serials.Count > 0,
             MemberFact member => changesOtherPeople || people.Contains(member.Person),
             RecordsFact records => changesRegister
                 && (changesOtherPeople || records.Person is not { } person || people.Contains(person)),

@@ -1,6 +1,8 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Schema;
 using Procedures.Papers;
+using Procedures.Running;
 
 namespace Procedures.Api.Storage.Papers;
 
@@ -14,6 +16,16 @@ public sealed class PaperBookStore(IDatabase database)
 
     private static readonly Statement Closed = new(
         "select closed_at from paper_books where issuer = $1:int and series = $2:text and book = $3:int"
+    );
+
+    private static readonly Statement LastDays = new(
+        $"""
+        select c.definition_version, p.step, max(p.paper_date) from papers p left join {CaseRows.ForAnybody} c on c.id = p.case_id
+        where p.issuer = $1:int and p.series = $2:text and p.book = $3:int and p.serial < $4:int
+          and (p.state is null or p.state = '{PaperStates.Outside}')
+          and (p.case_id is null or c.id is not null)
+        group by c.definition_version, p.step
+        """
     );
 
     /// <summary>Checks whether any office has entered its last number or has issued a paper.</summary>
@@ -37,6 +49,17 @@ public sealed class PaperBookStore(IDatabase database)
 
     public static Task<int> LastAsync(Func<Query[], Task> read, PaperBook book) =>
         read.OneAsync(StepStatements.ReadLastPaper.With(book.Issuer, book.Series, book.Begins), row => row.Int(0));
+
+    /// <summary>The latest dates of the papers with a lower number, without those of restricted cases.</summary>
+    internal static async Task<ImmutableArray<LastPaperDay>> LastDaysAsync(
+        Func<Query[], Task> read,
+        PaperBook book,
+        int before
+    )
+    {
+        var call = LastDays.With(book.Issuer, book.Series, book.Begins, before);
+        return [.. await read.ListAsync(call, row => new LastPaperDay(row.TextOrNull(0), row.Text(1), row.Day(2)))];
+    }
 
     /// <summary>The day on which a book was closed.</summary>
     internal static Task<DateOnly?> ClosedOnAsync(Func<Query[], Task> read, PaperBook book) =>

@@ -170,7 +170,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
             errors.Add("number", numberError);
         RefuseOn(errors);
 
-        var number = given?.In(book) ?? PaperNumbers.Written(Facts.NextPaperNumber(book), series);
+        var number = given?.In(book) ?? NumberOfCorrection(paper, book);
         Emit(
             new PaperIssued(paper with { Number = number, Date = Today }, series, Today.Year)
             {
@@ -183,6 +183,17 @@ internal sealed class Corrections(Run run) : RunPart(run)
             }
         );
         return Accept(Nothing);
+    }
+
+    /// <summary>
+    /// A later book may have reached the original's number. The correction then gets a letter after it, which leaves no
+    /// gap in the book.
+    /// </summary>
+    private string NumberOfCorrection(IssuedPaper original, PaperBook book)
+    {
+        var next = new BookNumber(Facts.NextPaperNumber(book));
+        var repeatsOriginal = PaperNumbers.AreSame(next.In(book.Series), original.Number, book.Series);
+        return (repeatsOriginal ? next with { Letter = "a" } : next).In(book.Series);
     }
 
     /// <summary>The correcting paper that has already put these words right. Null: there is none, or a later one has changed them back.</summary>

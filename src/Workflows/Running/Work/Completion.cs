@@ -170,6 +170,7 @@ internal sealed class Completion(Run run) : RunPart(run)
                 Words = settled.Vote is null ? settled.Words : null,
                 Seat = settled.Vote is null ? seat : null,
                 Handler = Run.Routing.HandledAt(item, step, seat),
+                PrintedFor = context.PrintsFor,
                 OnSheet = done.OnSheet && item.Together is not null,
                 Sitting = Run.SittingVotes.SittingOfVote(item, done, on),
                 Passages = done.Passages,

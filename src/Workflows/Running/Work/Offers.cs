@@ -31,6 +31,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var sheet = step.Offer(context);
         var emptyBody = isConfirmation ? null : EmptyBody.At(context);
         var scores = StepContext.Try(() => Run.Scores.OfferScores(currentStep, context.Typed), out var scoresError);
+        var outOfOrder = StepContext.Try(() => step.Issues?.OutOfOrder(context).FirstOrDefault(), out _);
         var (foreseen, previewError) =
             currentStep.Foresees is { } later && !isLike ? Run.Effects.Preview(later, values) : ([], null);
         var outcomes = isConfirmation
@@ -75,6 +76,7 @@ internal sealed class Offers(Run run) : RunPart(run)
                 [
                     .. Warnings(currentStep, context.Typed, values),
                     .. orderWarnings,
+                    .. outOfOrder is null ? [] : new[] { outOfOrder },
                     .. previewError is null ? [] : new[] { previewError },
                 ],
             Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))],

@@ -71,6 +71,13 @@ internal static partial class BlankMarks
 
     public static string RemoveFrom(string printed) => AnyMark().Replace(printed, "");
 
+    /// <summary>Returns a place with its marks, as if its value were missing.</summary>
+    public static string Emptied(string printed, MarkedPlace place)
+    {
+        var valueStart = place.End - Closing.Length - place.Html.Length;
+        return printed[place.Start..valueStart] + TemplateCatalogue.Blank + Closing;
+    }
+
     public static MarkedPlace[] In(string printed)
     {
         var handwritten = HandwrittenRanges(printed).ToArray();

@@ -70,13 +70,16 @@ internal sealed class FilledPaper
         var words = typedTexts.GetValueOrDefault(paragraph.Id);
         var isOneBlank = IsOneBlank(paragraph);
         var defaultHtml = Fill(paragraph.Start, paragraph.End, reportsBlanks: words is null && !isOneBlank);
-        var passage = new FreePassage(paragraph.Id, FreePassages.PlainText(defaultHtml), words);
+        var passage = new FreePassage(paragraph.Id, FreePassages.PlainText(defaultHtml), words)
+        {
+            Values = [.. ValuesIn(paragraph)],
+        };
         if (words is not null)
             return new(
                 paragraph.With(FormLimits.Shorten(words)),
                 passage with
                 {
-                    Omitted = [.. ValuesMissingIn(words, paragraph)],
+                    Omitted = [.. ValuesMissingIn(words, passage)],
                 }
             );
         if (isOneBlank)
@@ -94,14 +97,17 @@ internal sealed class FilledPaper
     }
 
     /// <summary>Typed text is not updated with the form, so it may contain an outdated name or date.</summary>
-    private IEnumerable<string> ValuesMissingIn(string words, FreeParagraph paragraph) =>
-        PlacesBetween(paragraph.Start, paragraph.End)
-            .Select(place => FreePassages.PlainText(place.Html))
-            .Where(value =>
-                value.Any(char.IsLetterOrDigit) && !value.Contains(TemplateCatalogue.Blank, StringComparison.Ordinal)
-            )
+    private static IEnumerable<string> ValuesMissingIn(string words, FreePassage passage) =>
+        passage
+            .Values.Select(value => value.Text)
             .Where(value => !words.Contains(value, StringComparison.OrdinalIgnoreCase))
             .Distinct();
+
+    private IEnumerable<(string Path, string Text)> ValuesIn(FreeParagraph paragraph) =>
+        from place in PlacesBetween(paragraph.Start, paragraph.End)
+        let text = FreePassages.PlainText(place.Html)
+        where text.Any(char.IsLetterOrDigit) && !text.Contains(TemplateCatalogue.Blank, StringComparison.Ordinal)
+        select (place.Name, text);
 
     private PaperBlank BlankFor(FreeParagraph paragraph)
     {

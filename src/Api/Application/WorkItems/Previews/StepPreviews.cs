@@ -151,6 +151,31 @@ public sealed class StepPreviews(
         return TriedStep.Of(found, by, events, isSketch, context);
     }
 
+    /// <summary>
+    /// Brings the passages of the viewer's draft up to date with a request that has other values and no passages of its
+    /// own. A page shows such a difference before the step is sent, but a program would not see it in time.
+    /// </summary>
+    public async Task<CompleteRequest> WithUpdatedPassagesAsync(Viewer viewer, WorkItemKey key, CompleteRequest request)
+    {
+        if (
+            request.Passages is not null
+            || await commands.DraftedAsync(viewer, key) is not { Passages: { Count: > 0 } saved } drafted
+            || await OfAsync(viewer, key, request, Language.Vietnamese) is not { Refusal: null } sent
+        )
+            return request;
+        var draft = drafted with { Outcome = drafted.Outcome ?? request.Outcome };
+        var written = await OfAsync(viewer, key, draft, Language.Vietnamese);
+
+        var passages = saved.ToDictionary();
+        foreach (var passage in sent.Passages.Where(passage => saved.ContainsKey(passage.Id)))
+        {
+            var before = written.Passages.FirstOrDefault(candidate => candidate.Id == passage.Id);
+            if (before is not null && passage.WordsUpdatedFrom(before) is { } words)
+                passages[passage.Id] = words;
+        }
+        return request with { Passages = passages };
+    }
+
     /// <summary>Refuses words for a passage that the step's papers do not have, because they would never be printed.</summary>
     public async Task<Refusal?> RefuseUnknownPassagesAsync(Viewer viewer, WorkItemKey key, CompleteRequest request)
     {

@@ -82,6 +82,9 @@ internal static class WorkItemEndpoints
         /// <summary>The blanks in the step's papers that were neither filled in nor deliberately left empty.</summary>
         public IReadOnlyList<PaperGapView> Gaps { get; init; } = [];
 
+        /// <summary>The reworded passages of the step's papers that lack a value of the case, such as a changed date.</summary>
+        public IReadOnlyList<OmissionView> Omissions { get; init; } = [];
+
         /// <summary>The request's properties that had no effect because they are unknown, such as a misspelt <c>comment</c>.</summary>
         public IReadOnlyList<string> Ignored { get; init; } = [];
     }
@@ -193,6 +196,7 @@ internal static class WorkItemEndpoints
             return caller.Refuse(Refusals.NotFound);
         if (await previews.RefuseUnknownPassagesAsync(caller.Viewer, key, request) is { } unknown)
             return caller.Refuse(unknown);
+        request = await previews.WithUpdatedPassagesAsync(caller.Viewer, key, request);
         var (result, unrecorded) = await agenda.CompleteAsync(
             caller.Viewer,
             key,
@@ -211,11 +215,13 @@ internal static class WorkItemEndpoints
                 is { } waiting
                 ? new ConfirmView(waiting.Id, waiting.Assignees)
                 : null;
+        var review = await blanks.ReviewAsync(caller.Viewer, key);
         return TypedResults.Ok(
             new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(caller.Language), after, confirm)
             {
                 Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, caller.Language))],
-                Gaps = await blanks.GapsAsync(caller.Viewer, key),
+                Gaps = review.Gaps,
+                Omissions = review.Omissions,
                 Ignored = request.Unknown?.Keys.ToArray() ?? [],
             }
         );
