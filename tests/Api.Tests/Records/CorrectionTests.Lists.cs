@@ -92,9 +92,9 @@ public abstract partial class CorrectionTests
         (await VoidRowsAsync(unchanged, otherMember)).ShouldBeEmpty("they may not see the reopened case");
 
         var amending = (await PaperAsync(redone, "decision-2")).Html;
-        amending.ShouldContain("sửa đổi Quyết định số 71, ngày 05/01/2026");
+        amending.ShouldContain("sửa đổi Quyết định số 71-QĐ/CB, ngày 05/01/2026");
         amending.ShouldNotContain("100");
-        (await PaperAsync(redone, "cell-report-4")).Html.ShouldContain("sửa đổi Báo cáo số 71,");
+        (await PaperAsync(redone, "cell-report-4")).Html.ShouldContain("sửa đổi Báo cáo số 71-BC/CB,");
 
         var page = await host.GetAsync(Province, $"/api/members/{members[1]}");
         var history = page.Items("ratings")[0].Texts("story").ToList();
