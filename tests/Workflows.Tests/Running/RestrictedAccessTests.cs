@@ -54,6 +54,32 @@ public sealed class RestrictedAccessTests
         string @class = "\"C\""
     ) => Of(Review(@class), posts ?? Posts, absences, subject);
 
+    [Theory]
+    [InlineData("C", false, new[] { 130 })]
+    [InlineData("C", true, new[] { 130, 133 })]
+    [InlineData("B", false, new[] { 130, 107 })]
+    public void Restricted_work_that_has_an_assignee_gets_no_stand_in_for_a_vacant_post(
+        string @class,
+        bool hasTeller,
+        int[] assignees
+    )
+    {
+        var workflow = new WorkflowBuilder()
+            .With("class", $"\"{@class}\"")
+            .Task("open")
+            .Task(
+                "count",
+                """{"who":[{"role":"inspection-head","of":"grassroots"},{"role":"teller","of":"grassroots"}]}"""
+            )
+            .Finish("done")
+            .Lines("open > count, count > done");
+        var @case = Of(workflow, hasTeller ? [.. Posts, ATree.Post(33, 133, 3, Roles.Teller)] : Posts);
+
+        @case.Completes("open");
+
+        @case.Item("count").Assignees.Select(assignee => assignee.Person.Value).ShouldBe(assignees);
+    }
+
     private static ACase Screened(string involved = "[]")
     {
         var @case = Opened();

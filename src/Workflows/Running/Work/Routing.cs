@@ -18,15 +18,23 @@ internal sealed class Routing(Run run) : RunPart(run)
         var acting = ActingBody(token);
         var before = HandlerBefore(token);
         var restricted = step.Class.IsNeedToKnow();
-        ImmutableArray<Assignee> found =
-        [
-            .. step
-                .Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token))
-                .SelectMany(who => Assignees(who, acting, before, restricted))
-                .DistinctBy(assignee => assignee.Person),
-        ];
-        return found.IsEmpty ? FallbackAssignees(step) : found;
+        var isNeedToKnow = restricted || State.Class.IsNeedToKnow();
+        List<Assignee> found = [];
+        foreach (var who in step.Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token)))
+        {
+            var assignees = Assignees(who, acting, before, restricted);
+            // restricted work that somebody already has is not shown to more people because another post is vacant
+            var needsNoStandIn = isNeedToKnow && found.Count > 0 && who.Role is not null;
+            found.AddRange(needsNoStandIn ? WithoutStandIns(assignees, PlaceOf(who, acting, before)) : assignees);
+        }
+        return found.Count == 0 ? FallbackAssignees(step) : [.. found.DistinctBy(assignee => assignee.Person)];
     }
+
+    /// <summary>Keeps the holders of a post at that place, and their deputies.</summary>
+    private static ImmutableArray<Assignee> WithoutStandIns(
+        ImmutableArray<Assignee> assignees,
+        OrganisationId? place
+    ) => assignees.RemoveAll(assignee => assignee.How == Holder.OnBehalf || assignee.Organisation != place);
 
     /// <summary>
     /// Returns the assignees of the first form. Nobody can enter a restricted step on behalf of others. So whoever
