@@ -122,6 +122,9 @@ public sealed record UnderReviewFact(PersonId Person, CaseId Except) : FactKey;
 /// <summary>Whether a number of a kind of record (a card, a badge) belongs to somebody else already.</summary>
 public sealed record RecordNumberFact(string Kind, string Value, string Number, PersonId? Except) : FactKey;
 
+/// <summary>Today's records of the people who have a member number: array of <see cref="MemberRecord"/>.</summary>
+public sealed record MemberNumberFact(string Number) : FactKey;
+
 /// <summary>A subject's status in the scope of a campaign: a <see cref="ScopeStanding"/>, or null if the subject is not in the scope.</summary>
 public sealed record ScopeFact(CaseId Campaign, string Step, long Row) : FactKey;
 
@@ -331,6 +334,9 @@ public sealed class Facts(
     internal bool IsUnderReview(UnderReviewFact fact) => (bool)Get(fact)!;
 
     internal bool IsRecordNumberTaken(RecordNumberFact number) => (bool)Get(number)!;
+
+    internal ImmutableArray<MemberRecord> MembersWithNumber(string number) =>
+        (ImmutableArray<MemberRecord>)Get(new MemberNumberFact(number))!;
 
     internal CampaignLaunched? Launched(CaseId campaign, string step) =>
         (CampaignLaunched?)Get(new LaunchedFact(campaign, step));

@@ -90,6 +90,7 @@ public sealed partial class SimulatedProvince
             WaitingFact waiting => Waiting(waiting),
             OtherCaseFact other => cases.Single(candidate => candidate.Id == other.Case).State,
             RecordNumberFact number => Register.IsTaken(number),
+            MemberNumberFact number => Register.WithNumber(number.Number, Now),
             UnderReviewFact review => cases.Any(candidate =>
                 candidate.Id != review.Except
                 && !candidate.State.IsClosed

@@ -117,6 +117,15 @@ public sealed class SimulatedRegister
             select kept,
         ];
 
+    /// <summary>Looks only among the people whom the simulation has loaded.</summary>
+    internal ImmutableArray<MemberRecord> WithNumber(string number, Instant now) =>
+        [
+            .. Persons
+                .Select(person => Member(person, now.Day, now))
+                .OfType<MemberRecord>()
+                .Where(member => Organisations.Matching.SameWords.Are(member.MemberNumber, number)),
+        ];
+
     internal bool IsTaken(RecordNumberFact number) =>
         records.Any(record =>
             record.Record.Kind == number.Kind

@@ -107,6 +107,9 @@ internal sealed class ACase
     /// <summary>What the register says of the person concerned.</summary>
     public string SubjectState { get; set; } = MemberStates.Sympathiser;
 
+    /// <summary>The people in the register who have a member number.</summary>
+    public ImmutableArray<MemberRecord> NumberedMembers { get; set; } = [];
+
     public static Actor Person(int id) => new(new PersonId(id), $"Đảng viên {id}");
 
     public Accepted Open(Actor? by = null) =>
@@ -332,6 +335,7 @@ internal sealed class ACase
                 member.Person == Subject.Person ? SubjectState : MemberStates.Official,
                 ATree.Id(6)
             ),
+            MemberNumberFact => NumberedMembers,
             RecordsFact => ImmutableArray<RegisterRecord>.Empty,
             LaunchedFact launched => Events
                 .Select(@event =>

@@ -61,6 +61,11 @@ internal sealed class MemberLineMatcher(
         "You do not have access to this cell."
     );
 
+    private static readonly Text NumberLeftOut = new(
+        "Số lý lịch ở dòng này đã là của đảng viên khác, nên không được ghi.",
+        "Another member has the member number in this row, so the number is not imported."
+    );
+
     public static readonly ImmutableArray<RowChoice> DuplicateChoices =
     [
         new(RowChoice.Follow, new("Lấy dòng này", "Use this row")),
@@ -113,7 +118,14 @@ internal sealed class MemberLineMatcher(
             ? FoundPerson.Nobody
             : known.Find(number, keys, line.Cells);
         var fault = line.Faults.FirstOrDefault(problem => RequiredFields.Contains(problem.Field));
-        if (line.Skipped is null && fault is null && found.By == FoundBy.Nobody)
+        var counts = line.Skipped is null && fault is null;
+        var hasUsedNumber = counts && !known.TryClaimNumber(keys.Number, found);
+        if (hasUsedNumber)
+        {
+            listed = listed with { MemberNumber = null };
+            keys = keys with { Number = 0 };
+        }
+        if (counts && found.By == FoundBy.Nobody)
             known.AddLine(number, keys, line.Cells.Length == 1 ? line.Cells[0] : default);
         return new(number, line.At, listed, personal, card, line.CellWords, found)
         {
@@ -127,6 +139,7 @@ internal sealed class MemberLineMatcher(
                 .. line
                     .Faults.Where(problem => !RequiredFields.Contains(problem.Field))
                     .Select(problem => problem.Words),
+                .. hasUsedNumber ? [NumberLeftOut] : Array.Empty<Text>(),
             ],
         };
     }

@@ -202,6 +202,10 @@ public sealed class RegisterCommands(
             && !RegisterRights.MayEditMembersOf(changed.Cell, request.By.Person, directory, now.Day)
         )
             return RegisterActResult.Refused(OutOfReach(directory.Get(changed.Cell)));
+        if (await TakesUsedNumberAsync(loader, facts.Record, changed))
+            return RegisterActResult.Refused(
+                Refusal.Invalid(MemberNumberRule.Field, MemberNumberRule.Taken.Vi, MemberNumberRule.Taken.En)
+            );
         if (act is RemoveMember { SameAs: null } && await RecordRows.AnyAsync(loader, act.Person))
             return RegisterActResult.Refused(HasRecords);
         Text[] consequences =
@@ -216,6 +220,15 @@ public sealed class RegisterCommands(
         if (result.Refusal is not null)
             return result;
         return result with { Touches = consequences, Changed = act is AddMember ? null : (record, changed) };
+    }
+
+    private static async Task<bool> TakesUsedNumberAsync(FactLoader loader, MemberRecord? before, MemberRecord after)
+    {
+        // a removed entry holds no number, so its number may have gone to somebody else
+        var holder = before?.State == MemberStates.Out ? null : before;
+        return after.State != MemberStates.Out
+            && MemberNumberRule.NewNumberOf(holder, after) is { } number
+            && MemberNumberRule.IsTaken(after, await loader.MembersWithNumberAsync(number));
     }
 
     /// <summary>The user needs permission for every cell that the act touches.</summary>

@@ -86,7 +86,8 @@ internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
             Column.Flag => Flag(column),
         };
 
-    private DataCipher Cipher => cipher ?? throw new InvalidOperationException("This row is read without a cipher.");
+    /// <summary>Each database has its own.</summary>
+    public DataCipher Cipher => cipher ?? throw new InvalidOperationException("This row is read without a cipher.");
 
     /// <summary>
     /// Parses a day, which SQLite stores as text in one fixed format. A morning run reads thousands, and the provider would look up the

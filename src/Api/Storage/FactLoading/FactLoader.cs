@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 using Procedures.Papers;
 using Procedures.Running;
 
@@ -123,6 +124,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             RecordNumberFact number => await AnyAsync(
                 StepStatements.ReadRecordNumber.With(number.Kind, number.Except?.Value ?? 0, number.Number)
             ),
+            MemberNumberFact number => await MembersWithNumberAsync(number.Number),
             KeptRecordsFact records => await KeptRecordQueries.KeptAsync(read, records, now.Day, now),
             ScopeFact scope => await ScopeAsync(scope),
             LaunchedFact launched => await LaunchedAsync(launched),
@@ -135,6 +137,21 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             NoticeReadersFact readers => await ReadersAsync(readers.Since),
             _ => throw new InvalidOperationException($"There is no loader for {key.GetType().Name}."),
         };
+
+    /// <summary>Returns today's records of the people who have a member number.</summary>
+    public async Task<ImmutableArray<MemberRecord>> MembersWithNumberAsync(string number)
+    {
+        var members = ImmutableArray.CreateBuilder<MemberRecord>();
+        foreach (var person in await MemberNumberIndex.CandidatesAsync(read, number))
+        {
+            var history = await HistoryAsync(person);
+            // a person's history may begin on a later day
+            var record = MemberHistory.AsOf([.. history], now.Day, now) ?? history.LastOrDefault()?.Record;
+            if (record is not null && SameWords.Are(record.MemberNumber, number))
+                members.Add(record);
+        }
+        return members.ToImmutable();
+    }
 
     private async Task<NumberStanding> NumberStatusAsync(PaperNumberFact paper)
     {

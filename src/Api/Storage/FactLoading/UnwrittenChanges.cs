@@ -98,7 +98,7 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
             MemberFact member => changesOtherPeople || people.Contains(member.Person),
             RecordsFact records => changesRegister
                 && (changesOtherPeople || records.Person is not { } person || people.Contains(person)),
-            RollFact or CellFact or RecordNumberFact or KeptRecordsFact => changesRegister,
+            RollFact or CellFact or RecordNumberFact or MemberNumberFact or KeptRecordsFact => changesRegister,
             _ => false,
         };
 }

@@ -56,6 +56,7 @@ public sealed class KnownPeople(int expected = 0)
     private readonly Dictionary<long, int> heads = new(expected * 3);
     private readonly List<ChainLink> links = new(expected * 3);
     private readonly List<Entry> entries = new(expected);
+    private readonly HashSet<long> claimedNumbers = [];
 
     /// <summary>The number of members that were added from the register.</summary>
     public int Members { get; private set; }
@@ -133,6 +134,28 @@ public sealed class KnownPeople(int expected = 0)
         return near.Count > 0
             ? UncertainMatch(near.Count == 1 ? FoundBy.Guess : FoundBy.Several, near)
             : FoundPerson.Nobody;
+    }
+
+    /// <summary>
+    /// Reserves a line's member number for the person whom the line means. Returns false if another member has it, or an earlier line
+    /// gives it to somebody else.
+    /// </summary>
+    /// <param name="number">the hash of the member number; 0 if the line has none</param>
+    /// <param name="found">the person whom the line means</param>
+    public bool TryClaimNumber(long number, FoundPerson found)
+    {
+        // the user chooses between two lines about one person, so they may share a number
+        if (number == 0 || found.EarlierLine != 0)
+            return true;
+        var isHeldByOther = false;
+        foreach (var index in Chain(Number, number))
+        {
+            var holder = new PersonId(entries[index].Person);
+            if (holder != default && (holder == found.Person || found.Candidates.Contains(holder)))
+                return true;
+            isHeldByOther |= entries[index].Member;
+        }
+        return !isHeldByOther && claimedNumbers.Add(number);
     }
 
     /// <summary>Returns the members of these cells who match no line.</summary>

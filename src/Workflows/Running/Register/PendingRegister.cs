@@ -100,8 +100,18 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         // on each day of membership, a member must be counted by exactly one cell
         if (MemberActs.FaultOfCellChange(arrival, record, after, Facts.Organisations, futureDate ?? Today) is { } fault)
             return fault;
+        if (TakesUsedNumber(record, after))
+            return MemberNumberRule.Taken;
         changed = changed.SetItem(person, after);
         return null;
+    }
+
+    private bool TakesUsedNumber(MemberRecord before, MemberRecord after)
+    {
+        if (MemberNumberRule.NewNumberOf(before, after) is not { } number)
+            return false;
+        var unchanged = Facts.MembersWithNumber(number).Where(other => !changed.ContainsKey(other.Id));
+        return MemberNumberRule.IsTaken(after, unchanged.Concat(changed.Values));
     }
 
     /// <summary>

@@ -31,8 +31,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 By.Person is not null
                 && node is not RegisterChange
                 && Run.PendingRegister.ArrivesTooEarly(failed.Effect);
+            var isMistypedNumber =
+                By.Person is not null && node is HumanStep && failed.Sentence == MemberNumberRule.Taken;
             RefuseUnless(
-                mayWait && !isMistypedDay,
+                mayWait && !isMistypedDay && !isMistypedNumber,
                 failed.At is { } at
                     ? Refusal.At(at, "register-refuses", failed.Sentence)
                     : new Refusal("register-refuses", failed.Sentence.Vi, failed.Sentence.En)
@@ -87,7 +89,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             if (reason is not null)
             {
                 Run.PendingRegister.RollBackTo(before);
-                return ([], new(resolved, reason, at, barred));
+                var field = reason == MemberNumberRule.Taken ? at ?? FieldOfNumber(effect, step) : at;
+                return ([], new(resolved, reason, field, barred));
             }
             if (resolved is MemberEffect ofMember)
                 effects.AddRange(Run.PendingRegister.AcrossMergers(ofMember));
@@ -101,6 +104,12 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         }
         return (effects.ToImmutable(), null);
     }
+
+    /// <summary>The field of the step's form from which an effect takes the member number; null if it comes from elsewhere.</summary>
+    private string? FieldOfNumber(Effect effect, string step) =>
+        effect.Values.GetValueOrDefault(MemberNumberRule.Field) is PathTerm { Path: var path }
+            ? (Definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Field(path)?.Id
+            : null;
 
     /// <summary>Returns an error if one decision sends a member to two cells on the same day.</summary>
     private Text? DoubleMoveError(RegisterEffect effect, IEnumerable<RegisterEffect> before) =>
