@@ -44,6 +44,67 @@ public sealed class RegisterActTests(AHost host)
             .GetString()!;
 
     [Fact]
+    public async Task A_member_number_is_refused_until_its_holder_has_another()
+    {
+        var http = await OfficerAsync();
+        var cell = await NewCellAsync(http, "Chi bộ thôn 96");
+        var first = await AddMemberAsync(http, "Hồ Văn Mẫu 9601", cell);
+        var second = await AddMemberAsync(http, "Hồ Văn Mẫu 9602", cell);
+        await NumberAsync(first, "009601-GL").JsonAsync();
+
+        (await FieldErrorAsync(NumberAsync(second, "009601-gl"), "memberNumber")).ShouldBe(MemberNumberRule.Taken.Vi);
+
+        await NumberAsync(first, "009603-GL").JsonAsync();
+        await NumberAsync(second, "009601-GL").JsonAsync();
+
+        Task<HttpResponseMessage> NumberAsync(int person, string memberNumber) =>
+            http.PostAsJsonAsync($"/api/members/{person}/correct", new { memberNumber, reason = "Theo lý lịch" });
+    }
+
+    [Fact]
+    public async Task Namesakes_in_a_form_are_told_apart_by_the_least_that_differs()
+    {
+        var http = await OfficerAsync();
+        var cell = await NewCellAsync(http, "Chi bộ thôn 97");
+        await AddMemberAsync(http, "Lò Văn Hòa", cell, "25/09/1961");
+        await AddMemberAsync(http, "Lò Văn Hòa", cell, "25/09/1962");
+        await AddMemberAsync(http, "Vi Văn Lặp", cell, "01/02/1960");
+        await AddMemberAsync(http, "Vi Văn Lặp", cell, "03/04/1960");
+        await AddMemberAsync(http, "Vi Văn Một", cell);
+        var officer = await host.AsAsync("tochuc.trungtam");
+        var subject = new
+        {
+            kind = "applicant",
+            name = "Hà Thị Mẫu 9701",
+            birthDate = "1996-03-10",
+        };
+        var admission = new
+        {
+            procedure = "admission",
+            organisation = cell,
+            subject,
+        };
+
+        var opened = await officer.PostAsJsonAsync("/api/cases", admission).JsonAsync();
+
+        var item = await officer.GetAsync($"/api/work-items/{opened.Items("openWorkItems")[0].Text("id")}").JsonAsync();
+        var mentor = item.GetProperty("form").Items("fields").First(field => field.Text("type") == "member");
+        mentor
+            .Items("options")
+            .Select(option => option.Text("label"))
+            .ShouldBe(
+                [
+                    "Lò Văn Hòa (sinh năm 1961)",
+                    "Lò Văn Hòa (sinh năm 1962)",
+                    "Vi Văn Lặp (sinh 01/02/1960)",
+                    "Vi Văn Lặp (sinh 03/04/1960)",
+                    "Vi Văn Một",
+                ],
+                ignoreOrder: true
+            );
+    }
+
+    [Fact]
     public async Task A_cell_with_members_is_not_dissolved_and_a_commune_cannot_move_below_its_own_cell()
     {
         var http = await OfficerAsync();
@@ -220,6 +281,12 @@ public sealed class RegisterActTests(AHost host)
         await officer
             .PostAsJsonAsync($"/api/members/{own}/correct", new { name = "Khác", reason = "thử" })
             .ProblemAsync(409, "own-record");
+    }
+
+    private static async Task<int> AddMemberAsync(HttpClient http, string name, int cell, string born = "25/09/1961")
+    {
+        var added = await http.PostAsJsonAsync("/api/members", NewMember(name, cell, born)).JsonAsync();
+        return added.GetProperty("person").GetInt32();
     }
 
     private static async Task<int> NewCellAsync(HttpClient http, string name) => (

@@ -115,6 +115,29 @@ public abstract class SeatTests(AHost host)
     }
 
     [Fact]
+    public async Task A_suggested_seat_does_not_start_before_its_holder_joined()
+    {
+        var commune = await CreateOrganisationAsync("Đảng bộ xã Mẫu 904", "grassroots-committee", parent: 1);
+        await CreateOrganisationAsync("Chi bộ thôn Mẫu 904", "cell", commune);
+        var import = await UploadAsync(
+            """
+            Chi bộ,Họ và tên,Ngày sinh,Ngày vào Đảng,Ngày chính thức,Chức vụ trong Đảng
+            Chi bộ thôn Mẫu 904,Lê Văn Mẫu 9041,21/03/1970,21/02/2000,21/02/2001,UV BCH
+            Chi bộ thôn Mẫu 904,Lê Văn Mẫu 9042,22/03/1990,02/08/2025,02/12/2025,UV BCH
+            """
+        );
+        var page = await host.ScreenAsync("chuyenvien.tinh", $"/imports/{import}");
+        await page.PressMainAsync();
+
+        var suggested = (await GetAsync($"/api/seats/suggestions?organisation={commune}")).Items();
+
+        suggested.Select(seat => seat.Text("from")).ShouldBe(["2025-07-01", "2025-08-02"], ignoreOrder: true);
+        // the seats are entered, so that the other tests get no suggestions from this list
+        await PostAsync("chuyenvien.tinh", "/api/seats", new { seats = suggested });
+        await ApproveAsync("bithu.tinh");
+    }
+
+    [Fact]
     public async Task The_preview_of_a_rollout_names_what_a_unit_lacks_while_a_unit_that_is_off_lacks_nothing()
     {
         var commune = await CreateOrganisationAsync("Đảng bộ xã Mẫu 903", "grassroots-committee", parent: 1);

@@ -42,7 +42,8 @@ public sealed class CorrectionQueries(
     MemberStore members,
     SuggestionFinder suggestionFinder,
     UndoCommands undoCommands,
-    ViewContexts views
+    ViewContexts views,
+    Namesakes namesakes
 )
 {
     /// <summary>The form of a finished step, with the fields that can be corrected. Null: the viewer may not correct it.</summary>
@@ -73,7 +74,7 @@ public sealed class CorrectionQueries(
             state,
             item,
             found.Definition,
-            offer,
+            await namesakes.MarkAsync(offer, context),
             draft,
             demo: false,
             found.Definition.SecretSteps(),

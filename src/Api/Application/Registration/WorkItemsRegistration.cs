@@ -2,6 +2,7 @@ using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Sittings;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Application.Registration;
@@ -11,6 +12,7 @@ internal static class WorkItemsRegistration
     public static IServiceCollection AddWorkItems(this IServiceCollection services) =>
         services
             .AddSingleton<WorkItemQueries>()
+            .AddSingleton<Namesakes>()
             .AddSingleton<WorkItemCommands>()
             .AddSingleton<InboxQueries>()
             .AddSingleton<DeviceQueries>()

@@ -11,6 +11,11 @@ public sealed record SeatView(int Organisation, string Body, int Person, string 
 {
     public SeatEntry ToEntry() => new(new(Organisation), Body, new(Person), From, To);
 
+    public static IEnumerable<(PersonId Person, string Name)> PeopleIn(IEnumerable<SeatView> seats) =>
+        seats.Select(seat => (new PersonId(seat.Person), seat.Name));
+
+    public string NameAmong(DistinctNames names) => names.Of(new(Person), Name);
+
     internal static SeatView Of(BodyMember seat) =>
         new(seat.Organisation.Value, seat.Body, seat.Person.Value, seat.Name, seat.From, seat.To);
 }
@@ -19,8 +24,8 @@ public sealed record SeatView(int Organisation, string Body, int Person, string 
 /// <param name="Current">the seats of today and of later days</param>
 public sealed record BodySeatsView(string Id, string Name, bool IsUsual, SeatView[] Current, SeatView[] Former);
 
-/// <param name="UsualStart">the day that a form offers for new seats</param>
-public sealed record OrganisationSeatsView(string Name, DateOnly UsualStart, BodySeatsView[] Bodies)
+/// <param name="UsualStart">the day that a form offers for new seats; null if the register knows none</param>
+public sealed record OrganisationSeatsView(string Name, DateOnly? UsualStart, BodySeatsView[] Bodies)
 {
     public IEnumerable<SeatView> Seats => Bodies.SelectMany(body => body.Current.Concat(body.Former));
 }
@@ -51,7 +56,7 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
             .Union(Directory.Bodies.Kinds.Where(body => seats.Contains(body.Id)));
         return new(
             Directory.LabelOf(organisation).In(language),
-            SeatRules.TermStart(Directory.Get(organisation)),
+            SeatRules.KnownStart(Directory.Get(organisation)),
             [.. bodies.Select(ViewOf)]
         );
 

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Seats;
@@ -29,6 +30,10 @@ internal static class SeatRules
     /// <summary>The first day of the organisation's term, or else of the organisation.</summary>
     public static DateOnly TermStart(Organisation organisation) =>
         organisation.Term is { } term && term.From > organisation.Founded ? term.From : organisation.Founded;
+
+    /// <summary>Null if the organisation has no term and nobody has entered its founding. Then a form asks for the day.</summary>
+    public static DateOnly? KnownStart(Organisation organisation) =>
+        TermStart(organisation) is var start && start != ReferenceData.UnknownFounding ? start : null;
 
     /// <summary>A seat that was removed is stored with its last day before its first.</summary>
     public static bool IsRemoved(this BodyMember seat) => seat.To < seat.From;

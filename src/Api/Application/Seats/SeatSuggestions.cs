@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using Procedures.Steps;
@@ -10,10 +11,14 @@ namespace Procedures.Api.Application.Seats;
 /// <summary>The people whom imported lists name for one body, and who have never had a seat in it.</summary>
 /// <param name="Unit">the organisation directly below the province, or the province</param>
 /// <param name="IsEmpty">the body has no members yet. Otherwise the list may be older than its last election</param>
-public sealed record SuggestedBodyView(string Name, OrganisationReference Unit, bool IsEmpty, SeatView[] Seats);
+public sealed record SuggestedBodyView(string Name, OrganisationReference Unit, bool IsEmpty, SeatView[] Seats)
+{
+    /// <summary>The first day of the seats, except for people who joined the Party later. Null: the user must enter it.</summary>
+    public DateOnly? Start { get; init; }
+}
 
 /// <summary>Suggests seats from the titles in imported lists. An import itself gives no seat.</summary>
-public sealed class SeatSuggestions(ListedTitleStore lists, ViewContexts views)
+public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register, ViewContexts views)
 {
     /// <summary>Lists seldom say that a secretary also sits on the committee.</summary>
     private static readonly Dictionary<string, string[]> PostsWithSeat = new()
@@ -33,7 +38,7 @@ public sealed class SeatSuggestions(ListedTitleStore lists, ViewContexts views)
         var directory = context.Organisations;
         var titles = await TitlesAsync(within ?? directory.Root, context);
         var listedPosts = titles.ToLookup(title => title.Meaning.Post, title => title.Holder);
-        return
+        SuggestedBodyView[] bodies =
         [
             .. from title in titles
             from seat in SeatsOf(title.Meaning)
@@ -44,6 +49,7 @@ public sealed class SeatSuggestions(ListedTitleStore lists, ViewContexts views)
             orderby body.Key.Organisation, directory.Bodies.All.IndexOf(body.Key.Body)
             select suggested,
         ];
+        return await NotBeforeJoiningAsync(bodies);
 
         bool IsOffered(Seat seat) =>
             directory.IsWithin(seat.Organisation, within ?? directory.Root, context.Today)
@@ -57,6 +63,22 @@ public sealed class SeatSuggestions(ListedTitleStore lists, ViewContexts views)
                 .Select(post => new Person(post.Person, post.Name))
             from leader in holders.Any() ? holders : listedPosts[(role, seat.Organisation)]
             select leader;
+    }
+
+    /// <summary>No seat starts before its holder joined the Party.</summary>
+    private async Task<SuggestedBodyView[]> NotBeforeJoiningAsync(SuggestedBodyView[] bodies)
+    {
+        var holders = bodies.SelectMany(body => body.Seats).Select(seat => new PersonId(seat.Person));
+        var people = await register.SummariesAsync(holders.Distinct());
+        return [.. bodies.Select(body => body with { Seats = [.. body.Seats.Select(SinceJoining)] })];
+
+        SeatView SinceJoining(SeatView seat) =>
+            people.GetValueOrDefault(new(seat.Person))?.Joined is { } joined && joined > seat.From
+                ? seat with
+                {
+                    From = joined,
+                }
+                : seat;
     }
 
     private async Task<(Person Holder, TitleMeaning Meaning)[]> TitlesAsync(OrganisationId within, ViewContext context)
@@ -100,7 +122,10 @@ public sealed class SeatSuggestions(ListedTitleStore lists, ViewContexts views)
             context.Organisation(Switchboard.UnitOf(place, directory, context.Today)),
             isEmpty,
             [.. seats]
-        );
+        )
+        {
+            Start = isEmpty ? SeatRules.KnownStart(directory.Get(place)) : from,
+        };
     }
 
     private sealed record Person(PersonId Id, string Name);

@@ -146,7 +146,8 @@ public sealed class BulkCompletionQueries(
     SheetStore sheets,
     QuotaLists lists,
     DefinitionStore definitions,
-    ViewContexts views
+    ViewContexts views,
+    Namesakes namesakes
 )
 {
     /// <summary>More columns than this do not fit side by side. Each case is then done on its own page.</summary>
@@ -158,7 +159,7 @@ public sealed class BulkCompletionQueries(
         Language language
     )
     {
-        var rows = await RowsAsync(viewer, items, language);
+        var rows = await WithDistinctNamesAsync(await RowsAsync(viewer, items, language), viewer, language);
         if (
             rows.Where(row => row.Item is not null).Select(row => row.Item!.Together?.Key).Distinct().ToArray()
                 is [{ } only]
@@ -194,13 +195,41 @@ public sealed class BulkCompletionQueries(
                     .. open.OrderBy(pair => NameOrder.Of(pair.Value.Case.Subject.Name), StringComparer.Ordinal)
                         .Select(pair => new BulkCompletionRowView(pair.Key, pair.Value, null)),
                 ];
-        return SharedSheetLayout.Of(sheet, rows, language) with
+        return SharedSheetLayout.Of(sheet, await WithDistinctNamesAsync(rows, viewer, language), language) with
         {
             Parts = await readingParts,
             Campaign = rows.Length > 0 ? (await readingCampaign).Values.FirstOrDefault() : null,
             Organisation = views.Context(viewer, language).Organisations.LabelOf(sheet.Organisation).In(language),
             Name = NameOf(sheet, rows)?.In(language),
         };
+    }
+
+    /// <summary>Adds a note to the name of each member who has a namesake in another row.</summary>
+    private async Task<List<BulkCompletionRowView>> WithDistinctNamesAsync(
+        IReadOnlyList<BulkCompletionRowView> rows,
+        Viewer viewer,
+        Language language
+    )
+    {
+        var members =
+            from row in rows
+            let member = MemberOf(row)
+            where member is not null
+            select (member.Value, row.Item!.Case.Subject.Name);
+        var names = await namesakes.AmongAsync(members, viewer, language);
+        return names.HasNamesakes ? [.. rows.Select(Marked)] : [.. rows];
+
+        BulkCompletionRowView Marked(BulkCompletionRowView row)
+        {
+            if (MemberOf(row) is not { } member)
+                return row;
+            var @case = row.Item!.Case;
+            var subject = @case.Subject with { Name = names.Of(member, @case.Subject.Name) };
+            return row with { Item = row.Item with { Case = @case with { Subject = subject } } };
+        }
+
+        static PersonId? MemberOf(BulkCompletionRowView row) =>
+            row.Item?.Case.Subject is { Kind: not Subject.OrganisationKind, Id: { } id } ? new PersonId(id) : null;
     }
 
     /// <summary>Procedures that share a sheet may name it differently, so only those of its rows count. Null if they disagree.</summary>

@@ -24,7 +24,8 @@ public sealed class WorkItemQueries(
     DemoMode demo,
     ImpactPreview impacts,
     QuotaGuard quota,
-    SittingForms sittingForms
+    SittingForms sittingForms,
+    Namesakes namesakes
 )
 {
     // more than one meeting can handle; any further work stays on the sheet
@@ -66,6 +67,7 @@ public sealed class WorkItemQueries(
             {
                 Examples = await quota.FitExamplesAsync(offer.Examples, found.State, found.Item, by, context),
             };
+        offer = await namesakes.MarkAsync(offer, context);
         context = await WithMemberNamesAsync(
             viewer,
             (offer.Step ?? definition.Step(found.Item.Step)).Fields,
@@ -313,6 +315,7 @@ public sealed class WorkItemQueries(
             ],
             withExamples: demo.On
         );
+        var marked = await namesakes.MarkAsync([.. offers], context);
         var secret = rows.DistinctBy(row => row.Definition.VersionId)
             .ToDictionary(row => row.Definition.VersionId, row => row.Definition.SecretSteps());
         WorkItemView Show(LoadedRow row, int at) =>
@@ -320,7 +323,7 @@ public sealed class WorkItemQueries(
                 row.Work.State,
                 row.Work.Item,
                 row.Definition,
-                offers[at],
+                marked[at],
                 drafts[at],
                 demo.On,
                 secret[row.Definition.VersionId].Except([row.Step.Id]),

@@ -42,6 +42,9 @@ public sealed class PersonStore(IDatabase database)
         return accounts.DistinctBy(account => account.Person).ToDictionary();
     }
 
+    public Task<Dictionary<PersonId, PersonSummary>> SummariesAsync(IEnumerable<PersonId> people) =>
+        PersonSummary.ReadAsync(database.Reader(default), people);
+
     public async Task<Dictionary<PersonId, string>> NamesAsync(PersonId[] people, CancellationToken cancel)
     {
         await using var db = database.Open();

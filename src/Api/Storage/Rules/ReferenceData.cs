@@ -20,6 +20,9 @@ public sealed record ReferenceData(
     string? Province
 )
 {
+    /// <summary>The founding day of the province, and of imported organisations, until somebody enters the real one.</summary>
+    public static readonly DateOnly UnknownFounding = new(2000, 1, 1);
+
     // caches earlier states by their number of entries, for as long as this version is in memory
     private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> Earlier = [];
 

@@ -205,11 +205,11 @@ internal static class ReferenceDataLoader
             "000",
             "Đảng bộ tỉnh",
             "Provincial Party organisation",
-            Dated.Since<OrganisationId?>(null, new DateOnly(2000, 1, 1)),
-            Dated.Since(OrganisationTypes.Province, new DateOnly(2000, 1, 1)),
+            Dated.Since<OrganisationId?>(null, ReferenceData.UnknownFounding),
+            Dated.Since(OrganisationTypes.Province, ReferenceData.UnknownFounding),
             [],
             null,
-            new DateOnly(2000, 1, 1)
+            ReferenceData.UnknownFounding
         );
 
     private static CalendarEdit CalendarEditOf(Row row) =>
