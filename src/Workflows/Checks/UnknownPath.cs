@@ -109,6 +109,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
                     || value is "outcome" or "eventDate"
                         ? IsStepOrInterrupt(definition, before)
                         : HasField(Mentions.FieldsOf(definition, before), value)
+                            || IsComputedResult(definition, before, value)
                 ),
             "visits" => IsStepOrInterrupt(definition, tail.Split('.')[0]),
             "opened" => definition.Nodes.ContainsKey(tail),

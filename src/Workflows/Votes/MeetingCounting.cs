@@ -14,6 +14,18 @@ public sealed record MotionCount(int For, int Against, int NoOpinion, int Base, 
     public bool IsAdopted => Base > 0 && For >= Needed;
     public bool AddsUp => For >= 0 && Against >= 0 && NoOpinion >= 0 && (long)For + Against + NoOpinion == Voters;
 
+    /// <summary>Says whether the motion was adopted, with the votes that it got and needed.</summary>
+    public Text Result(Text motion) =>
+        IsAdopted
+            ? MeetingCounting.Sentence(
+                $"{motion.Vi}: đạt ({For} tán thành, {Against} không tán thành; cần {Needed} tán thành).",
+                $"{motion.En}: adopted ({For} in favour, {Against} against; {Needed} needed)."
+            )
+            : MeetingCounting.Sentence(
+                $"{motion.Vi}: không đạt ({For} tán thành, {Against} không tán thành; cần {Needed} tán thành).",
+                $"{motion.En}: rejected ({For} in favour, {Against} against; {Needed} needed)."
+            );
+
     /// <summary>The error for counts that do not add up to the voters present. Use it only when <see cref="AddsUp"/> is false.</summary>
     public Text Refusal(Text motion) =>
         MeetingCounting.Sentence(

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Ways;
 
 namespace Procedures.Api.Tests.Meetings;
 
@@ -30,6 +31,7 @@ public sealed class MeetingSheetTests(AHost host)
         (await withoutRollCall.Content.ReadAsStringAsync()).ShouldContain("Chưa điểm danh");
         var result = Sheet(item);
         result["rest"] = "present";
+        result["motions"] = new JsonArray(new JsonObject { ["motion"] = "resolution", ["against"] = 13 });
         // the first outcome there is, which README's script takes, holds the meeting
         var first = item.Items("outcomes")[0].Text("id");
         var both = await Task.WhenAll(
@@ -43,6 +45,27 @@ public sealed class MeetingSheetTests(AHost host)
             figures.GetProperty("held").GetProperty("part").GetInt32(),
             figures.GetProperty("held").GetProperty("whole").GetInt32()
         ).ShouldBe((1, 1));
+        var vote = (await secretary.GetAsync($"/api/cases/{january.Text("id")}").JsonAsync()).Items("votes").Single();
+        vote.Text("words").ShouldMatch("không đạt .* 13 không tán thành");
+    }
+
+    [Fact]
+    public async Task An_optional_answer_that_was_ticked_can_be_emptied()
+    {
+        var secretary = await host.AsAsync(Secretary);
+        var opened = await secretary
+            .PostAsJsonAsync("/api/cases", new { procedure = "proposal", organisation = 25 })
+            .JsonAsync();
+        var page = await host.ScreenAsync(Secretary, $"/work-items/{ACase.FirstItem(opened)}");
+        page.Type("f.accuses", "true");
+        await page.ActAsync("draft");
+        page.ValuesOf("f.accuses").ShouldBe(["true"]);
+
+        page.Find("[type=radio][name='f.accuses'][value='']").ShouldNotBeNull();
+        page.Type("f.accuses", "");
+        await page.ActAsync("draft");
+
+        page.ValuesOf("f.accuses").ShouldBeEmpty();
     }
 
     /// <summary>The form's prefilled values, plus the length of the meeting.</summary>

@@ -75,6 +75,29 @@ public sealed class ScoredMeetingTests
         Value.At(january.State.Visits["meeting"].Data, "score").IsEmpty.ShouldBeTrue();
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(15, false)]
+    public void Only_an_adopted_resolution_leaves_tasks_for_the_next_meeting(int against, bool isAdopted)
+    {
+        var province = Province("2027-01-04", scored: false);
+        var votes = new JsonObject { ["motion"] = "resolution", ["against"] = against };
+        var january = new JsonObject
+        {
+            ["meetingDate"] = "2027-01-03",
+            ["motions"] = new JsonArray(votes),
+            ["tasks"] = new JsonArray(new JsonObject { ["task"] = "Làm đường" }),
+        };
+
+        var answer = Complete(province, Of(province, Monthly, "2027-01"), "meeting", january);
+
+        answer.Explanation!.Vi.Contains("không đạt", StringComparison.Ordinal).ShouldBe(!isAdopted);
+        province.AdvanceTo(Day("2027-02-04"));
+        var february = Of(province, Monthly, "2027-02");
+        var offer = province.Look(february, february.State.WorkItems.Keys.Single(), Actor.Clock);
+        Value.At(offer.Prefill, "lastTasks").Items.Count().ShouldBe(isAdopted ? 1 : 0);
+    }
+
     /// <summary>20 of 22 came for 90 minutes; the meeting rates its content good, its chairing fair, its principles good.</summary>
     private static Answer Held(SimulatedProvince province, SimulatedCase @case, string on, int done, JsonObject more)
     {

@@ -263,17 +263,24 @@ internal static class CaseViews
             .SelectMany(entry =>
                 entry.Events.OfType<WorkItemCompleted>().Select(done => AsCorrected(done, entry, @case))
             )
-            .Select(done => (Done: done, Counts: CountsOf(done)))
-            .Where(entry => entry.Counts is not null)
+            .Where(done => CountsOf(done) is not null || IsHeldMeeting(done))
             .ToArray();
-        return [.. counted.Select((vote, index) => ViewOf(vote.Done, index))];
+        return [.. counted.SelectMany(ViewsOf)];
 
-        VoteResultView ViewOf(WorkItemCompleted done, int index)
+        bool IsHeldMeeting(WorkItemCompleted done) =>
+            done.Outcome == Meeting.Held && definition.Nodes.GetValueOrDefault(done.Step) is Meeting;
+
+        IEnumerable<VoteResultView> ViewsOf(WorkItemCompleted done, int index)
         {
-            var (all, present, needed, @for) = counted[index].Counts!.Value;
             var replaced =
-                counted.Skip(index + 1).Any(later => later.Done.Step == done.Step)
+                counted.Skip(index + 1).Any(later => later.Step == done.Step)
                 || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
+            return IsHeldMeeting(done) ? MotionVotes.Of(done, definition, replaced, context) : [ViewOf(done, replaced)];
+        }
+
+        VoteResultView ViewOf(WorkItemCompleted done, bool replaced)
+        {
+            var (all, present, needed, @for) = CountsOf(done)!.Value;
             var label = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label
                 ?? new Text(done.Outcome);
             return new VoteResultView(
@@ -299,6 +306,7 @@ internal static class CaseViews
         @case.Visits.GetValueOrDefault(done.Step) is { } visit && visit.Number == entry.Number
             ? done with
             {
+                Data = visit.Data,
                 Vote = visit.Vote,
                 Record = visit.Record,
                 Words = visit.Words,

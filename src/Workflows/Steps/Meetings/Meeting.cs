@@ -1,6 +1,7 @@
 using Procedures.Definitions;
 using Procedures.Rules;
 using Procedures.Running;
+using Procedures.Votes;
 
 namespace Procedures.Steps;
 
@@ -263,7 +264,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         }
         return Settled.Then(Hold, new($"Họp ngày {day.Print()}", $"Meeting on {day.Print()}")) with
         {
-            Record = MeetingPack.Of(this, context),
+            Record = MeetingPack.Of(this, context, day),
             Brings = IsInvitedElsewhere(data)
                 ? []
                 :
@@ -322,8 +323,23 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
+    /// <summary>Returns the attendance sentence, followed by what went wrong: a short meeting, and each rejected motion.</summary>
+    internal Text WithNotes(StepContext context, JsonElement data, MeetingRoll roll, MeetingCount count)
+    {
+        var words = WithLengthNote(context, data, count.Words);
+        foreach (var motion in count.IsValid ? Motions : [])
+        {
+            var votes = MeetingForm.CountMotion(this, context, motion, data, roll, count.Summoned);
+            if (votes is not { AddsUp: true, IsAdopted: false })
+                continue;
+            var rejection = votes.Result(motion.Label);
+            words = new($"{words.Vi} {rejection.Vi}", $"{words.En} {rejection.En}");
+        }
+        return words;
+    }
+
     /// <summary>Adds a note to the attendance sentence when the meeting was too short.</summary>
-    internal Text WithLengthNote(StepContext context, JsonElement data, Text words)
+    private Text WithLengthNote(StepContext context, JsonElement data, Text words)
     {
         var typed = Value.At(data, MeetingFields.Length).Print();
         var isCombined = Value.At(data, MeetingFields.Combined).YesNo == true;
@@ -368,7 +384,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         return new Settled(
             count.IsValid ? Held : NoMeeting,
-            count.IsValid ? WithLengthNote(context, data, count.Words) : count.Words
+            count.IsValid ? WithNotes(context, data, roll, count) : count.Words
         )
         {
             TookPlace = count.IsValid,

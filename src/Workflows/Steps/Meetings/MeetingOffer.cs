@@ -84,7 +84,7 @@ internal static class MeetingOffer
             // the items of a sitting have their own quorums
             Result =
                 errors.IsEmpty && context.Case.Agenda is not { IsEmpty: false }
-                    ? meeting.WithLengthNote(context, context.Typed, count.Words)
+                    ? meeting.WithNotes(context, context.Typed, roll, count)
                     : null,
         };
 

@@ -33,11 +33,12 @@ internal static class MeetingPack
             ];
 
     /// <summary>Returns the data to print; null if the meeting has no required motion.</summary>
-    public static JsonElement? Of(Meeting meeting, StepContext context)
+    /// <param name="day">the planned day. The minutes count the members of that day, so the attendance list names them too</param>
+    public static JsonElement? Of(Meeting meeting, StepContext context, DateOnly day)
     {
         if (!MustVote(meeting))
             return null;
-        var members = MeetingForm.Members(meeting, context with { On = context.Today });
+        var members = MeetingForm.Members(meeting, context with { On = day });
         var most = members.Count(member =>
             member is { State: MemberStates.Official, Suspended: false, TemporaryHere: false }
         );

@@ -99,6 +99,7 @@ internal static class MeetingRecord
                                     ["against"] = motion.Count.Against,
                                     ["noOpinion"] = motion.Count.NoOpinion,
                                     ["needed"] = motion.Count.Needed,
+                                    ["base"] = motion.Count.Base,
                                 }
                         )
                     )
