@@ -136,6 +136,7 @@ public sealed class PaperDownloadTests(AHost host, SharedScenes scenes) : IClass
                 Minutes
             )
             .ShouldBeEmpty();
+        await client.GetAsync($"/api/files/{photo}").ProblemAsync(404, "not-found");
         var history = (await client.GetAsync($"/api/cases/{@case}/history").JsonAsync()).GetRawText();
         history.ShouldContain("Thêm 1 ảnh, bản quét của Biên bản họp, kiểm phiếu của chi bộ.");
         history.ShouldContain("Chụp nhầm");

@@ -132,11 +132,26 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         if (await cases.FindAsync(scope, linked, cancel) is not { } found)
             return null;
         // whoever may read the event that names the file may read the file
-        var isNamed = found
+        var events = found
             .Entries.SelectMany(entry => entry.Events)
-            .Select(@event => redact?.Invoke(@event, found) ?? @event)
-            .Any(@event => CaseJson.Write([@event]).Contains(id, StringComparison.Ordinal));
-        return isNamed ? file : null;
+            .Select(@event => redact?.Invoke(@event, found) ?? @event);
+        return IsInUse(id, events) ? file : null;
+    }
+
+    /// <summary>Whether the events name the file. A scan that was taken off all its lines no longer counts.</summary>
+    private static bool IsInUse(string id, IEnumerable<CaseEvent> events)
+    {
+        var lines = new HashSet<PaperLine>();
+        foreach (var @event in events)
+        {
+            if (@event is PaperScanned scanned && scanned.Files.Contains(id))
+                lines.Add(scanned.Line);
+            else if (@event is ScanTakenOff removal && removal.File == id)
+                lines.Remove(removal.Line);
+            else if (CaseJson.Write([@event]).Contains(id, StringComparison.Ordinal))
+                return true;
+        }
+        return lines.Count > 0;
     }
 
     /// <summary>Returns a scan from a register of papers. The caller checks first who may read the register.</summary>
