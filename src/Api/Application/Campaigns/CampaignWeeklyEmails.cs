@@ -40,7 +40,9 @@ public sealed class CampaignWeeklyEmails(
         var managers = await campaigns.AssigneesAsync(campaign, cancel);
         if (managers.Count == 0)
             return 0;
-        var tallies = await campaigns.TalliesAsync(campaign, today, cancel: cancel);
+        // a campaign may open several procedures; its board and the leaders' email count the first, so this email does too
+        var shown = BoardProcedures.ShownIndex(definition, filter: null);
+        var tallies = await campaigns.TalliesAsync(campaign, today, shown, cancel);
         var total = TallySums.Of(tallies.Values, today);
         ImmutableArray<CampaignWeekUnit> units =
         [
