@@ -114,7 +114,7 @@ public static class VoteCounting
             sheet.For,
             needed,
             missing,
-            Text($"Cần {needed}/{size} phiếu ({threshold.Vi} {whoVi}{source}); {vi}"),
+            Text($"Cần {OutOf.Vi(needed, size)} phiếu ({threshold.Vi} {whoVi}{source}); {vi}"),
             Text($"{needed} of {size} votes needed ({threshold.En} of {whoEn}{source}); {en}")
         );
     }
@@ -152,11 +152,19 @@ public static class VoteCounting
         if (sum != sheet.Present)
             problems.Add(
                 VoteProblem.Of(
-                    "noOpinion",
+                    FieldOfWrongSum(sheet),
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} + không có ý kiến {noOpinion} = {sum}, phải bằng số có mặt {sheet.Present}. Đồng chí đếm lại thẻ.",
                     $"{sheet.For} for, {sheet.Against} against and {Plural.Of(noOpinion, "abstention")} add up to {sum}, but the number present is {sheet.Present}. Count the votes again."
                 )
             );
+    }
+
+    /// <summary>If the votes for and against alone are too many, no number of abstentions can be right.</summary>
+    private static string FieldOfWrongSum(VoteSheet sheet)
+    {
+        if ((long)sheet.For + sheet.Against <= sheet.Present)
+            return "noOpinion";
+        return sheet.Against > sheet.For ? "against" : "for";
     }
 
     private static void CheckBallots(VoteSheet sheet, ImmutableArray<VoteProblem>.Builder problems)

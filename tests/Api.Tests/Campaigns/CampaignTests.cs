@@ -196,7 +196,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await MoveAsync(host, "2026-01-21T08:00");
         var board = await campaign.BoardAsync();
         board.Total.LateAt.ShouldBe([0, 0, 1]);
-        (await campaign.ListAsync("late.planned")).Single().Words.ShouldBe("Quá ngày dự kiến, quá hạn 1 ngày");
+        (await campaign.ListAsync("late.planned")).Single().Words.ShouldBe("Quá ngày dự kiến, quá hạn 1 ngày làm việc");
 
         await campaign.HoldAsync(DemoProvince.MainCell, "2026-01-21");
         board = await campaign.BoardAsync();

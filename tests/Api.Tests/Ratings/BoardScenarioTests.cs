@@ -53,7 +53,7 @@ public sealed class BoardScenarioTests
         await rating.MoveToAsync("2026-12-17T08:00");
         (await rating.Campaign.ListAsync("late", DemoProvince.MainCell, RatingProcedures.Member))
             .Single(row => row.Name == TheRatingOf2026.CaseTitleOf(waiting))
-            .Words.ShouldBe("Chưa họp, quá hạn 12 ngày");
+            .Words.ShouldBe("Chưa họp, quá hạn 12 ngày làm việc");
         var committee = await host.Get<InboxQueries>()
             .InboxAsync(
                 rating.Campaign.As(Roles.StandingDeputySecretary, DemoProvince.Commune),
@@ -63,7 +63,10 @@ public sealed class BoardScenarioTests
         committee
             .Items.Where(item => item.Step.Id == "decision-vote")
             .Select(item => (item.Case.Procedure, item.Deadline?.Words))
-            .ShouldBe([(RatingProcedures.Member, "Quá hạn 4 ngày"), (RatingProcedures.Organisation, "Hôm nay")]);
+            .ShouldBe([
+                (RatingProcedures.Member, "Quá hạn 4 ngày làm việc"),
+                (RatingProcedures.Organisation, "Hôm nay"),
+            ]);
         var board = await rating.Campaign.BoardAsync(RatingProcedures.Organisation);
         board.Total.LateAt.ShouldAllBe(late => late == 0);
     }

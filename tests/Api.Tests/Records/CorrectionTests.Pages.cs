@@ -99,7 +99,7 @@ public abstract partial class CorrectionTests
         var page = await host.ScreenAsync(host.Secretary, $"/cases/{id}/talk");
 
         await page.FollowAsync("a[href*='/papers/cell-resolution-1/correct']");
-        page.TextOf("#f-wrong")!.ShouldEndWith("Họ và tên: Lò Thị Chờờ");
+        page.TextOf("#f-wrong").ShouldBe("Họ và tên: Lò Thị Chờờ");
         await page.PressMainAsync();
 
         (await host.FrozenTextAsync(id, "cell-resolution-2")).ShouldContain("Lò Thị Xong");

@@ -140,6 +140,12 @@ public sealed class MailWordingTests
         "Không dự được, đồng chí báo bí thư chi bộ. Thư này gửi tự động, đề nghị không trả lời.",
         "If you cannot attend, please tell the cell secretary. Sent automatically; please do not reply."
     )]
+    [InlineData(
+        "invitation.footerOfBody",
+        2,
+        "Không dự được, đồng chí báo nơi triệu tập. Thư này gửi tự động, đề nghị không trả lời.",
+        "If you cannot attend, please tell the convener. Sent automatically; please do not reply."
+    )]
     [InlineData("digest.subject", 2, "Thư tổng hợp 03/04: C", "Digest for 03/04: C")]
     [InlineData(
         "digest.lead",

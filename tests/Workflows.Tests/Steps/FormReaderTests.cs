@@ -212,6 +212,18 @@ public sealed class FormReaderTests
         Read(Fields, """{ "signedOn": "2026-02-06" }""").IsValid.ShouldBeTrue();
     }
 
+    [Fact]
+    public void A_limit_that_is_calculated_in_two_steps_names_its_first_day_once() =>
+        Refused(
+            """
+            { "id": "meetingDate", "type": "date", "vi": "Ngày họp", "en": "Meeting date" },
+            { "id": "signedOn", "type": "date", "vi": "Ngày ký", "en": "Signed on", "notAfter": [ { "addDays": [ { "addMonths": [ "meetingDate", 1 ] }, -1 ] } ] }
+            """,
+            """{ "meetingDate": "2026-01-05", "signedOn": "2026-02-06" }""",
+            "signedOn",
+            "Ngày ký không được sau mốc tính từ ngày họp (04/02/2026)."
+        );
+
     private const string Sponsors = """
         { "id": "sponsors", "type": "repeat", "vi": "Người giới thiệu", "en": "Sponsors", "required": true, "minItems": 2, "maxItems": 2, "fields": [
           { "id": "member", "type": "member", "vi": "Đảng viên", "en": "Member", "required": true, "optionsFrom": "cell-officials" },

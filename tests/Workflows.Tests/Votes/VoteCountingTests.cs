@@ -127,9 +127,18 @@ public sealed class VoteCountingTests
     }
 
     [Theory]
+    [InlineData(2, 3, "2 trong 3")]
+    [InlineData(4, 5, "4 trong 5")]
+    [InlineData(14, 20, "14/20")]
+    public void The_votes_of_a_small_body_are_not_written_like_a_share(int votes, int all, string words) =>
+        OutOf.Vi(votes, all).ShouldBe(words);
+
+    [Theory]
     [InlineData("adds up", 20, 14, 4, 2, "")]
     [InlineData("one card too few", 20, 14, 4, 1, "noOpinion")]
     [InlineData("one card too many", 20, 14, 5, 2, "noOpinion")]
+    [InlineData("more in favour than are present", 20, 25, 0, 0, "for")]
+    [InlineData("more against than are present", 20, 2, 25, 0, "against")]
     [InlineData("no opinion left out", 20, 14, 6, null, "noOpinion")]
     [InlineData("more present than are in the base", 21, 14, 5, 2, "present")]
     [InlineData("negative", 20, -1, 19, 2, "for")]
@@ -191,7 +200,7 @@ public sealed class VoteCountingTests
             int.MaxValue,
             22
         );
-        VoteCounting.Check(sheet, 20, committee: false).Single().Path.ShouldBe("noOpinion");
+        VoteCounting.Check(sheet, 20, committee: false).Single().Path.ShouldBe("for");
     }
 
     private static VoteSheet Ballot(int present, int votesFor) =>

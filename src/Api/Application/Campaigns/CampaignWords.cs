@@ -325,7 +325,7 @@ internal static class CampaignWords
         if (late.FirstOrDefault(entry => entry.Open) is { Words: not null } overdue)
             return (
                 context.Say(
-                    $"{overdue.Words}, quá hạn {overdue.Days} ngày",
+                    $"{overdue.Words}, quá hạn {overdue.Days} ngày làm việc",
                     $"{overdue.Words}, {Plural.Of(overdue.Days, "working day")} overdue"
                 ),
                 "late"
@@ -353,7 +353,7 @@ internal static class CampaignWords
         return (
             daysLeft == 0
                 ? context.Say("Hạn hôm nay", "Due today")
-                : context.Say($"Còn {daysLeft} ngày", $"{Plural.Of(daysLeft, "working day")} left"),
+                : context.Say($"Còn {daysLeft} ngày làm việc", $"{Plural.Of(daysLeft, "working day")} left"),
             daysLeft <= 2 ? "soon" : ""
         );
     }

@@ -141,9 +141,9 @@ internal static class DeadlineViews
     private static string ShortText(string state, int daysLeft, ViewContext context) =>
         state switch
         {
-            Late => context.Say($"Quá hạn {-daysLeft} ngày", $"{Plural.Of(-daysLeft, "working day")} overdue"),
+            Late => context.Say($"Quá hạn {-daysLeft} ngày làm việc", $"{Plural.Of(-daysLeft, "working day")} overdue"),
             _ when daysLeft == 0 => context.Say("Hôm nay", "Today"),
-            _ => context.Say($"Còn {daysLeft} ngày", $"{Plural.Of(daysLeft, "working day")} left"),
+            _ => context.Say($"Còn {daysLeft} ngày làm việc", $"{Plural.Of(daysLeft, "working day")} left"),
         };
 
     /// <summary>The deadline that a case's clock shows: an overdue one first, then the statutory one, then the nearest.</summary>

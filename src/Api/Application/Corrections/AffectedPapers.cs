@@ -55,7 +55,8 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
         ];
 
     /// <summary>
-    /// Returns the changes that the paper states, or all of them if it words them differently. Those of another step name that step.
+    /// Returns the changes that the paper states, or all of them if it words them differently. Those of another step name that step
+    /// if their labels alone could mean several things.
     /// </summary>
     private async Task<FormChange[]> ChangesInAsync(
         CasePaper paper,
@@ -72,10 +73,26 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
             stated = [.. changes];
 
         var isSecret = found.Definition.SecretStepsIn(found.State).Contains(correction.Step);
-        if (paper.Step == correction.Step || isSecret)
+        if (paper.Step == correction.Step || isSecret || !IsAmbiguous(correction, found.Definition))
             return stated;
         var step = CaseLabels.Step(correction.Step, found.Definition, context).Name;
         return [.. stated.Select(change => change with { Label = $"{step} – {change.Label}" })];
+    }
+
+    /// <summary>A number or a table is always named with its step. Any other field is, only if another step has the same label.</summary>
+    private static bool IsAmbiguous(StepCorrected correction, Definition definition)
+    {
+        var changed = FormFields.Differing(correction.Before, correction.Data);
+        var fields = PrivateFields.FieldsOf(correction.Step, definition).Where(field => changed.Contains(field.Id));
+        var otherLabels =
+            from step in definition.Nodes.Values.OfType<HumanStep>()
+            where step.Id != correction.Step
+            from field in step.Fields
+            where !field.ReadOnly
+            select field.Label.Vi;
+        return fields.Any(field =>
+            field.Type is FieldType.Number or FieldType.Repeat || otherLabels.Contains(field.Label.Vi)
+        );
     }
 
     /// <summary>A small number is easily found by chance, so both its values must be there.</summary>

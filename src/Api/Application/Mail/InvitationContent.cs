@@ -31,7 +31,7 @@ internal static class InvitationContent
                         .. agenda.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
                     ]
                     : [],
-            Footer = words.Say("footer"),
+            Footer = words.Say(IsOfCell(meeting, context) ? "footer" : "footerOfBody"),
             Calendar = new CalendarMeeting(
                 context.Addresses.MessageId($"meeting.{context.Case.Id}.{meeting.Step}"),
                 invitation.Sequence,
@@ -47,6 +47,10 @@ internal static class InvitationContent
             },
         };
     }
+
+    private static bool IsOfCell(MeetingCalled called, MailContext context) =>
+        context.Definition?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting
+        || meeting is { Rows: null, Body.IsCell: true };
 
     private static string SubjectKey(MeetingCalled meeting) =>
         meeting.News switch

@@ -77,7 +77,10 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
         foreach (var item in late.Select(line => line.Item))
             yield return new(
                 item.Case,
-                new($"Quá hạn {item.DaysLate(Today)} ngày", $"{Plural.Of(item.DaysLate(Today), "working day")} overdue")
+                new(
+                    $"Quá hạn {item.DaysLate(Today)} ngày làm việc",
+                    $"{Plural.Of(item.DaysLate(Today), "working day")} overdue"
+                )
             );
     }
 

@@ -6,6 +6,7 @@ using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
+using Procedures.Votes;
 
 namespace Procedures.Api.Application.WorkItems;
 
@@ -135,7 +136,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         {
             Needs = offer.Vote is { } needs
                 ? context.Say(
-                    $"Cần {needs.Needed}/{needs.Base.Size} tán thành",
+                    $"Cần {OutOf.Vi(needs.Needed, needs.Base.Size)} tán thành",
                     $"Needs {needs.Needed} of {needs.Base.Size}"
                 )
                 : work.Trouble,

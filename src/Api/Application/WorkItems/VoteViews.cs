@@ -51,13 +51,13 @@ internal static class VoteViews
             Body: $"{context.Organisations.Bodies.LabelOf(vote.Body).In(context.Language)}, {context.OrganisationName(vote.Organisation)}",
             Words: nobodyCounts
                 ?? context.Say(
-                    $"Cần {vote.Needed}/{size} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})",
+                    $"Cần {OutOf.Vi(vote.Needed, size)} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})",
                     $"Needs {vote.Needed} of {size} votes ({threshold.En} of {who} – {Source(vote.Threshold, context)})"
                 ),
             Committee: vote.Committee,
             QuorumWords: nobodyCounts
                 ?? context.Say(
-                    $"Cần có mặt ít nhất {vote.QuorumNeeded}/{size} ({quorum.Vi}{Assumed(vote.Quorum, context)})",
+                    $"Cần có mặt ít nhất {OutOf.Vi(vote.QuorumNeeded, size)} ({quorum.Vi}{Assumed(vote.Quorum, context)})",
                     $"At least {vote.QuorumNeeded} of {size} must be present ({quorum.En}{Assumed(vote.Quorum, context)})"
                 )
         );

@@ -154,6 +154,8 @@ internal sealed class DemoActor(
                 data[field.Id] = OverdueReason;
             if (DemoTexts.Of(field, @case) is { } words && (data.ContainsKey(field.Id) || field.Id == "workplace"))
                 data[field.Id] = words;
+            if (data[field.Id] is JsonArray rows)
+                DemoTexts.FillRows(rows, field, @case);
         }
         return data;
     }

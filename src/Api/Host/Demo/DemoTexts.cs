@@ -20,6 +20,8 @@ internal static class DemoTexts
     public const string Hall = "Nhà văn hóa thôn";
     public const string Hour = "8 giờ";
 
+    private const string Placeholder = "Mẫu";
+
     private const string SittingTopics =
         "Kế hoạch công tác quý I\nChăm lo Tết cho hộ khó khăn\nKết quả sinh hoạt chi bộ tháng 12";
 
@@ -64,12 +66,23 @@ internal static class DemoTexts
                 "time" => "8 giờ",
                 "agenda" when @case.Organisation == DemoProvince.Commune => SittingTopics,
                 "agenda" => "Tổng kết nhiệm kỳ; phương hướng nhiệm kỳ mới; bầu chi ủy, bí thư, phó bí thư.",
-                "summary" or "violation" =>
+                "summary" or "violation" or "fact" =>
                     "Bỏ sinh hoạt chi bộ hai kỳ không có lý do; không thực hiện việc được phân công.",
+                "keptAt" or "proofKeptAt" or "minutesKeptAt" when @case.Procedure == DemoStory.Discipline =>
+                    "Tủ hồ sơ của chi bộ",
                 _ when @case.Procedure == DemoStory.Discipline && field.Type == FieldType.LongText =>
                     "Đồng chí nhận khuyết điểm và hứa sửa chữa.",
                 _ => null,
             };
+
+    /// <summary>Replaces the engine's placeholder text in the rows of a list.</summary>
+    public static void FillRows(JsonArray rows, Field list, CaseState @case)
+    {
+        foreach (var row in rows.OfType<JsonObject>())
+        foreach (var column in list.Fields)
+            if (row[column.Id]?.ToString() == Placeholder && Of(column, @case) is { } words)
+                row[column.Id] = words;
+    }
 
     public static string Conclusion(CaseState meeting) => Pick(Conclusions, meeting);
 

@@ -6,6 +6,7 @@ namespace Procedures.Steps;
 internal static class DayNames
 {
     public static readonly Text SomeDay = new("ngày", "the date");
+    private static readonly Text Calculated = new("mốc tính từ", "the date calculated from");
 
     /// <param name="beside">the sibling fields of the field that is checked</param>
     public static Text Of(Term term, IValues values, ImmutableArray<Field> beside) =>
@@ -27,11 +28,15 @@ internal static class DayNames
                 is { } part
                 ? Of(part, values, beside)
                 : SomeDay,
-            ComputedTerm { Parts: [var from, ..] } => Of(from, values, beside) is var name && name != SomeDay
-                ? new($"mốc tính từ {name.Vi}", $"the date calculated from {name.En}")
-                : SomeDay,
+            ComputedTerm { Parts: [var from, ..] } => CalculatedFrom(Of(from, values, beside)),
             _ => SomeDay,
         };
+
+    /// <summary>A day that is calculated in several steps is named once after the day from which the first step starts.</summary>
+    private static Text CalculatedFrom(Text name) =>
+        name == SomeDay || name.Vi.StartsWith(Calculated.Vi, StringComparison.Ordinal)
+            ? name
+            : new($"{Calculated.Vi} {name.Vi}", $"{Calculated.En} {name.En}");
 
     /// <summary>A label inside a sentence.</summary>
     public static Text InSentence(Text label) => new(label.Vi.LowerFirst(), label.En.LowerFirst());

@@ -273,7 +273,7 @@ internal sealed class GradedBallot
             result is null ? null : GradedVote.ByList,
             votes,
             new(
-                $"Cần {option.Needed}/{BaseSize} phiếu; có {votes} phiếu tán thành cả danh sách. Kết quả: {verdict.Vi}",
+                $"Cần {OutOf.Vi(option.Needed, BaseSize)} phiếu; có {votes} phiếu tán thành cả danh sách. Kết quả: {verdict.Vi}",
                 $"{option.Needed} of {BaseSize} votes needed; the whole list received {votes}. Result: {verdict.En}"
             ),
             errors

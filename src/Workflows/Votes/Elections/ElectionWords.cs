@@ -41,9 +41,7 @@ public static class ElectionWords
                 .Select(name => string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {name.For}"))
         );
         var needed =
-            result.Needed == 0
-                ? "ai nhiều phiếu hơn thì trúng cử"
-                : string.Create(CultureInfo.InvariantCulture, $"cần {result.Needed}/{held.Base} phiếu");
+            result.Needed == 0 ? "ai nhiều phiếu hơn thì trúng cử" : $"cần {OutOf.Vi(result.Needed, held.Base)} phiếu";
         return $"{votes}; {needed}; {(result.Elected.IsEmpty ? "chưa ai trúng cử" : $"trúng cử: {string.Join(", ", result.Elected.Select(NameOf))}")}";
 
         string NameOf(NameCount count) => held.Round.Names.First(name => name.Member == count.Member).Name;
@@ -69,7 +67,7 @@ public static class ElectionWords
             )
             : ("", "");
         return new(
-            $"cần {last.Result.Needed}/{last.Base} phiếu, {share.Vi} đảng viên được tính{vi}",
+            $"cần {OutOf.Vi(last.Result.Needed, last.Base)} phiếu, {share.Vi} đảng viên được tính{vi}",
             $"{last.Result.Needed} of {last.Base} votes needed, {share.En} of eligible voters{en}"
         );
     }

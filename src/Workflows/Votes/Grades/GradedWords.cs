@@ -21,7 +21,7 @@ public static class GradedWords
         var verdict = called is null ? name : new Text($"{called.Vi} {name.Vi}", $"{called.En} {name.En}");
         if (result.How == GradedCounting.Majority)
             return new(
-                $"Cần {winner.Needed}/{@base} phiếu; {noun.Vi} {shortName.Vi} được {result.Sum} phiếu. Kết quả: {verdict.Vi}",
+                $"Cần {OutOf.Vi(winner.Needed, @base)} phiếu; {noun.Vi} {shortName.Vi} được {result.Sum} phiếu. Kết quả: {verdict.Vi}",
                 $"{winner.Needed} of {@base} votes needed; {shortName.En} received {result.Sum}. Result: {verdict.En}"
             );
         // released scenarios expect the grade directly after the sums and a colon
@@ -32,7 +32,7 @@ public static class GradedWords
             );
         var before = Sums(result with { Running = result.Running[..^1] });
         return new(
-            $"Cần {needed}/{@base} phiếu; {before.Vi} phiếu, cộng dồn đến {noun.Vi} {shortName.Vi} được {result.Sum} phiếu. "
+            $"Cần {OutOf.Vi(needed, @base)} phiếu; {before.Vi} phiếu, cộng dồn đến {noun.Vi} {shortName.Vi} được {result.Sum} phiếu. "
                 + $"Kết quả: {verdict.Vi}",
             $"{needed} of {@base} votes needed; {before.En}, rising to {result.Sum} with {shortName.En}. "
                 + $"Result: {verdict.En}"
