@@ -11,18 +11,24 @@ namespace Procedures.Api.Tests.Documents;
 public sealed class PaperPartyTests
 {
     private const string OfSecretary = "member-discipline/scenarios/04-secretary-of-the-cell.json";
+    private const string InvitedByCell = """
+        , { "do": "go", "to": "cell-hearing" },
+        { "at": "2026-10-19", "do": "complete", "step": "cell-hearing", "by": "@official-2", "data": { "invitations": [
+            { "sentOn": "2026-10-12", "way": "by-hand", "receivedOn": "2026-10-12", "forDate": "2026-10-19", "proofKeptAt": "Mẫu" }
+        ] } }
+        """;
 
     [Theory]
-    [InlineData("member-discipline")]
-    [InlineData("exemption")]
-    [InlineData("removal")]
-    [InlineData("leaving")]
-    public void A_secretary_signs_no_paper_of_their_own_case(string procedure)
+    [InlineData("member-discipline", InvitedByCell)]
+    [InlineData("exemption", "")]
+    [InlineData("removal", "")]
+    [InlineData("leaving", "")]
+    public void A_secretary_signs_no_paper_of_their_own_case(string procedure, string laterSteps)
     {
         var papers = ScenarioPapers.ToTheEnd(
             procedure,
             """ "clock": "2026-10-05", "subject": { "official": 1 } """,
-            """{ "do": "open", "by": "@official-2" }"""
+            """{ "do": "open", "by": "@official-2" }""" + laterSteps
         );
 
         var signatures = papers.SelectMany(paper => SignaturesIn(paper.Html)).ToList();

@@ -44,7 +44,8 @@ public sealed class ContentTests(AHost host)
             )
             .ToHashSet();
         sent.Count.ShouldBeGreaterThan(60);
-        sent.Where(field => !shownFields.Contains(field)).ShouldBeEmpty();
+        // the day of a step without a date field is shown as the date of its round
+        sent.Where(field => !shownFields.Contains(field) && field.Field != Steps.StepDay.FieldId).ShouldBeEmpty();
 
         var page = await PageAsync(host.Secretary, $"/cases/{id}?tab=content");
         foreach (var field in StepsOf(content).SelectMany(step => step.Items("fields")))

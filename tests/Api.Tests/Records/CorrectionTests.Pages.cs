@@ -42,7 +42,7 @@ public abstract partial class CorrectionTests
 
         officer.TextOf("h1").ShouldBe("Lò Thị Sớm");
         await page.OpenAsync($"/cases/{id}/talk");
-        Screen.Words(page.Main).ShouldContain(" – Họ và tên: Lò Thị Sớm");
+        Screen.Words(page.Main).ShouldContain("Họ và tên: Lò Thị Sớm");
         await page.OpenAsync($"/cases/{id}/papers/cell-resolution-1");
         Screen.Words(page.Main).ShouldContain("Nội dung đã được sửa trong hồ sơ");
         await host.ShouldVerifyAsync();

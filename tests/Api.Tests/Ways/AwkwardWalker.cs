@@ -28,6 +28,7 @@ public enum AwkwardWay
 internal sealed class AwkwardWalker
 {
     private const int DaysLate = 10;
+    private const int DaysPostponed = 14;
     private const string DraftWords = "Nháp chưa gửi";
 
     private readonly WalkedOffice office;
@@ -70,7 +71,9 @@ internal sealed class AwkwardWalker
                 log.Fault("a draft is printed", null);
             if (way == AwkwardWay.Late && IsGuessed(paper.Date, entry))
                 log.Fault("a paper has the day of entry", $"{paper.Date}");
-            if (way == AwkwardWay.SignerConcerned)
+            // the secretary signs the list of a whole cell, although it has a row for the secretary too
+            var listsEverybody = paper.Definition.List && found.State.Occasion?.Period is not null;
+            if (way == AwkwardWay.SignerConcerned && !listsEverybody)
                 CheckSigner(html, found.State.Subject.Name);
         }
         if (way == AwkwardWay.Late)
@@ -178,7 +181,7 @@ internal sealed class AwkwardWalker
     /// <summary>The form was filled in for a meeting that is then put off.</summary>
     private Task PostponeAsync(Screen page)
     {
-        page.Type("f.newDate", PageDates.Write(office.Today.AddDays(1)));
+        page.Type("f.newDate", PageDates.Write(office.Today.AddDays(DaysPostponed)));
         return Task.CompletedTask;
     }
 

@@ -38,7 +38,7 @@ public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedO
             return;
         var log = new WalkLog { Way = $"{way}" };
         var walker = new AwkwardWalker(office, log, way);
-        var start = way == AwkwardWay.SignerConcerned ? AboutSecretary(procedure.Demo) : procedure.Demo;
+        var start = StartOf(way, procedure);
         await office.BeginAsync(start, procedure.Definition);
 
         await walker.WalkAsync(procedure.Definition, start);
@@ -62,6 +62,15 @@ public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedO
             _ => true,
         };
     }
+
+    private static StartingPoint StartOf(AwkwardWay way, ShippedProcedure procedure) =>
+        way switch
+        {
+            AwkwardWay.SignerConcerned => AboutSecretary(procedure.Demo),
+            // early in a month, the cell's meeting has yet to be convened
+            AwkwardWay.DraftLeft when procedure.Definition.Start.Every is not null => procedure.DemoOn(new(2026, 2, 1)),
+            _ => procedure.Demo,
+        };
 
     private static StartingPoint AboutSecretary(StartingPoint start) =>
         start with

@@ -10,7 +10,10 @@ namespace Procedures.Api.Tests.Ways;
 public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     private const int MostFieldsOfPage = 14;
-    private const int MostFieldsOfAdmission = 40;
+
+    /// <summary>The first page of an admission also asks for its day, for citizenship, for an earlier membership and for a move.</summary>
+    private const int MostFieldsOfApplicant = 17;
+    private const int MostFieldsOfAdmission = 44;
 
     /// <summary>The four procedures that the customer asked for.</summary>
     internal static readonly string[] OfTheCustomer =
@@ -150,9 +153,12 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         shown["decision-vote"].ShouldMatch(@"\d+ đảng viên về Chi bộ thôn Mẫu");
     }
 
+    private static int MostFieldsOf(Work work) =>
+        work.Form == "admission/open-dossier" ? MostFieldsOfApplicant : MostFieldsOfPage;
+
     private static void CheckWeight(string procedure, StepPages pages, WalkLog log)
     {
-        foreach (var (work, fields) in pages.All.Where(page => page.Fields > MostFieldsOfPage))
+        foreach (var (work, fields) in pages.All.Where(page => page.Fields > MostFieldsOf(page.Work)))
             log.Fault("a page opens with too many fields", $"{work.Form}: {fields}");
         var ofSecretary = pages.All.Where(page =>
             page.Work.Item.Pending is null && page.Work.Step.Who[0].Role == "cell-secretary"

@@ -74,9 +74,11 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         }
     }
 
-    /// <summary>The second teller confirms if they have an account. Otherwise the signed paper is enough.</summary>
+    /// <summary>The second teller confirms if they have an account. Otherwise the form asks whether they have signed on paper.</summary>
     private static async Task SendAndConfirmAsync(Official official, string congress)
     {
+        foreach (var signedOnPaper in await official.Page.GetByLabel("Đã ký xác nhận trên giấy").AllAsync())
+            await signedOnPaper.CheckAsync();
         await official.SubmitAsync();
         (await official.Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));

@@ -16,7 +16,8 @@ internal static class CorrectionAccess
     public static HashSet<string> CorrectableFields(FoundCase found, SentForm sent, Viewer viewer)
     {
         var seesPrivate = PrivateFields.MaySee(viewer.Person, sent.Done.By, found.State);
-        var fields = CorrectionRights.FieldsOf(found.Definition.Step(sent.Done.Step), sent);
+        var step = StepDay.AddTo(found.Definition.Step(sent.Done.Step), found.Definition);
+        var fields = CorrectionRights.FieldsOf(step, sent);
         return [.. fields.Where(IsSeen).Select(field => field.Id)];
 
         bool IsSeen(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsSeen);

@@ -110,7 +110,7 @@ internal static class PrivateFields
     }
 
     public static ImmutableArray<Field> FieldsOf(string step, Definition definition) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : [];
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? StepDay.AddTo(human, definition).Fields : [];
 
     private static JsonElement? VisibleRecord(
         JsonElement? record,

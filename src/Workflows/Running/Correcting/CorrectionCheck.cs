@@ -258,7 +258,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     {
         var step = Definition.Step(id);
         var visit = State.Visits[id];
-        var values = Values(step, visit.Data, visit.Outcome);
+        var values = Run.ValuesOnDayOf(StepDay.AddTo(step, Definition), visit.Data, visit.Outcome);
         return step
             .Effects.Where(effect => effect.On is null || effect.On == visit.Outcome)
             .SelectMany(effect => RegisterEffects.Rows(effect, values, id))

@@ -59,6 +59,11 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
                 data.Remove(field);
             else
                 data[field] = value.DeepClone();
+        if (
+            currentStep.IsConfirmed
+            && !Run.Confirmations.IsOnPaper(currentStep, JsonSerializer.SerializeToElement(data))
+        )
+            data.Remove(PaperConfirmation.Id);
         return JsonSerializer.SerializeToElement(data);
     }
 }
