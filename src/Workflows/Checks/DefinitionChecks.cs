@@ -47,6 +47,7 @@ public static class DefinitionChecks
         new UnknownTemplate(),
         new UnknownBracket(),
         new EmptyPaper(),
+        new ClaimedEvent(),
         new UnfitGrades(),
         new UnknownSheetField(),
         new OtherSheetHeader(),

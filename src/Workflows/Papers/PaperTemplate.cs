@@ -40,17 +40,24 @@ public sealed partial record PaperTemplate(
     ImmutableArray<TemplateFault> Faults
 )
 {
+    /// <summary>The end of the merge field that is set if somebody answered a question with yes.</summary>
+    private const string AnsweredYes = "-yes";
+
+    /// <summary>The <see cref="EventClaims"/> that are printed although nobody answered yes.</summary>
+    internal ImmutableArray<string> Claims { get; private init; } = [];
+
     public static PaperTemplate Read(string text)
     {
         var places = ImmutableArray.CreateBuilder<TemplatePlace>();
         var parts = ImmutableArray.CreateBuilder<TemplatePart>();
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
+        var claims = ImmutableArray.CreateBuilder<string>();
         var open = new Stack<OpenBlock>();
         var lines = new LineCounter(text);
         var lastEnd = 0;
         foreach (Match mark in Mark().Matches(text))
         {
-            CheckStrayBraces(lastEnd, mark.Index);
+            ReadFixedText(lastEnd, mark.Index);
             lastEnd = mark.Index + mark.Length;
             var line = lines.At(mark.Index);
             var sign = mark.Groups["sign"].Value;
@@ -94,7 +101,7 @@ public sealed partial record PaperTemplate(
                     break;
             }
         }
-        CheckStrayBraces(lastEnd, text.Length);
+        ReadFixedText(lastEnd, text.Length);
         faults.AddRange(
             open.Select(block => new TemplateFault(
                 block.Line,
@@ -102,7 +109,17 @@ public sealed partial record PaperTemplate(
                 $"{block.Mark} is never closed. Add {{{{/{block.Block}}}}} where it ends."
             ))
         );
-        return new PaperTemplate(places.ToImmutable(), parts.ToImmutable(), [.. faults.OrderBy(fault => fault.Line)]);
+        return new PaperTemplate(places.ToImmutable(), parts.ToImmutable(), [.. faults.OrderBy(fault => fault.Line)])
+        {
+            Claims = claims.ToImmutable(),
+        };
+
+        void ReadFixedText(int from, int to)
+        {
+            CheckStrayBraces(from, to);
+            if (!open.Any(block => block.NeedsYes))
+                claims.AddRange(EventClaims.In(text[from..to]));
+        }
 
         TemplatePlace PlaceAt(string path, int line) =>
             new(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], Line: line)
@@ -132,6 +149,7 @@ public sealed partial record PaperTemplate(
     {
         public string? Rows => Tested.Each ? Tested.Path : null;
         public int Line => Tested.Line;
+        public bool NeedsYes => NeedsValue && Tested.Path.EndsWith(AnsweredYes, StringComparison.Ordinal);
         public OpenBlock InElsePart => this with { NeedsValue = !NeedsValue };
     }
 

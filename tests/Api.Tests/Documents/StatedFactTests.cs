@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -9,26 +8,6 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>A shipped paper states only what somebody entered, and has no part for what nobody did.</summary>
 public sealed class StatedFactTests
 {
-    /// <summary>What may happen at a meeting, but does not follow from a step being done.</summary>
-    private static readonly Regex Event = new(
-        @"(đã|được) (được )?(đọc|thảo luận|nhất trí|tuyên thệ)|đã (được )?(niêm phong|thông qua)|đọc lại",
-        RegexOptions.IgnoreCase
-    );
-
-    /// <summary>Text that is printed only if somebody answered yes.</summary>
-    private static readonly Regex Answered = new(@"\{\{#if [\w.-]+-yes\}\}[^{]*");
-
-    [Fact]
-    public void No_template_asserts_an_event_that_nobody_confirmed()
-    {
-        var asserted =
-            from template in ScenarioPapers.Files.Shipped.Templates
-            from found in Event.Matches(Answered.Replace(template.Value, ""))
-            select $"{template.Key}: {found}";
-
-        asserted.ShouldBeEmpty();
-    }
-
     [Theory, InlineData("null", true), InlineData("\"2026-06-30\"", false)]
     public void A_submission_says_so_if_it_counts_the_limitation_from_the_discovery(string violatedUntil, bool saysSo)
     {

@@ -85,6 +85,40 @@ public sealed class GradedSheetTests : IAsyncLifetime
             .GetProperty("count")
             .GetInt32()
             .ShouldBe(present - 1);
+        await ACountWithoutConfirmerIsReviewedAsync(secretary, head, present);
+    }
+
+    /// <summary>The second row is still open. A count that differs from the reviewed one is shown again.</summary>
+    private async Task ACountWithoutConfirmerIsReviewedAsync(
+        PortalSession secretary,
+        (string, string)[] head,
+        int present
+    )
+    {
+        var parser = new AngleSharp.Html.Parser.HtmlParser();
+        var sheet = parser.ParseDocument(await secretary.GetAsync(Address("sitting")));
+        var withoutAccount = sheet.QuerySelector("[name='f.secondPerson'] option:last-child")!.GetAttribute("value")!;
+        (string, string)[] onPaper =
+        [
+            .. head.Where(input => input.Item1 != "f.secondPerson"),
+            ("f.secondPerson", withoutAccount),
+            ("f.confirmation", "on-paper"),
+        ];
+
+        var mistaken = await ReviewAsync(good: 0, reviewed: "");
+        var corrected = await ReviewAsync(good: present, mistaken!);
+
+        corrected.ShouldNotBeNull().ShouldNotBe(mistaken);
+        (await CaseAsync(1)).GetProperty("data").TryGetProperty("cell-vote", out _).ShouldBeFalse();
+        (await ReviewAsync(good: present, corrected)).ShouldBeNull();
+        (await CaseAsync(1)).GetProperty("data").GetProperty("cell-vote").Text("confirmation").ShouldBe("on-paper");
+
+        async Task<string?> ReviewAsync(int good, string reviewed)
+        {
+            var votes = await VotesAsync(1, null, good, present - good);
+            var page = await SendAsync(secretary, "sitting", [.. onPaper, .. votes, ("reviewed", reviewed)]);
+            return parser.ParseDocument(page).QuerySelector("#reviewed input")?.GetAttribute("value");
+        }
     }
 
     [Fact]

@@ -105,6 +105,30 @@ public sealed class RegisterActTests(AHost host)
     }
 
     [Fact]
+    public async Task A_case_shows_its_past_with_the_names_of_that_time()
+    {
+        var http = await OfficerAsync();
+        var cell = await NewCellAsync(http, "Chi bộ thôn 98");
+        var mentor = await AddMemberAsync(http, "Lò Văn Cũ", cell);
+        var officer = await host.AsAsync("tochuc.trungtam");
+        var opened = await officer.TryOpenAdmissionAsync(cell).JsonAsync();
+        var item = await officer.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync();
+        await officer.CompleteAsync(item, ACase.Examples(item), item.Items("outcomes")[0].Text("id")).JsonAsync();
+
+        var renaming = new { name = "Lò Văn Mới", reason = "Đổi tên" };
+        await http.PostAsJsonAsync($"/api/members/{mentor}/correct", renaming).JsonAsync();
+        await http.PostAsJsonAsync($"/api/organisations/{cell}/correct", renaming with { name = "Chi bộ Mới" })
+            .JsonAsync();
+
+        var content = await officer.GetStringAsync($"/api/cases/{opened.Text("id")}/content");
+        var history = await officer.GetStringAsync($"/api/cases/{opened.Text("id")}/events");
+        content.ShouldContain("Lò Văn Cũ");
+        history.ShouldContain("Chi bộ thôn 98");
+        content.ShouldNotContain("Lò Văn Mới");
+        history.ShouldNotContain("Chi bộ Mới");
+    }
+
+    [Fact]
     public async Task A_cell_with_members_is_not_dissolved_and_a_commune_cannot_move_below_its_own_cell()
     {
         var http = await OfficerAsync();

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -24,7 +25,7 @@ public enum AwkwardWay
     DraftLeft,
 }
 
-/// <summary>Walks a case in an awkward way. It keeps a ledger of the days that it enters, and holds the records against what it did.</summary>
+/// <summary>Walks a case in an awkward way. It keeps a ledger of what it enters, and holds the records against it.</summary>
 internal sealed class AwkwardWalker
 {
     private const int DaysLate = 10;
@@ -35,20 +36,21 @@ internal sealed class AwkwardWalker
     private readonly WalkLog log;
     private readonly AwkwardWay way;
     private readonly Walker walker;
-    private readonly HashSet<DateOnly> enteredDays = [];
+    private readonly Ledger ledger;
     private readonly HashSet<string> troubledSteps = [];
     private DateOnly latestDay;
 
-    public AwkwardWalker(WalkedOffice office, WalkLog log, AwkwardWay way)
+    public AwkwardWalker(WalkedOffice office, WalkLog log, AwkwardWay way, Ledger ledger)
     {
         this.office = office;
         this.log = log;
         this.way = way;
+        this.ledger = ledger;
         walker = new Walker(office, log)
         {
             TriesMistakes = false,
             OnTurn = TakeTurnAsync,
-            OnSending = NoteDays,
+            OnSending = ledger.Note,
         };
     }
 
@@ -63,21 +65,23 @@ internal sealed class AwkwardWalker
         var found = await office.ReadAsync(id);
         log.Step = procedure.Id;
         CheckConfirmations(found);
-        foreach (var (paper, html) in await office.PapersSinceAsync(found, version: 0))
+        var papers = await office.PapersSinceAsync(found, version: 0);
+        foreach (var (paper, html) in papers)
         {
             log.Step = $"{procedure.Id}/{paper.Id}";
-            var entry = found.Entries.Single(made => made.Number == paper.Entry);
             if (html.Contains(DraftWords, StringComparison.Ordinal))
                 log.Fault("a draft is printed", null);
-            if (way == AwkwardWay.Late && IsGuessed(paper.Date, entry))
-                log.Fault("a paper has the day of entry", $"{paper.Date}");
+            foreach (var invented in ledger.InventedIn(paper, html, found))
+                log.Fault($"a paper states {invented}", PaperRules.WithoutHandwriting(html));
             // the secretary signs the list of a whole cell, although it has a row for the secretary too
             var listsEverybody = paper.Definition.List && found.State.Occasion?.Period is not null;
             if (way == AwkwardWay.SignerConcerned && !listsEverybody)
                 CheckSigner(html, found.State.Subject.Name);
         }
+        CheckOrder([.. papers.Select(printed => printed.Paper)], procedure.Id);
+        await CheckTabsAsync(found);
         if (way == AwkwardWay.Late)
-            await CheckDaysAsync(found);
+            CheckRegister(found);
     }
 
     private async Task<bool> TakeTurnAsync(Work work)
@@ -118,14 +122,21 @@ internal sealed class AwkwardWalker
         return Task.CompletedTask;
     }
 
-    private void NoteDays(Screen page) =>
-        enteredDays.UnionWith(page.Filled().SelectMany(input => PageDates.In(input.Value)));
-
     /// <summary>Whether a record has the day on which a person made the entry, although nobody gave that day.</summary>
     private bool IsGuessed(DateOnly day, CaseEntry entry) =>
-        entry.Person is not null && day == entry.At.Day && !enteredDays.Contains(day);
+        entry.Person is not null && day == entry.At.Day && !ledger.Has(day);
 
-    private async Task CheckDaysAsync(FoundCase found)
+    /// <summary>The walker enters its days in order, so a paper that is dated before an earlier one has got another day.</summary>
+    private void CheckOrder(CasePaper[] papers, string procedure)
+    {
+        foreach (var (earlier, later) in papers.Zip(papers.Skip(1)).Where(pair => pair.Second.Date < pair.First.Date))
+        {
+            log.Step = $"{procedure}/{later.Id}";
+            log.Fault("a paper is dated before an earlier one", $"{later.Date}, and {earlier.Id} {earlier.Date}");
+        }
+    }
+
+    private void CheckRegister(FoundCase found)
     {
         foreach (var entry in found.Entries.Where(entry => IsGuessed(entry.At.Day, entry)))
         foreach (var changed in entry.Events.OfType<RegisterChanged>())
@@ -135,23 +146,39 @@ internal sealed class AwkwardWalker
             if (effects.Contains($"\"{entry.At.Day:O}\"", StringComparison.Ordinal))
                 log.Fault("the register has the day of entry", effects);
         }
+    }
 
-        var entryDays = found.Entries.Where(entry => IsGuessed(entry.At.Day, entry)).Select(entry => entry.At.Day);
-        var unnamed = entryDays.Distinct().Select(day => $"{PageDates.Write(day)} · ").ToArray();
+    /// <summary>The two tabs give each step the same day. A day that nobody entered is named as the day of entry.</summary>
+    private async Task CheckTabsAsync(FoundCase found)
+    {
+        log.Step = $"{found.State.Procedure}/tabs";
+        var reader = await office.BrowserOfAsync(found.Entries.Last(entry => entry.Person is not null).Person!.Value);
+        var progress = await LinesAsync("progress", ".is-done", ".step", ".line");
+        var content = await LinesAsync("content", ".told", "h3", ".soft .lines");
+        foreach (var (step, line) in progress.Where(shown => content.ContainsKey(shown.Key)))
+        {
+            if (PageDates.In(line).FirstOrDefault() != PageDates.In(content[step]).FirstOrDefault())
+                log.Fault($"the tabs date “{step}” differently", $"{line} and {content[step]}");
+        }
         if (!found.State.Visits.Values.Any(visit => visit.EventDate < visit.At.Day))
             return;
-        var reader = await office.BrowserOfAsync(found.Entries.Last(entry => entry.Person is not null).Person!.Value);
-        foreach (var tab in (string[])["progress", "content"])
+        var guessed = found.Entries.Where(entry => IsGuessed(entry.At.Day, entry)).Select(entry => entry.At.Day);
+        var beginnings = guessed.Distinct().Select(day => $"{PageDates.Write(day)} · ").ToArray();
+        foreach (var line in progress.Values.Concat(content.Values))
         {
-            log.Step = $"{found.State.Procedure}/tab {tab}";
+            if (beginnings.Any(day => line.StartsWith(day, StringComparison.Ordinal)))
+                log.Fault("the day of entry is shown as the day of a step", line);
+        }
+
+        // returns the line with each step's day, by the step's name; a repeated step is left out
+        async Task<Dictionary<string, string>> LinesAsync(string tab, string step, string name, string line)
+        {
             var page = new Screen(reader, _ => { });
             await page.OpenAsync($"/cases/{found.State.Id}?tab={tab}");
-            var lines = page.All(".is-done .line, .soft .lines").Select(Screen.Words);
-            if (
-                lines.FirstOrDefault(line => unnamed.Any(day => line.StartsWith(day, StringComparison.Ordinal))) is
-                { } wrong
-            )
-                log.Fault("the day of entry is shown as the day of a step", wrong);
+            return page.All($"{step}:has({line})")
+                .GroupBy(shown => Screen.Words(shown.QuerySelector(name)!), shown => shown.QuerySelector(line)!)
+                .Where(lines => lines.Count() == 1)
+                .ToDictionary(lines => lines.Key, lines => Screen.Words(lines.Single()));
         }
     }
 

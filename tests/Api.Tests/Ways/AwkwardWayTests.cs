@@ -37,8 +37,8 @@ public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedO
         if (!CanApply(way, procedure))
             return;
         var log = new WalkLog { Way = $"{way}" };
-        var walker = new AwkwardWalker(office, log, way);
         var start = StartOf(way, procedure);
+        var walker = new AwkwardWalker(office, log, way, new Ledger(start.Seed));
         await office.BeginAsync(start, procedure.Definition);
 
         await walker.WalkAsync(procedure.Definition, start);

@@ -136,6 +136,18 @@ public sealed class TrueRecordTests
     }
 
     [Fact]
+    public void A_step_that_prints_a_paper_takes_the_subject_s_name_from_the_register()
+    {
+        var @case = WithPaper();
+        @case.Completes("apply", data: """{"on":"2026-03-02"}""");
+        @case.State.Subject.Name.ShouldNotBe($"Đảng viên {Applicant}");
+
+        @case.Completes("submit");
+
+        @case.State.Subject.Name.ShouldBe($"Đảng viên {Applicant}");
+    }
+
+    [Fact]
     public void A_returned_step_that_is_dated_after_its_successor_gets_a_warning()
     {
         const string Review =

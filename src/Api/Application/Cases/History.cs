@@ -35,7 +35,7 @@ internal static class History
                     system && entry.PersonName == Actor.Clock.Name
                         ? context.Say("Hệ thống", "System")
                         : entry.PersonName,
-                    entry.Role is { } role ? Post(role, entry.Organisation, context) : null,
+                    entry.Role is { } role ? Post(role, entry.Organisation, context with { NamedAt = entry.At }) : null,
                     lines
                 )
             );

@@ -23,10 +23,15 @@ internal sealed class HistorySentences(
 
     // step names come from the version on which the case ran at that time
     private Definition definition = latest;
+    private Instant enteredAt;
+
+    /// <summary>Names organisations as they were called when the entry was made.</summary>
+    private ViewContext AtEntry => context with { NamedAt = enteredAt };
 
     /// <summary>Returns the sentences of one accepted action. Papers ticked together with the same state and date share one sentence.</summary>
     public IEnumerable<HistoryLineView> Describe(CaseEntry entry)
     {
+        enteredAt = entry.At;
         var ticks = entry.Events.OfType<DossierTicked>().ToLookup(ticked => (ticked.Line.State, ticked.Line.PaperDate));
         foreach (var @event in entry.Events)
         {
@@ -296,8 +301,8 @@ internal sealed class HistorySentences(
         {
             RegisterChanged { Effects.IsEmpty: false } register => Line(
                 "register-changed",
-                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).Vi)),
-                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).En)),
+                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, AtEntry).Vi)),
+                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, AtEntry).En)),
                 null,
                 register.Step
             ),
@@ -778,7 +783,7 @@ internal sealed class HistorySentences(
     private string Name(string of) =>
         definition.Spans.FirstOrDefault(span => span.Id == of) is { } span ? context.Say(span.Name) : Step(of);
 
-    private string Organisation(OrganisationId id) => context.OrganisationName(id);
+    private string Organisation(OrganisationId id) => AtEntry.OrganisationName(id);
 
     private string People(ImmutableArray<Assignee> people) =>
         string.Join(", ", people.Select(assignee => $"{assignee.Name} ({context.RoleInSentence(assignee.Role)})"));

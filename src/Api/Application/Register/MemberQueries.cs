@@ -109,7 +109,7 @@ public sealed class MemberQueries(
                         row.RecordedAt.Day,
                         CauseOf(row),
                         MemberStates.LabelOf(MemberStates.ToldAs(row.Record.State, visibility)).In(context.Language),
-                        context.OrganisationName(row.Cell)
+                        CellOf(row, context)
                     ))
                     // rows that differ only in what the page does not show, such as the helper
                     .Distinct(),
@@ -146,6 +146,13 @@ public sealed class MemberQueries(
         return number is null
             ? language.Say("Theo một hồ sơ", "From a case")
             : language.Say($"Theo hồ sơ {number}", $"From case {number}");
+    }
+
+    /// <summary>A row that has ended has the name that its cell had on its last day.</summary>
+    private static string CellOf(MemberRow row, ViewContext context)
+    {
+        var end = row.ValidTo is { } last ? Instant.StartOf(last) : (Instant?)null;
+        return (context with { NamedAt = end }).OrganisationName(row.Cell);
     }
 
     private static string StateOf(string state, OrganisationId cell, ViewContext context) =>

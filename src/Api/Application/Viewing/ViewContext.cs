@@ -33,6 +33,9 @@ public sealed record ViewContext(
     /// <summary>The province whose own rule values apply.</summary>
     public string? Province { get; init; }
 
+    /// <summary>The moment whose names of organisations are shown, because the view describes it. Null: now.</summary>
+    public Instant? NamedAt { get; init; }
+
     public DateOnly Today => Now.Day;
     public bool English => Language == Language.English;
 
@@ -43,7 +46,10 @@ public sealed record ViewContext(
 
     public string Say(string vi, string en) => Language.Say(vi, en);
 
-    public string OrganisationName(OrganisationId id) => Say(Organisations.LabelOf(id));
+    public string OrganisationName(OrganisationId id) =>
+        NamedAt is { } then && Organisations.Find(id)?.Named(then) is { } named
+            ? Say(named.Name, named.NameEn)
+            : Say(Organisations.LabelOf(id));
 
     /// <summary>Translates a text and fills in today's rule values.</summary>
     public string SayWithRuleValues(Text text) =>

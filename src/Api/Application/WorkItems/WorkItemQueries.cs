@@ -367,6 +367,26 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>
+    /// Returns the results of the typed rows whose second person has no account. Nobody else reviews them before they take effect.
+    /// </summary>
+    /// <param name="typed">the form's values for each row</param>
+    public async Task<Dictionary<WorkItemKey, string>> UnreviewedCountsAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,
+        Language language
+    )
+    {
+        if (typed.Count == 0)
+            return [];
+        var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
+        var offers = await dryRuns.OfferManyAsync(rows, withExamples: false);
+        return rows.Zip(offers, (row, offer) => (Key: new WorkItemKey(row.Case.Id, row.Item.Id), Offer: offer))
+            .Where(row => row.Offer.Sheet?.Result is not null && !row.Offer.NotAsked.Contains(PaperConfirmation.Id))
+            .ToDictionary(row => row.Key, row => context.Say(row.Offer.Sheet!.Result!));
+    }
+
+    /// <summary>
     /// Computes the scores of the typed rows, by row and field. The grades that the points allow depend on the row's other values.
     /// </summary>
     /// <param name="typed">the form's values for each row</param>

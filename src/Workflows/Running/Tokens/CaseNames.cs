@@ -23,6 +23,19 @@ internal sealed class CaseNames(Run run) : RunPart(run)
             );
     }
 
+    /// <summary>
+    /// The register may have corrected the subject's name since the case was opened. A new paper has the right one. A shared sheet is
+    /// left out, because it would read the register once for each row.
+    /// </summary>
+    internal void FollowRename(HumanStep step)
+    {
+        var printsAlone = step.Together is null && Definition.Papers.Any(paper => paper.Of.Contains(step.Id));
+        if (!printsAlone || State.Subject.Person is not { } person)
+            return;
+        if (Run.PendingRegister.Member(person) is { Name: var name } && name != State.Subject.Name)
+            Emit(new SubjectLookedUp(name, State.Subject.Facts));
+    }
+
     /// <summary>Takes the case's title from what was just typed. A column gives the values of all its rows.</summary>
     internal void NameCase(HumanStep step)
     {

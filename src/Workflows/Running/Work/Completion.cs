@@ -177,6 +177,7 @@ internal sealed class Completion(Run run) : RunPart(run)
             }
         );
         Run.Names.NameCase(step);
+        Run.Names.FollowRename(step);
         foreach (var @event in settled.Brings)
             Emit(@event);
         if (settled.Next is not null)

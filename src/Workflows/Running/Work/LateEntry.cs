@@ -15,7 +15,8 @@ internal sealed class LateEntry(Run run) : RunPart(run)
         {
             if (!Facts.Rules.TryAt(DaysRule, Today, out var days, Facts.Province))
                 return false;
-            var last = DatedVisits().Select(dated => dated.Visit).MaxBy(visit => visit.Number);
+            var visits = DatedVisits().Select(dated => dated.Visit).Where(visit => !visit.Lapsed);
+            var last = visits.MaxBy(visit => visit.Number);
             return last is not null && last.EventDate.AddDays(days.Count) < last.At.Day;
         }
     }
@@ -38,12 +39,16 @@ internal sealed class LateEntry(Run run) : RunPart(run)
     {
         if (step.EventDate is not { } field || TypedDay.Read(Value.TextAt(form, field)) is not { } day)
             yield break;
-        var dated = DatedVisits().Where(other => MayBeNamed(other.Step, step)).ToDictionary(other => other.Step.Id);
+        var others = DatedVisits().Where(other => MayBeNamed(other.Step, step)).ToArray();
+        var dated = others.Where(other => !other.Visit.Lapsed).ToDictionary(other => other.Step.Id);
         // a step that returned the case is earlier only by the day of entry
         var before = item.Returned is null ? StepsBefore(State.Tokens.GetValueOrDefault(item.Token)?.From) : [];
         if (before.FirstOrDefault(dated.ContainsKey) is { } earlier && dated[earlier].Visit.EventDate > day)
             yield return OrderWarning(day, new("ở trước", "is before"), dated[earlier]);
-        var following = dated.Values.Where(other => StepsBefore(other.Visit.From).Contains(step.Id));
+        // a form that the return has reopened keeps its day, but a meeting is held anew
+        var following = others
+            .Where(other => !other.Visit.Lapsed || !other.Step.StandsAlone)
+            .Where(other => StepsBefore(other.Visit.From).Contains(step.Id));
         // a new round follows all earlier ones, unless it only corrects its form
         var isCorrected = item.Returned is not null && !step.StandsAlone;
         if (isCorrected && following.Where(other => other.Visit.EventDate < day).MinBy(DayOf) is { } later)
@@ -73,13 +78,13 @@ internal sealed class LateEntry(Run run) : RunPart(run)
             yield return step;
     }
 
-    /// <summary>The steps that still count and whose day somebody has entered.</summary>
+    /// <summary>The steps whose day somebody has entered.</summary>
     private IEnumerable<DatedVisit> DatedVisits()
     {
         foreach (var (id, visit) in State.Visits)
         {
             var step = Definition.Nodes.GetValueOrDefault(id) as HumanStep;
-            if (step is not null && !visit.Lapsed && StepDay.In(visit.Data, step) is not null)
+            if (step is not null && StepDay.In(visit.Data, step) is not null)
                 yield return new(step, visit);
         }
     }

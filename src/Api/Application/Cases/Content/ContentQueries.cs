@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -16,7 +17,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
 {
     public async Task<ContentView?> OfAsync(Viewer viewer, CaseId id, Language language) =>
         await cases.FindAsync(viewer.ForReads(), id) is { } found
-            ? (await LoadContentAsync(found, views.Context(viewer, language))).All()
+            ? (await LoadContentAsync(found, views.Context(viewer, language), isRecord: true)).All()
             : null;
 
     /// <summary>Returns the case and its content from one read, for the content tab of the case page.</summary>
@@ -25,7 +26,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
-        return (CaseViews.Of(found, context), (await LoadContentAsync(found, context)).All());
+        return (CaseViews.Of(found, context), (await LoadContentAsync(found, context, isRecord: true)).All());
     }
 
     /// <summary>Returns the information needed for an open decision; null if the viewer sees no such work.</summary>
@@ -52,14 +53,16 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
     /// <summary>Returns what was sent with a finished task; null if nothing was sent or the viewer may not see it.</summary>
     public async Task<ContentStepView?> SentAsync(Viewer viewer, WorkItemKey key, Language language) =>
         await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
-            ? (await LoadContentAsync(found, views.Context(viewer, language))).Sent(key.Item)
+            ? (await LoadContentAsync(found, views.Context(viewer, language), isRecord: true)).Sent(key.Item)
             : null;
 
-    private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context)
+    /// <param name="isRecord">the view is a record of the past, and not the background of today's work</param>
+    private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool isRecord = false)
     {
         var definition = found.Definition;
         var recorded = RecordedContent.Of(found.Entries, definition, found.Definitions.Find, context.Language);
-        var people = await members.NamesAsync(FieldWords.UnnamedMembers(recorded, context));
+        var submissions = recorded.Steps.SelectMany(step => step.Submissions).ToArray();
+        var people = isRecord ? await NamesThenAsync(submissions) : await NamesNowAsync(submissions, context);
         var names = HasFiles(recorded)
             ? await files.NamesAsync(found.State.Id)
             : ImmutableDictionary<string, string>.Empty;
@@ -74,6 +77,31 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
             names,
             papers
         );
+    }
+
+    /// <summary>Reads the names that people had when each form was entered. The form's papers have the same.</summary>
+    private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> NamesThenAsync(
+        StepSubmission[] submissions
+    )
+    {
+        var names = new Dictionary<int, IReadOnlyDictionary<PersonId, string>>();
+        foreach (var ofEntry in submissions.GroupBy(submission => submission.Entry.Number))
+        {
+            var named = ofEntry.SelectMany(submission => FormMembers.In(submission.Fields, submission.Data));
+            names[ofEntry.Key] = await members.NamesAsync([.. named.Distinct()], ofEntry.First().Entry.At);
+        }
+        return names;
+    }
+
+    private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> NamesNowAsync(
+        StepSubmission[] submissions,
+        ViewContext context
+    )
+    {
+        var forms = submissions.Select(submission => (submission.Fields, submission.Data));
+        var names = await members.NamesAsync(FormMembers.WithoutKnownName(forms, context));
+        var entries = submissions.Select(submission => submission.Entry.Number).Distinct();
+        return entries.ToDictionary(entry => entry, _ => names);
     }
 
     private static bool HasFiles(RecordedContent recorded) =>

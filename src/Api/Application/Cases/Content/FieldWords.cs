@@ -7,12 +7,12 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>Turns recorded values into text. People, organisations and rows of earlier steps are shown by name.</summary>
-/// <param name="people">names of members who hold no post</param>
+/// <param name="people">the names of the members in the forms, by the number of the entry that holds the form</param>
 /// <param name="case">people who have work in this case may see private values</param>
 internal sealed class FieldWords(
     RecordedContent recorded,
     ViewContext context,
-    IReadOnlyDictionary<PersonId, string> people,
+    IReadOnlyDictionary<int, IReadOnlyDictionary<PersonId, string>> people,
     CaseState @case
 )
 {
@@ -29,7 +29,7 @@ internal sealed class FieldWords(
         if (isHidden && field is { Type: FieldType.Member or FieldType.File } or { OptionsFrom: not null })
             return Mask;
         if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
-            return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
+            return NameOf(new PersonId((int)id), submission);
         if (
             submission.IsAtSitting
             && field.Id == VoteSheetFields.Form
@@ -38,7 +38,8 @@ internal sealed class FieldWords(
             return context.Say(VoteSheetFields.ShowOfHands);
         if (field.OptionsFrom is { } from && ChoiceLabel(from, value, submission) is { } chosen)
             return chosen;
-        var words = FieldViews.Of([field], FormSources.None with { Values = data }, context)[0].ValueWords ?? "";
+        var atEntry = context with { NamedAt = submission.Entry.At };
+        var words = FieldViews.Of([field], FormSources.None with { Values = data }, atEntry)[0].ValueWords ?? "";
         return isHidden ? Masked(words) : words;
     }
 
@@ -51,14 +52,8 @@ internal sealed class FieldWords(
         : words.Length > 2 * UnmaskedLength ? $"{Mask}{words[^UnmaskedLength..]}"
         : Mask;
 
-    /// <summary>Returns the members who appear in the recorded forms and are not in the directory.</summary>
-    public static IReadOnlyCollection<PersonId> UnnamedMembers(RecordedContent recorded, ViewContext context) =>
-        FormMembers.WithoutKnownName(
-            recorded
-                .Steps.SelectMany(step => step.Submissions)
-                .Select(submission => (submission.Fields, submission.Data)),
-            context
-        );
+    private string NameOf(PersonId person, StepSubmission submission) =>
+        people.GetValueOrDefault(submission.Entry.Number)?.GetValueOrDefault(person) ?? context.NameOf(person);
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>
     private string? ChoiceLabel(string from, JsonElement value, StepSubmission submission)

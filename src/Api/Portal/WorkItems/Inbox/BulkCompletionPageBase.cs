@@ -12,6 +12,7 @@ using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 
@@ -30,6 +31,9 @@ public abstract class BulkCompletionPageBase : PortalPage
 
     /// <summary>The most rows whose errors are shown at once.</summary>
     private const int MostRowsWithErrors = 50;
+
+    /// <summary>More rows with the same result are only counted.</summary>
+    private const int MostNamesInReview = 30;
 
     /// <summary>The key of the shared sheet. Null if the tasks were ticked in the inbox.</summary>
     [Parameter]
@@ -91,6 +95,9 @@ public abstract class BulkCompletionPageBase : PortalPage
 
     /// <summary>The warnings to show before recording, by line. None of them blocks the line.</summary>
     private protected Dictionary<WorkItemKey, IReadOnlyList<string>> Warnings { get; private set; } = [];
+
+    /// <summary>The results to review before they are recorded.</summary>
+    private protected IReadOnlyList<(string Name, string Result)> Counts { get; private set; } = [];
     private protected SheetForm? Typed { get; private set; }
 
     /// <summary>Compares the rows with their groups' quota for a grade; null: there is no quota.</summary>
@@ -150,6 +157,8 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         }
         Warnings = await WarningsAsync(Typed);
+        if (Left is not null && Typed is not null)
+            Counts = await UnreviewedCountsAsync(Typed);
         ShowErrors(await RefusalsOfAsync(UnrecordedRows(), Typed), FormErrors.None);
         if (Sheet.Trouble is null && (SheetPreview.IssuesNumbers(Sheet) || Typed is { HasBlanks: true }))
             Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, Typed, Language);
@@ -237,6 +246,31 @@ public abstract class BulkCompletionPageBase : PortalPage
         return lines
             .Where(line => warnings.GetValueOrDefault(line.Row.Key) is { Count: > 0 })
             .ToDictionary(line => line.Key, line => warnings[line.Row.Key]);
+    }
+
+    /// <summary>Returns the typed counts that no second person will review. A vote on a whole list has one result for all its rows.</summary>
+    private async Task<(string Name, string Result)[]> UnreviewedCountsAsync(SheetForm typed)
+    {
+        if (Sheet!.Sheet is not { } sheet || typed.Shared(PaperConfirmation.Id) is null)
+            return [];
+        var rows = Sheet
+            .Lines.Where(line => line is { IsOpen: true, IsAlone: false } && typed.IsCompleted(line))
+            .Select(line => (Line: line, Row: line.Rows.First(row => row.IsOpen)))
+            .ToArray();
+        var forms = rows.ToDictionary(open => open.Row.Key, open => typed.Completion(open.Line, open.Row).Data);
+        var results = await Work.UnreviewedCountsAsync(Viewer, sheet, forms, Language);
+        return
+        [
+            .. from open in rows
+            where results.ContainsKey(open.Row.Key)
+            group open.Row.Item!.Case.Subject.Name by results[open.Row.Key] into names
+            select (NamesOf([.. names]), names.Key),
+        ];
+
+        string NamesOf(string[] names) =>
+            names.Length > MostNamesInReview
+                ? T($"{Number(names.Length)} hồ sơ", Plural.Of(names.Length, "case"))
+                : string.Join(", ", names);
     }
 
     private Task<SheetQuota?> CountQuotaAsync(BulkCompletionView filled) =>
@@ -381,6 +415,12 @@ public abstract class BulkCompletionPageBase : PortalPage
         if ((await WarningsAsync(typed)).Keys.Any(line => PostedText(SheetForm.Name("warned", line)) is null))
         {
             Go(Addresses.With(Here, ("left", All), ("from", From)));
+            return;
+        }
+        var counts = await UnreviewedCountsAsync(typed);
+        if (counts.Length > 0 && PostedText(CountReview.Id) != CountReview.Fingerprint(counts))
+        {
+            Go($"{Addresses.With(Here, ("left", All), ("from", From))}#{CountReview.Id}");
             return;
         }
         var unrecorded = (
