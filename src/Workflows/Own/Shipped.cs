@@ -12,12 +12,13 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     public static readonly Shipped None = new(ImmutableDictionary<string, string>.Empty);
 
     private readonly Lazy<RuleBook> rules = new(() =>
-        RuleBook.Load(In(Files, "rules", ".json").Where(file => file.Name != "competence").Select(file => file.Text))
+        RuleBook.LoadWith(
+            In(Files, "rules", ".json").Where(file => file.Name != "competence").Select(file => file.Text),
+            RegulationsIn(Files)
+        )
     );
     private readonly Lazy<CompetenceTable> competence = new(() => CompetenceTable.Load(Files["rules/competence.json"]));
-    private readonly Lazy<Regulations> regulations = new(() =>
-        Regulations.Load(In(Files, "regulations", ".json").Select(file => file.Text))
-    );
+    private readonly Lazy<Regulations> regulations = new(() => RegulationsIn(Files));
 
     private readonly ConcurrentDictionary<OwnKind, IReadOnlyDictionary<string, ImmutableArray<Stretch>>> itemsByKind =
         new();
@@ -45,6 +46,9 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 
     /// <summary>The files of a folder by name, without their ending.</summary>
     public IEnumerable<(string Name, string Text)> In(string folder, string ending) => In(Files, folder, ending);
+
+    private static Regulations RegulationsIn(IReadOnlyDictionary<string, string> files) =>
+        Regulations.Load(In(files, "regulations", ".json").Select(file => file.Text));
 
     private static IEnumerable<(string Name, string Text)> In(
         IReadOnlyDictionary<string, string> files,

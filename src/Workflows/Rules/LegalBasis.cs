@@ -22,6 +22,10 @@ public enum Confidence
 /// <param name="Note">what is not certain about it</param>
 public sealed record LegalBasis(string Type, string Issuer, string Number, DateOnly Date, string? Article, string? Note)
 {
+    /// <summary>The number of the text that has replaced this one on the day in question, and that papers cite instead.</summary>
+    [JsonIgnore]
+    internal string? ReplacedBy { get; init; }
+
     /// <summary>With the place in the document: "điểm 3.7a, 06-HD/TW, 9-6-2025".</summary>
     [JsonIgnore]
     public string Citation => Article is null ? ToString() : $"{Article}, {this}";
@@ -35,5 +39,9 @@ public sealed record LegalBasis(string Type, string Issuer, string Number, DateO
         );
 
     /// <summary>As a document is cited in Vietnamese: "208-QĐ/TW, 26-7-2026".</summary>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Number}, {Date:d-M-yyyy}");
+    public override string ToString()
+    {
+        var own = string.Create(CultureInfo.InvariantCulture, $"{Number}, {Date:d-M-yyyy}");
+        return ReplacedBy is null ? own : $"{own} → {ReplacedBy}";
+    }
 }

@@ -17,7 +17,16 @@ public sealed class Regulations
     /// <summary>The generations of each regulation, oldest first.</summary>
     private readonly Generation[][] regulations;
 
-    private Regulations(Generation[][] regulations) => this.regulations = regulations;
+    /// <summary>The same, by the number and date of each generation. Every lookup of a rule value asks.</summary>
+    private readonly Dictionary<(string Number, DateOnly Date), Generation[]> byGeneration = [];
+
+    private Regulations(Generation[][] regulations)
+    {
+        this.regulations = regulations;
+        foreach (var generations in regulations)
+        foreach (var generation in generations)
+            byGeneration.TryAdd((generation.Number, generation.Date), generations);
+    }
 
     /// <summary>Reads files that list the generations under the name of each regulation.</summary>
     public static Regulations Load(IEnumerable<string> jsonTexts) =>
@@ -39,9 +48,9 @@ public sealed class Regulations
     /// <summary>Returns the later text that is in force on the day in place of a basis, or null.</summary>
     public Generation? Replacing(LegalBasis? basis, DateOnly day)
     {
-        if (basis is null)
+        if (basis is null || !byGeneration.TryGetValue((basis.Number, basis.Date), out var generations))
             return null;
-        var inForce = InForce(generation => generation.Number == basis.Number && generation.Date == basis.Date, day);
+        var inForce = Array.FindLast(generations, generation => generation.FirstDay <= day);
         return inForce?.Date > basis.Date ? inForce : null;
     }
 }

@@ -11,9 +11,11 @@ public sealed class RuleBook
     private readonly FrozenDictionary<(string Id, string Scope), ImmutableArray<RuleValue>> values;
     private readonly FrozenDictionary<string, RuleValue> valuesByRecordedId;
     private readonly OwnLayer overrides;
+    private readonly Regulations regulations;
 
-    private RuleBook(IEnumerable<RuleValue> all)
+    private RuleBook(IEnumerable<RuleValue> all, Regulations? regulations = null)
     {
+        this.regulations = regulations ?? Regulations.None;
         All = InOrder(all);
         values = All.GroupBy(value => (value.Id, value.Scope))
             .ToFrozenDictionary(
@@ -29,6 +31,7 @@ public sealed class RuleBook
     private RuleBook(RuleBook shipped, OwnLayer overrides)
     {
         values = shipped.values;
+        regulations = shipped.regulations;
         this.overrides = overrides;
         var overrideValues = overrides
             .Entries.Where(entry => entry is { Kind: RuleOverride.Kind, Content: not null })
@@ -66,6 +69,10 @@ public sealed class RuleBook
     /// </exception>
     public static RuleBook Load(IEnumerable<string> jsonTexts) => new(jsonTexts.SelectMany(Read));
 
+    /// <summary>Reads rule files. A value whose source has been replaced on the day in question also names the later text.</summary>
+    internal static RuleBook LoadWith(IEnumerable<string> jsonTexts, Regulations regulations) =>
+        new(jsonTexts.SelectMany(Read), regulations);
+
     /// <summary>A book of values that were read elsewhere.</summary>
     /// <exception cref="FormatException">Two values of one id and scope overlap or have the same version.</exception>
     public static RuleBook Of(IEnumerable<RuleValue> values) => new(values);
@@ -96,9 +103,17 @@ public sealed class RuleBook
             return null;
         foreach (var value in group)
             if (value.From <= on)
-                return value.CoversDay(on) ? value : null;
+                return value.CoversDay(on) ? WithSuccessor(value, on) : null;
         return null;
     }
+
+    private RuleValue WithSuccessor(RuleValue value, DateOnly on) =>
+        regulations.Replacing(value.Basis, on) is { } later
+            ? value with
+            {
+                Basis = value.Basis! with { ReplacedBy = later.Number },
+            }
+            : value;
 
     private static ImmutableArray<RuleValue> InOrder(IEnumerable<RuleValue> all) =>
         [

@@ -136,7 +136,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     internal DateOnly EventDateOf(HumanStep step, JsonElement data) =>
         step.EventDate is { } field && data.Property(field) is { } value && Value.From(value).Day is { } day
             ? day
-            : Today;
+            : StepDay.OfLastPaper(data, step) ?? Today;
 
     internal bool IsDone(string step) => State.Visits.TryGetValue(step, out var visit) && !visit.Lapsed;
 

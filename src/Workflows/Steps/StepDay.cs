@@ -17,8 +17,15 @@ public static class StepDay
     public static DateOnly? In(JsonElement form, HumanStep step)
     {
         var fields = step.Parts.Select(part => part.EventDate).Append(step.EventDate ?? FieldId).OfType<string>();
-        return fields.Select(field => Value.At(form, field).Day).LastOrDefault(day => day is not null);
+        return fields.Select(field => Value.At(form, field).Day).LastOrDefault(day => day is not null)
+            ?? OfLastPaper(form, step);
     }
+
+    /// <summary>A step that issues a paper for each row of its form was done with the last of them.</summary>
+    internal static DateOnly? OfLastPaper(JsonElement form, HumanStep step) =>
+        step.Issues is { Rows: { } rows, DateField: { } field }
+            ? Value.At(form, rows).Items.OfType<ObjectValue>().Max(row => Value.At(row.Json, field).Day)
+            : null;
 
     /// <summary>Returns the step with a field for its day, if it needs one and has none.</summary>
     public static HumanStep AddTo(HumanStep step, Definition definition)

@@ -78,7 +78,7 @@ internal sealed class AwkwardWalker
             if (way == AwkwardWay.SignerConcerned && !listsEverybody)
                 CheckSigner(html, found.State.Subject.Name);
         }
-        CheckOrder([.. papers.Select(printed => printed.Paper)], procedure.Id);
+        CheckOrder(papers.Select(printed => printed.Paper), found);
         await CheckTabsAsync(found);
         if (way == AwkwardWay.Late)
             CheckRegister(found);
@@ -127,11 +127,13 @@ internal sealed class AwkwardWalker
         entry.Person is not null && day == entry.At.Day && !ledger.Has(day);
 
     /// <summary>The walker enters its days in order, so a paper that is dated before an earlier one has got another day.</summary>
-    private void CheckOrder(CasePaper[] papers, string procedure)
+    private void CheckOrder(IEnumerable<CasePaper> printed, FoundCase found)
     {
+        // a form that is printed with an invitation has the day of the meeting
+        var papers = printed.Where(paper => paper.Date <= found.Entries[paper.Entry - 1].At.Day).ToArray();
         foreach (var (earlier, later) in papers.Zip(papers.Skip(1)).Where(pair => pair.Second.Date < pair.First.Date))
         {
-            log.Step = $"{procedure}/{later.Id}";
+            log.Step = $"{found.State.Procedure}/{later.Id}";
             log.Fault("a paper is dated before an earlier one", $"{later.Date}, and {earlier.Id} {earlier.Date}");
         }
     }
@@ -160,7 +162,9 @@ internal sealed class AwkwardWalker
             if (PageDates.In(line).FirstOrDefault() != PageDates.In(content[step]).FirstOrDefault())
                 log.Fault($"the tabs date “{step}” differently", $"{line} and {content[step]}");
         }
-        if (!found.State.Visits.Values.Any(visit => visit.EventDate < visit.At.Day))
+        // a reader must not learn that a restricted step was entered late
+        var known = found.State.Visits.RemoveRange(found.Definition.SecretStepsIn(found.State)).Values;
+        if (!known.Any(visit => visit.EventDate < visit.At.Day))
             return;
         var guessed = found.Entries.Where(entry => IsGuessed(entry.At.Day, entry)).Select(entry => entry.At.Day);
         var beginnings = guessed.Distinct().Select(day => $"{PageDates.Write(day)} · ").ToArray();

@@ -53,7 +53,9 @@ public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedO
         var steps = procedure.Definition.Nodes.Values.OfType<Steps.HumanStep>();
         return way switch
         {
-            AwkwardWay.SignerConcerned => procedure.Definition.SubjectKind == Subject.Member,
+            // the secretary has no earlier record, such as a sanction to appeal against
+            AwkwardWay.SignerConcerned => procedure.Definition.SubjectKind == Subject.Member
+                && !procedure.Demo.Seed.MemberRecords.Any(),
             AwkwardWay.Setback => steps.Any(step => step is Steps.Vote or Steps.Meeting),
             AwkwardWay.DraftLeft => steps.Any(step =>
                 step is Steps.Meeting { Convening.ByItself: not null }

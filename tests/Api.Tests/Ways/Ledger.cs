@@ -55,6 +55,7 @@ internal sealed partial class Ledger(RegisterSeed register)
     private static IEnumerable<string> ComputedIn(FoundCase found)
     {
         yield return JsonSerializer.Serialize(found.State.Subject, CaseJson.Options);
+        yield return found.State.Occasion?.Period?.Name.Vi ?? "";
         foreach (var entry in found.Entries)
         {
             // the clock acts on the day itself
@@ -95,11 +96,13 @@ internal sealed partial class Ledger(RegisterSeed register)
     private static int Part(Match day, string name) => int.Parse(day.Groups[name].Value, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(
-        @"(?<year>\d{4})-(?<month>\d\d)-(?<day>\d\d)(?!T)|(?<day>\d\d?)(/| tháng )(?<month>\d\d?)(/| năm )(?<year>\d{4})"
+        @"(?<year>\d{4})-(?<month>\d\d)-(?<day>\d\d)(?!T)"
+            + @"|(?<day>\d\d)/(?<month>\d\d)/(?<year>\d{4})"
+            + @"|ngày (?<day>\d\d?) tháng (?<month>\d\d?) năm (?<year>\d{4})"
     )]
     private static partial Regex AnyDay();
 
-    [GeneratedRegex(@"/(VP)?(UBKT|BTC)?TW,? ngày \d\d/\d\d/\d{4}")]
+    [GeneratedRegex(@"(TW|-CP|QH\d+),? ngày \d\d/\d\d/\d{4}")]
     private static partial Regex CitedRegulation();
 
     [GeneratedRegex(@"(?<![\d/,.])0?(?<count>\d+)(/\d+)? (phiếu|đồng chí|đảng viên|đại biểu)")]

@@ -17,6 +17,8 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
     /// <summary>A day on which a grassroots committee still stands between cell and commune, and one on which it does not.</summary>
     private static readonly DateOnly[] Days = [new(2026, 1, 5), new(2027, 1, 5)];
 
+    private static readonly DateOnly DemoBegins = new(2025, 7, 1);
+
     private readonly string json = File.ReadAllText(Path.Combine(Root, id, "workflow.json"));
     private readonly Scenario[] scenarios =
     [
@@ -61,8 +63,9 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
 
     public StartingPoint MainScene => StartingPoint.OfScene("main scene", Usual, tables);
 
-    /// <summary>What is given in the scenario that comes farthest.</summary>
-    private ScenarioGiven Usual => field ??= Runs.MaxBy(run => run.Case.State.Visits.Count).Variant.Given;
+    /// <summary>What is given in the scenario that comes farthest, among those on a day on which the demo has its officials.</summary>
+    private ScenarioGiven Usual =>
+        field ??= Runs.MaxBy(run => (run.Variant.Given.Clock >= DemoBegins, run.Case.State.Visits.Count)).Variant.Given;
 
     private (ScenarioCase Variant, SimulatedCase Case)[] Runs =>
         field ??= [

@@ -229,7 +229,7 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
         await FillAsync(page, work, turn);
         if (TypesLines)
             page.TypeAll("textarea:not(:empty), textarea[name=comment]", PageRules.TwoLines);
-        return await SendAsync(page);
+        return await SendAsync(page, work);
     }
 
     private async Task<string?> SendAsNewcomerAsync(Screen page, Work work)
@@ -240,7 +240,7 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
         for (var corrections = 0; ; corrections++)
         {
             ChooseOutcome(page, work, FormVariant.Default);
-            var errors = await SendAsync(page);
+            var errors = await SendAsync(page, work);
             if (errors is null || corrections == MostCorrections)
                 return errors;
             await newcomer.CorrectAsync();
@@ -288,8 +288,9 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
     }
 
     /// <returns>the errors; null when it was sent</returns>
-    private async Task<string?> SendAsync(Screen page)
+    private async Task<string?> SendAsync(Screen page, Work work)
     {
+        var didNotHappen = work.Step.Outcome(page.ValueOf("chosen") ?? "") is { DidNotHappen: true };
         var chosen = page.Find($"button[name=outcome][value='{page.ValueOf("chosen")}']")
             ?? page.Find("button[value=send]");
         if (chosen is null)
@@ -300,7 +301,9 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
         await page.PressAsync(chosen);
         if (page.Address.Contains("/check?", StringComparison.Ordinal))
         {
-            PageRules.OnCheckPage(page, typed, log);
+            PageRules.OnCheckPage(page, didNotHappen ? [] : typed, log);
+            if (didNotHappen && page.TextOf(".summary")?.Contains("Điểm danh", StringComparison.Ordinal) == true)
+                log.Fault("the check page shows a roll that is not recorded", null);
             page.FillBlanks();
             await page.PressAsync(page.Find("form button.main")!);
         }

@@ -147,6 +147,42 @@ public sealed class TrueRecordTests
         @case.State.Subject.Name.ShouldBe($"Đảng viên {Applicant}");
     }
 
+    [Theory, InlineData("2026-02-27", true), InlineData("2026-02-20", false)]
+    public void A_form_is_blocked_only_if_its_check_fails_on_the_day_that_it_gives(string day, bool isBlocked)
+    {
+        const string Decision = """
+            {"eventDate":"on","fields":[{"id":"on","type":"date","vi":"Ngày","required":true}],
+             "checks":[{"id":"same","path":"on","vi":"Phải cùng ngày.","that":{"field":"on","op":"is","value":{"field":"hear.on"}}}]}
+            """;
+        var @case = Of(
+            new WorkflowBuilder()
+                .Task("hear", Dated)
+                .Task("decide", Decision)
+                .Finish("done")
+                .Lines("hear > decide, decide > done")
+        );
+        @case.Completes("hear", data: """{"on":"2026-02-20"}""");
+
+        @case.Preview("decide", "{}").Obstacles.ShouldBeEmpty();
+        @case.Preview("decide", $$"""{"on":"{{day}}"}""").Obstacles.Any().ShouldBe(isBlocked);
+    }
+
+    [Theory]
+    [InlineData("2026-01-05", "294-QĐ/TW, 26-5-2025")]
+    [InlineData("2026-12-10", "294-QĐ/TW, 26-5-2025 → 208-QĐ/TW")]
+    public void A_rule_s_source_names_the_text_that_papers_cite_instead(string day, string source)
+    {
+        var files = Directory
+            .GetFiles(Scenarios.Shipped.Folder, "*.json", SearchOption.AllDirectories)
+            .ToDictionary(file => Path.GetRelativePath(Scenarios.Shipped.Folder, file), File.ReadAllText);
+        var rules = new Procedures.Own.Shipped(files).Rules;
+        var old = rules.All.First(value =>
+            value is { Basis.Number: "294-QĐ/TW", To: null } && rules.All.Count(other => other.Id == value.Id) == 1
+        );
+
+        $"{rules.At(old.Id, DateOnly.Parse(day, null)).Basis}".ShouldBe(source);
+    }
+
     [Fact]
     public void A_returned_step_that_is_dated_after_its_successor_gets_a_warning()
     {

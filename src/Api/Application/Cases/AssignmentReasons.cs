@@ -29,8 +29,8 @@ internal static class AssignmentReasons
                 $"because you are standing in for the {post}, who is away"
             ),
             Holder.AsDeputy => context.Say(
-                $"vì đồng chí là {post}, làm thay cấp trưởng đang vắng",
-                $"because you are the {post} and are acting for the head, who is away"
+                $"vì đồng chí là {post}, làm thay cấp trưởng",
+                $"because you are the {post} and are acting for the head"
             ),
             Holder.Colleague => context.Say("vì việc này được giao cho đồng chí", "because it was assigned to you"),
             Holder.OnBehalf => context.Say(

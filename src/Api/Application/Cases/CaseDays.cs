@@ -3,12 +3,21 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
+/// <summary>The day that pages show for a finished step.</summary>
 internal static class CaseDays
 {
+    /// <summary>Returns the day of a step. A step that calls a meeting gives only the meeting's day, so its own is that of its entry.</summary>
+    public static DateOnly Of(HumanStep? step, DateOnly eventDate, Instant enteredAt) =>
+        step is not null && GivesPlannedDay(step) ? enteredAt.Day : eventDate;
+
     /// <summary>
     /// Whether a page must say that a step's date is only its day of entry. That is so if nobody gave the step a date, and other steps of
     /// the case were entered after the fact.
     /// </summary>
     public static bool IsDayOfEntry(HumanStep step, JsonElement form, CaseState @case) =>
-        StepDay.In(form, step) is null && @case.Visits.Values.Any(visit => visit.EventDate < visit.At.Day);
+        (GivesPlannedDay(step) || StepDay.In(form, step) is null)
+        && @case.Visits.Values.Any(visit => visit.EventDate < visit.At.Day);
+
+    private static bool GivesPlannedDay(HumanStep step) =>
+        step.EventDate is { } id && step.Field(id) is { Future: true };
 }

@@ -28,6 +28,7 @@ internal static class CaseViews
             .OrderBy(deadline => deadline.Due)
             .ThenBy(deadline => deadline.Id)
             .ToArray();
+        var papers = CasePapers.Of(entries, definition, context);
         return new CaseView
         {
             Id = @case.Id.ToString(),
@@ -44,16 +45,16 @@ internal static class CaseViews
             Outcome = @case.Outcome,
             OutcomeWords = CaseLabels.Outcome(@case, definition, context),
             OpenedOn = @case.OpenedAt.Day,
-            ClosedOn = @case.ClosedAt?.Day,
+            ClosedOn = ClosedOn(@case, entries, definition),
             OpenWorkItems = [.. @case.WorkItems.Values.Select(item => OpenItem(item, @case, definition, context))],
             Meanwhile = found.HiddenStepName is { } activity ? context.Say(activity) : null,
-            Dossier = [.. dossier.Lines.Select(line => WithScans(line, scans))],
+            Dossier = [.. dossier.Lines.Select(line => WithScans(WithPrinted(line, papers, context), scans))],
             DossierChecked = dossier.Checked,
             DossierRequired = dossier.Required,
             Dates = Dates(@case, definition),
             Data = VisibleData(@case, definition, context),
             RulesUsed = RulesUsed(@case, context),
-            Papers = [.. CasePapers.Of(entries, definition, context).Select(paper => WithScans(paper, scans, context))],
+            Papers = [.. papers.Select(paper => WithScans(paper, scans, context))],
             Deadlines = deadlines,
             Clock = DeadlineViews.MostUrgent(deadlines),
             Suspension = @case.Suspension is { } suspension ? ViewOf(suspension, context) : null,
@@ -101,6 +102,27 @@ internal static class CaseViews
     {
         var by = suspension.By == default ? context.Say("Hệ thống", "System") : context.NameOf(suspension.By);
         return new(suspension.On, suspension.Reason, by);
+    }
+
+    /// <summary>The day of the step that ended the case.</summary>
+    private static DateOnly? ClosedOn(CaseState @case, IEnumerable<CaseEntry> entries, Definition definition)
+    {
+        if (@case.ClosedAt is not { } closedAt)
+            return null;
+        var closing = entries.LastOrDefault(entry => entry.Events.OfType<CaseFinished>().Any());
+        return closing?.At == closedAt ? History.DayOf(closing, definition) : closedAt.Day;
+    }
+
+    /// <summary>A paper that the case has printed is not missing, although nobody has checked it yet.</summary>
+    private static DossierLineView WithPrinted(DossierLineView line, IEnumerable<CasePaper> papers, ViewContext context)
+    {
+        var isPrinted = papers.Any(paper => paper.Definition.Code == line.Code && paper.LapsedOn is null);
+        return isPrinted && line.State == DossierState.None
+            ? line with
+            {
+                StateWords = context.Say("Đã lập, chưa kiểm", "Created, not checked"),
+            }
+            : line;
     }
 
     private static DossierLineView WithScans(DossierLineView line, ScannedPapers scans) =>

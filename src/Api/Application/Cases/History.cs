@@ -1,8 +1,8 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
@@ -26,12 +26,13 @@ internal static class History
             if (lines.IsEmpty)
                 continue;
             var system = entry.Person is null;
+            var day = DayOf(entry, latest);
             views.Add(
                 new HistoryEntryView(
                     at + 1,
                     entry.At.InVietnam,
-                    entry.On,
-                    !system && entry.On < entry.At.Day,
+                    day,
+                    !system && day < entry.At.Day,
                     system && entry.PersonName == Actor.Clock.Name
                         ? context.Say("Hệ thống", "System")
                         : entry.PersonName,
@@ -43,9 +44,20 @@ internal static class History
         return new HistoryView(views);
     }
 
-    /// <summary>A confirmer holds no post. The entry has the case's organisation, to which that person need not belong.</summary>
+    /// <summary>The day on which what an entry records happened.</summary>
+    public static DateOnly DayOf(CaseEntry entry, Definition definition)
+    {
+        var done = entry.Events.OfType<WorkItemCompleted>().FirstOrDefault();
+        var step = done is null ? null : definition.Nodes.GetValueOrDefault(done.Step) as HumanStep;
+        return CaseDays.Of(step, entry.On, entry.At);
+    }
+
+    /// <summary>
+    /// A person whom a form names, such as a confirmer, acts in no post. The entry has the case's organisation, to which that person need
+    /// not belong.
+    /// </summary>
     private static string Post(string role, OrganisationId? organisation, ViewContext context) =>
-        organisation is { } at && !Roles.IsConfirmer(role)
+        organisation is { } at && context.Organisations.Roles.IsOfOrganisation(role)
             ? $"{context.Role(role)}, {context.OrganisationName(at)}"
             : context.Role(role);
 

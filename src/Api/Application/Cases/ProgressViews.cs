@@ -27,24 +27,24 @@ internal static class ProgressViews
         )
         {
             var (used, allowed) = times.GetValueOrDefault(step);
+            var human = definition.Nodes.GetValueOrDefault(step) as HumanStep;
+            var day = CaseDays.Of(human, visit.EventDate, visit.At);
             rows.Add(
                 new ProgressView(
                     step,
                     Name(step),
                     "done",
-                    visit.EventDate,
+                    day,
                     By(step),
                     Outcome(step, visit.Outcome),
                     visit.Count,
                     used,
                     allowed,
                     visit.Lapsed,
-                    visit.EventDate < visit.At.Day
+                    day < visit.At.Day
                 )
                 {
-                    IsDayOfEntry =
-                        definition.Nodes.GetValueOrDefault(step) is HumanStep human
-                        && CaseDays.IsDayOfEntry(human, visit.Data, @case),
+                    IsDayOfEntry = human is not null && CaseDays.IsDayOfEntry(human, visit.Data, @case),
                 }
             );
         }
@@ -141,8 +141,9 @@ internal static class ProgressViews
                 || deadline.IsWait
             )
                 continue;
+            // a step that happened before its task was opened has no known duration
             times[ended.Of] = (
-                Math.Max(0, calendar.WorkingDaysBetween(deadline.Start, on)),
+                on < deadline.Start ? null : calendar.WorkingDaysBetween(deadline.Start, on),
                 Math.Max(0, calendar.WorkingDaysBetween(deadline.Start, deadline.Due))
             );
         }

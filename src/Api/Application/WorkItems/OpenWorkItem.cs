@@ -284,6 +284,7 @@ internal sealed class OpenWorkItem(
         )
         {
             Prints = !AwaitsConfirmation && definition.Papers.Any(paper => paper.IsOf(step.Id, outcome.Id)),
+            KeptFields = offered.KeptFields,
         };
     }
 

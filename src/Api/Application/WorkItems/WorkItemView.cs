@@ -216,6 +216,10 @@ public sealed record OutcomeView(
     /// <summary>The step prints a paper with this outcome.</summary>
     [JsonIgnore]
     public bool Prints { get; init; }
+
+    /// <summary>The only fields that are recorded with this outcome. Null: all.</summary>
+    [JsonIgnore]
+    public IReadOnlySet<string>? KeptFields { get; init; }
 }
 
 public sealed record ReturnStepView(string Id, string Name);

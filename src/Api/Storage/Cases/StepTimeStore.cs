@@ -105,6 +105,8 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
         // a step that is done in parts takes from the first opening to the last completion
         var firstOpenedOn = new Dictionary<string, DateOnly>();
         var takenOn = new Dictionary<string, DateOnly>();
+        // the day of the step from which each task came
+        var arrivedOn = new Dictionary<int, DateOnly>();
         foreach (var entry in entries)
         {
             // a question or a remark, such as the answer to a follow-up, does not count as work on the step
@@ -119,6 +121,7 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                 switch (@event)
                 {
                     case WorkItemOpened { Item: var next }:
+                        arrivedOn[next.Id] = entry.On;
                         open[next.Id] = firstOpenedOn.TryGetValue(next.Step, out var first)
                             ? next with
                             {
@@ -156,6 +159,9 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                     case WorkItemCompleted done when open.Remove(done.WorkItem, out var item):
                         firstOpenedOn.Remove(done.Step);
                         DateOnly? firstActOn = takenOn.Remove(done.Step, out var date) ? date : null;
+                        // both steps were entered after the fact, so only their own days tell how long it took
+                        if (done.On < item.OpenedOn && arrivedOn.GetValueOrDefault(item.Id, item.OpenedOn) <= done.On)
+                            item = item with { OpenedOn = arrivedOn[item.Id] };
                         times.Add(CompletedTime(@case, item, entry, done, firstActOn));
                         break;
                 }

@@ -79,6 +79,9 @@ public sealed class Roles
     /// <summary>Whether somebody acted as the second person of a form, which is no post.</summary>
     public static bool IsConfirmer(string role) => role == Confirmer;
 
+    /// <summary>Whether somebody acted in a post of an organisation, and not as a person whom a form names.</summary>
+    public bool IsOfOrganisation(string role) => !IsConfirmer(role) && Find(PostOf(role)) is { At.IsEmpty: false };
+
     /// <summary>Checks whether a post has a right. An unknown post has no rights.</summary>
     public bool May(string role, PostRight right) => Find(role)?.May.Contains(right) == true;
 

@@ -25,12 +25,18 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
             conditions = conditions.Append((when, otherwise));
         var unmet = conditions
             .Where(condition => FieldsReadBy(condition.That.References, step).All(field => field == step.EventDate))
-            .Where(condition => !condition.That.Holds(values))
+            .Where(condition => !condition.That.Holds(values) && !MayHoldOnOwnDay(condition.That))
             .Select(condition => new Obstacle(
                 Merge.Fill(condition.Sentence, condition.That.WhereItFails(values)),
                 CasesAwaitedBy(condition.That)
             ));
         return [.. unmet, .. TooEarly(step, values).Take(1)];
+
+        // the step may have happened on another day: the one in its form, or in a late entry one that is still to be typed
+        bool MayHoldOnOwnDay(Condition condition) =>
+            StepDay.In(form, step) is not null
+                ? condition.Holds(Values(step, form, mainOutcome.Id))
+                : FieldsReadBy(condition.References, step).Any() && Run.LateEntry.IsGoingOn;
     }
 
     /// <summary>

@@ -39,6 +39,11 @@ internal sealed class LateEntry(Run run) : RunPart(run)
     {
         if (step.EventDate is not { } field || TypedDay.Read(Value.TextAt(form, field)) is not { } day)
             yield break;
+        if (step is Meeting && InvitedFor(step, item) is { } invited && day < invited)
+            yield return new(
+                $"Giấy mời ghi họp ngày {invited.Print()}, nhưng ở đây ghi ngày {day.Print()}. Đề nghị kiểm tra lại ngày họp.",
+                $"The invitation is for {invited.Print()}, but this form says {day.Print()}. Check the meeting date."
+            );
         var others = DatedVisits().Where(other => MayBeNamed(other.Step, step)).ToArray();
         var dated = others.Where(other => !other.Visit.Lapsed).ToDictionary(other => other.Step.Id);
         // a step that returned the case is earlier only by the day of entry
@@ -55,6 +60,14 @@ internal sealed class LateEntry(Run run) : RunPart(run)
             yield return OrderWarning(day, new("ở sau", "is after"), later);
 
         static DateOnly DayOf(DatedVisit other) => other.Visit.EventDate;
+    }
+
+    private DateOnly? InvitedFor(HumanStep meeting, WorkItem item)
+    {
+        var invitation = new StepContext(Run, meeting, item).Finished.LastOrDefault(part =>
+            part.Part == Meeting.Convene
+        );
+        return invitation is null ? null : Value.At(invitation.Data, MeetingFields.PlannedOn).Day;
     }
 
     private static Text OrderWarning(DateOnly day, Text relation, DatedVisit other)

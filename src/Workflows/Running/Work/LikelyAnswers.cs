@@ -79,6 +79,9 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
         // a meeting step prefills these fields itself
         if (Step.IsMeeting || Step.Field(Place) is null || SeatOfMeeting() is not { } seat)
             return answers;
+        // in a case that is entered after the fact, the last meeting may be a later one
+        if (Run.LateEntry.IsGoingOn)
+            return answers;
         if (Facts.LastMeeting(seat, Today) is not { Sheet.ValueKind: JsonValueKind.Object } meeting)
             return answers;
         foreach (var id in (string[])[Place, Chair, MinutesTaker, SecondPerson])

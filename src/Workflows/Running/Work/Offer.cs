@@ -106,7 +106,11 @@ public sealed record Offer(
 }
 
 /// <param name="Next">Where it leads: the next nodes by their ids; empty for a return.</param>
-public sealed record OfferedOutcome(Outcome Outcome, ImmutableArray<string> ReturnsTo, ImmutableArray<string> Next);
+public sealed record OfferedOutcome(Outcome Outcome, ImmutableArray<string> ReturnsTo, ImmutableArray<string> Next)
+{
+    /// <summary>The only fields that are recorded, because the event did not happen. Null: the whole form is recorded.</summary>
+    public IReadOnlySet<string>? KeptFields { get; init; }
+}
 
 /// <summary>The base, quorum and threshold of a vote for a meeting on that day.</summary>
 public sealed record OfferedVote(

@@ -34,13 +34,13 @@ internal sealed class Offers(Run run) : RunPart(run)
         var outOfOrder = StepContext.Try(() => step.Issues?.OutOfOrder(context).FirstOrDefault(), out _);
         var (foreseen, previewError) =
             currentStep.Foresees is { } later && !isLike ? Run.Effects.Preview(later, values) : ([], null);
-        var outcomes = isConfirmation
+        ImmutableArray<OfferedOutcome> outcomes = isConfirmation
             ?
             [
                 Confirmation("confirm", "Xác nhận", "Confirm"),
                 Confirmation("dispute", "Không xác nhận, trả lại", "Dispute"),
             ]
-            : Outcomes(currentStep, context.Typed);
+            : [.. Outcomes(currentStep, context.Typed).Select(WithKeptFields)];
         var options = Options(currentStep, values, directory, isLike ? step.Together?.CommonFields ?? [] : []);
         var examples =
             isLike || Facts.SkipsExamples
@@ -90,6 +90,14 @@ internal sealed class Offers(Run run) : RunPart(run)
             ],
         };
         return isConfirmation || isLike ? offer : new LikelyAnswers(Run, context, offer).Add();
+
+        OfferedOutcome WithKeptFields(OfferedOutcome offered) =>
+            offered.Outcome.DidNotHappen
+                ? offered with
+                {
+                    KeptFields = OutcomeFields.Of(context with { Chosen = offered.Outcome }),
+                }
+                : offered;
 
         bool IsHidden(Field field)
         {

@@ -6,16 +6,23 @@ namespace Procedures.Steps;
 /// <summary>Finds the fields that belong to one outcome of a step, such as the new date of a postponed meeting.</summary>
 internal static class OutcomeFields
 {
-    /// <summary>Returns the form with only the fields that are asked because of the chosen outcome, directly or through each other.</summary>
+    /// <summary>Returns the form with only the fields of the chosen outcome.</summary>
     public static JsonElement Keep(StepContext context)
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
+        var own = Of(context);
+        return FormFields.Of(context.Typed.EnumerateObject().Where(typed => own.Contains(typed.Name)));
+    }
+
+    /// <summary>Returns the fields that are asked because of the chosen outcome, directly or through each other.</summary>
+    public static IReadOnlySet<string> Of(StepContext context)
+    {
         var values = context.Values;
         HashSet<string> own = ["outcome", FormObstacles.LateReason.Id];
         while (context.Step.Fields.FirstOrDefault(field => !own.Contains(field.Id) && IsOwn(field)) is { } found)
             own.Add(found.Id);
-        return FormFields.Of(context.Typed.EnumerateObject().Where(typed => own.Contains(typed.Name)));
+        return own;
 
         bool IsOwn(Field field) => IsAskedBy(field.ShownWhen) || IsAskedBy(field.RequiredWhen);
 

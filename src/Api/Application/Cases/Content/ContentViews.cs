@@ -61,7 +61,7 @@ internal sealed class ContentViews(
             .ToArray();
         var last = recorded
             .Steps.TakeLast(MaxRecentSteps)
-            .Select(step => $"{step.Last.StepName(context)} {step.Last.On.Print()}");
+            .Select(step => $"{step.Last.StepName(context)} {DayWords(step.Last)}");
         var attached = recorded.Steps.SelectMany(step =>
             step.Last.Fields.Where(field => field is { Type: FieldType.File, Private: false })
                 .SelectMany(field => Describe(field, step.Last.Data, step.Last, []).Files)
@@ -141,12 +141,6 @@ internal sealed class ContentViews(
     public ContentStepView Describe(RecordedStep step, bool brief = false)
     {
         var last = step.Last;
-        var replaced =
-            @case.Visits.GetValueOrDefault(last.Step) is { Lapsed: true }
-            || last.Node is { StandsAlone: true }
-                && recorded.Steps.Any(other =>
-                    other.Last.Step == last.Step && other.Last.Entry.Number > last.Entry.Number
-                );
         return new ContentStepView(
             step.Id,
             CaseLabels.Step(last.Step, last.Definition, context),
@@ -164,8 +158,28 @@ internal sealed class ContentViews(
                     .Submissions.SelectMany(submission => papers[submission.Entry.Number])
                     .Where(paper => paper.Step == last.Step),
             ],
-            replaced
+            IsReplaced(last)
         );
+    }
+
+    /// <summary>Whether a submission no longer counts. A postponement always does, and an invitation as long as its papers do.</summary>
+    private bool IsReplaced(StepSubmission submission)
+    {
+        if (submission.ChosenOutcome is { DidNotHappen: true })
+            return false;
+        if (submission.IsPart)
+            return papers[submission.Entry.Number].Any(paper => paper.Lapsed);
+        var isRepeated = recorded.Steps.Any(other =>
+            other.Last.Step == submission.Step && other.Last.Entry.Number > submission.Entry.Number
+        );
+        return @case.Visits.GetValueOrDefault(submission.Step) is { Lapsed: true }
+            || isRepeated && submission.Node is { StandsAlone: true };
+    }
+
+    private string DayWords(StepSubmission submission)
+    {
+        var day = submission.On.Print();
+        return IsDayOfEntry(submission) ? context.Say($"(nhập ngày {day})", $"(entered on {day})") : day;
     }
 
     /// <summary>Returns the answers of a consultation as a table, and nothing for other steps.</summary>

@@ -52,6 +52,9 @@ internal sealed record StepSubmission(
     public ImmutableArray<Field> Fields => MergeFieldBuilder.FieldsOf(Definition, Step);
     public Outcome? ChosenOutcome => Outcome is { } id ? Node?.Outcome(id) : null;
 
+    /// <summary>Whether it finished only a part of its step, such as the invitation to a meeting.</summary>
+    public bool IsPart => Node?.Parts.Any(part => part.Id == Outcome) == true;
+
     /// <summary>Whether the submission ended with the step's first outcome, which is the main path.</summary>
     public bool IsOnMainPath => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
 
@@ -112,7 +115,11 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     submissions.Add(
                         new StepSubmission(entry, done.WorkItem, done.Step, done.Data, definition)
                         {
-                            On = done.On,
+                            On = CaseDays.Of(
+                                definition.Nodes.GetValueOrDefault(done.Step) as HumanStep,
+                                done.On,
+                                entry.At
+                            ),
                             Author = author,
                             Commenter = ownComment is null ? entry : author,
                             IsAtSitting = done.Sitting is not null,
