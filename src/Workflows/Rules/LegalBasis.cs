@@ -22,6 +22,8 @@ public enum Confidence
 /// <param name="Note">what is not certain about it</param>
 public sealed record LegalBasis(string Type, string Issuer, string Number, DateOnly Date, string? Article, string? Note)
 {
+    private const string Arrow = " → ";
+
     /// <summary>The number of the text that has replaced this one on the day in question, and that papers cite instead.</summary>
     [JsonIgnore]
     internal string? ReplacedBy { get; init; }
@@ -42,6 +44,9 @@ public sealed record LegalBasis(string Type, string Issuer, string Number, DateO
     public override string ToString()
     {
         var own = string.Create(CultureInfo.InvariantCulture, $"{Number}, {Date:d-M-yyyy}");
-        return ReplacedBy is null ? own : $"{own} → {ReplacedBy}";
+        return ReplacedBy is null ? own : own + Arrow + ReplacedBy;
     }
+
+    /// <summary>Removes the later text from the end of a sentence that cites a replaced one.</summary>
+    public static string WithoutSuccessor(string sentence) => sentence.Split(Arrow)[0];
 }

@@ -154,6 +154,24 @@ public sealed record IssuedDocument(
                 && (number.ValueKind != JsonValueKind.String || !string.IsNullOrWhiteSpace(number.GetString()));
     }
 
+    /// <summary>Returns the dated papers of a form that have no number, each with the path of its number.</summary>
+    internal IEnumerable<(string Path, DateOnly Date)> Unnumbered(JsonElement form)
+    {
+        if (NumberField is not { } number || DateField is not { } date)
+            return [];
+        var papers = Rows is null
+            ? [(Path: number, Json: form)]
+            : Value
+                .At(form, Rows)
+                .Items.OfType<ObjectValue>()
+                .Select((row, at) => (Path: $"{Rows}[{at}].{number}", row.Json));
+        return from paper in papers
+            where string.IsNullOrWhiteSpace(Value.At(paper.Json, number).Print())
+            let day = TypedDay.Read(Value.TextAt(paper.Json, date))
+            where day is not null
+            select (paper.Path, day.Value);
+    }
+
     /// <summary>Refuses numbers that are already used, in the register or higher up in the form.</summary>
     internal void Check(StepContext context, JsonElement data, Errors errors)
     {

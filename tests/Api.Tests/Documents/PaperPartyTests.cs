@@ -59,6 +59,22 @@ public sealed class PaperPartyTests
     }
 
     [Fact]
+    public void A_secretary_who_loses_the_post_later_that_day_remains_the_signer_of_their_own_paper()
+    {
+        var run = ScenarioPapers.Run(
+            "cell-meeting",
+            """ "clock": "2026-10-01" """,
+            """{ "do": "open" }, { "do": "complete", "step": "meeting" }"""
+        );
+        var paper = SimulatedPapers.Of(run.Province, ScenarioPapers.Citations).First().Paper;
+        var entry = run.Case!.Entries.Single(made => made.Number == paper.Entry);
+        var secretary = run.Province.Organisations.PostAt(paper.Issuer, Roles.CellSecretary, paper.Date).Single();
+        var tree = run.Province.Organisations.Replacing([], [secretary.EndedBefore(paper.Date)]);
+
+        new PaperSigner(paper, run.Case.State, tree).WasReplacedAfter(entry).ShouldBeTrue();
+    }
+
+    [Fact]
     public void A_template_cannot_make_the_person_concerned_sign_through_a_field()
     {
         var papers = ScenarioPapers.Of(

@@ -102,6 +102,10 @@ public sealed class RegisterActTests(AHost host)
                 ],
                 ignoreOrder: true
             );
+        await officer.CompleteAsync(item, ACase.Examples(item), item.Items("outcomes")[0].Text("id")).JsonAsync();
+        (await officer.GetStringAsync($"/api/cases/{opened.Text("id")}/content")).ShouldContain(
+            "Lò Văn Hòa (sinh năm 196"
+        );
     }
 
     [Fact]

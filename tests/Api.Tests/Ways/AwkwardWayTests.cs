@@ -70,7 +70,7 @@ public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedO
         {
             AwkwardWay.SignerConcerned => AboutSecretary(procedure.Demo),
             // early in a month, the cell's meeting has yet to be convened
-            AwkwardWay.DraftLeft when procedure.Definition.Start.Every is not null => procedure.DemoOn(new(2026, 2, 1)),
+            AwkwardWay.DraftLeft when procedure.Definition.Id == "cell-meeting" => procedure.DemoOn(new(2027, 2, 1)),
             _ => procedure.Demo,
         };
 

@@ -173,7 +173,8 @@ public sealed class TrueRecordTests
     public void A_rule_s_source_names_the_text_that_papers_cite_instead(string day, string source)
     {
         var files = Directory
-            .GetFiles(Scenarios.Shipped.Folder, "*.json", SearchOption.AllDirectories)
+            .GetFiles(Path.Combine(Scenarios.Shipped.Folder, "rules"))
+            .Append(Path.Combine(Scenarios.Shipped.Folder, "regulations", "generations.json"))
             .ToDictionary(file => Path.GetRelativePath(Scenarios.Shipped.Folder, file), File.ReadAllText);
         var rules = new Procedures.Own.Shipped(files).Rules;
         var old = rules.All.First(value =>
@@ -181,6 +182,26 @@ public sealed class TrueRecordTests
         );
 
         $"{rules.At(old.Id, DateOnly.Parse(day, null)).Basis}".ShouldBe(source);
+    }
+
+    [Fact]
+    public void A_page_asks_for_the_number_of_a_paper_that_was_signed_long_ago()
+    {
+        const string Resolution = """
+            {"type":"Procedures.Document","eventDate":"signedOn",
+             "document":{"code":"NQ","vi":"Nghị quyết","series":"NQ/CB","issuer":"cell","numberField":"number","dateField":"signedOn"}}
+            """;
+        var @case = Of(new WorkflowBuilder().Task("issue", Resolution).Finish("done").Lines("issue.issued > done"));
+        CompleteWorkItem Signed(string day) =>
+            @case.Completing("issue", "issued", data: $$"""{"signedOn":"{{day}}"}""") with
+            {
+                IsFromPage = true,
+            };
+
+        @case.RefusesAt("number", Signed("2026-01-20")).ShouldContain("bản giấy");
+        @case.Does(Signed("2026-03-02"));
+
+        @case.State.Papers.ShouldHaveSingleItem().Number.ShouldBe("01-NQ/CB");
     }
 
     [Fact]

@@ -15,8 +15,11 @@ internal static class CaseDays
     /// the case were entered after the fact.
     /// </summary>
     public static bool IsDayOfEntry(HumanStep step, JsonElement form, CaseState @case) =>
-        (GivesPlannedDay(step) || StepDay.In(form, step) is null)
-        && @case.Visits.Values.Any(visit => visit.EventDate < visit.At.Day);
+        LacksDay(step, form) && @case.Visits.Values.Any(visit => visit.EventDate < visit.At.Day);
+
+    /// <summary>Whether nobody gave the step a day of its own.</summary>
+    public static bool LacksDay(HumanStep step, JsonElement form) =>
+        GivesPlannedDay(step) || StepDay.In(form, step) is null;
 
     private static bool GivesPlannedDay(HumanStep step) =>
         step.EventDate is { } id && step.Field(id) is { Future: true };

@@ -21,6 +21,12 @@ internal static class CaseLabels
 
     public static string Dossier(string state, ViewContext context) => context.Say(DossierState.NameOf(state));
 
+    /// <summary>A paper that the system printed counts as checked, but nobody is said to have checked it.</summary>
+    public static string Dossier(DossierState line, ViewContext context) =>
+        line is { State: DossierState.Checked, CheckedBy: null }
+            ? context.Say("Đã có trong hệ thống", "In the system")
+            : Dossier(line.State, context);
+
     /// <summary>The name of the case's end: the label of the finish node that gave it.</summary>
     public static string? Outcome(CaseState @case, Definition definition, ViewContext context)
     {

@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Papers;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -213,9 +214,7 @@ internal static class CaseViews
             context.Say(paper.Definition.Name),
             paper.Number,
             paper.Date,
-            context.English
-                ? context.Organisations.LabelOf(paper.Issuer).En
-                : CommitteeNames.Of(context.Organisations.NameOf(paper.Issuer)),
+            IssuerOf(paper, context),
             paper.Step,
             paper.LapsedOn is not null,
             paper.LapsedOn
@@ -223,6 +222,15 @@ internal static class CaseViews
         {
             IsList = paper.Definition.List,
         };
+
+    private static string IssuerOf(CasePaper paper, ViewContext context)
+    {
+        var organisation = context.Organisations.LabelOf(paper.Issuer);
+        var committee = new Text(CommitteeNames.Of(organisation.Vi), organisation.En);
+        return PaperSeries.IsOfCommission(paper.Definition.Series)
+            ? context.Say($"Ủy ban Kiểm tra {committee.Vi}", $"Inspection commission of {committee.En}")
+            : context.Say(committee);
+    }
 
     private static SortedDictionary<string, DateOnly> Dates(CaseState @case, Definition definition)
     {

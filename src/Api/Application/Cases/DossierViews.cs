@@ -34,7 +34,7 @@ internal static class DossierViews
             state.ValidUntil,
             state.KeptAt,
             CaseLabels.Basis(line.Basis, state.PaperDate ?? context.Today, context),
-            CaseLabels.Dossier(shown, context),
+            CaseLabels.Dossier(state with { State = shown }, context),
             state.CheckedBy is { } by ? context.NameOf(by) : null
         )
         {

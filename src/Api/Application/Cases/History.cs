@@ -20,6 +20,7 @@ internal static class History
     {
         var views = new List<HistoryEntryView>();
         var sentences = new HistorySentences(latest, versions, context, deliveries);
+        var hasLateEntries = entries.Any(entry => entry.Person is not null && entry.On < entry.At.Day);
         foreach (var (at, entry) in entries.Index())
         {
             var lines = sentences.Describe(entry).OrderBy(line => Rank(line.Kind)).ToImmutableArray();
@@ -39,6 +40,9 @@ internal static class History
                     entry.Role is { } role ? Post(role, entry.Organisation, context with { NamedAt = entry.At }) : null,
                     lines
                 )
+                {
+                    IsDayOfEntry = hasLateEntries && !system && LacksDay(entry, latest),
+                }
             );
         }
         return new HistoryView(views);
@@ -51,6 +55,11 @@ internal static class History
         var step = done is null ? null : definition.Nodes.GetValueOrDefault(done.Step) as HumanStep;
         return CaseDays.Of(step, entry.On, entry.At);
     }
+
+    private static bool LacksDay(CaseEntry entry, Definition definition) =>
+        entry.Events.OfType<WorkItemCompleted>().FirstOrDefault() is { } done
+        && definition.Nodes.GetValueOrDefault(done.Step) is HumanStep step
+        && CaseDays.LacksDay(step, done.Data);
 
     /// <summary>
     /// A person whom a form names, such as a confirmer, acts in no post. The entry has the case's organisation, to which that person need

@@ -32,13 +32,10 @@ internal sealed class HistorySentences(
     public IEnumerable<HistoryLineView> Describe(CaseEntry entry)
     {
         enteredAt = entry.At;
-        var ticks = entry.Events.OfType<DossierTicked>().ToLookup(ticked => (ticked.Line.State, ticked.Line.PaperDate));
+        var ticks = entry.Events.OfType<DossierTicked>().ToLookup(KindOf);
         foreach (var @event in entry.Events)
         {
-            if (
-                @event is DossierTicked tick
-                && ticks[(tick.Line.State, tick.Line.PaperDate)].ToArray() is { Length: > 1 } together
-            )
+            if (@event is DossierTicked tick && ticks[KindOf(tick)].ToArray() is { Length: > 1 } together)
             {
                 if (together[0] == tick)
                     yield return DescribeTicks(together);
@@ -54,6 +51,9 @@ internal sealed class HistorySentences(
             }
         }
     }
+
+    private static (string, DateOnly?, PersonId?) KindOf(DossierTicked tick) =>
+        (tick.Line.State, tick.Line.PaperDate, tick.Line.CheckedBy);
 
     private HistoryLineView? Describe(CaseEvent @event, CaseEntry entry)
     {
@@ -637,7 +637,7 @@ internal sealed class HistorySentences(
             ticked.Length > 1
                 ? new Text($"{ticked.Length} giấy tờ", Plural.Of(ticked.Length, "paper"))
                 : definition.DossierLine(codes)?.Name ?? new Text(codes);
-        var state = CaseLabels.Dossier(ticked[0].Line.State, context);
+        var state = CaseLabels.Dossier(ticked[0].Line, context);
         var date = ticked[0].Line.PaperDate is { } day
             ? context.Say($", ngày {day.Print()}", $", dated {day.Print()}")
             : "";

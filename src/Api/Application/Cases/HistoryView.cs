@@ -17,7 +17,12 @@ public sealed record HistoryEntryView(
     string By,
     string? Post,
     IReadOnlyList<HistoryLineView> Lines
-);
+)
+{
+    /// <summary>Nobody gave the step a day, in a case that was entered after the fact.</summary>
+    [JsonIgnore]
+    public bool IsDayOfEntry { get; init; }
+}
 
 /// <param name="Kind">the kind of event ("work-item-completed"), for a mark beside the sentence</param>
 /// <param name="Note">a reason or remark in the person's own words</param>

@@ -72,6 +72,9 @@ public sealed class MergeFieldBuilder(
     /// <summary>The case's numbered papers, each with the series of its book.</summary>
     public IReadOnlyList<PaperIssued> Issued { get; init; } = [];
 
+    /// <summary>Tells apart the people whom the forms name.</summary>
+    public DistinctNames Namesakes { get; init; } = DistinctNames.None;
+
     private bool HasOneIdentity => Revision >= MergeFieldRevision.OneIdentity;
 
     private PaperSigner Signer =>
@@ -79,6 +82,7 @@ public sealed class MergeFieldBuilder(
         {
             Competence = Competence,
             IsOfFirstRevision = Revision == MergeFieldRevision.First,
+            HasOneIdentity = HasOneIdentity,
             Concerned = HasOneIdentity
                 ? PaperIdentity.ConcernedBy(paper.Definition, state, Listed)
                 : ImmutableHashSet<PersonId>.Empty,
@@ -93,7 +97,7 @@ public sealed class MergeFieldBuilder(
         printed = PaperParties.WithoutAddressee(printed, BodyName(Signer));
         return paper.Definition.List || state.Subject.Person is not { } concerned
             ? printed
-            : PaperParties.WithoutSigner(printed, Name(concerned), FieldsThatName(concerned));
+            : PaperParties.WithoutSigner(printed, DistinctName(concerned), FieldsThatName(concerned));
     }
 
     /// <summary>Returns the ids of the fields and columns in which somebody has chosen this person.</summary>
@@ -292,7 +296,7 @@ public sealed class MergeFieldBuilder(
     {
         var signer = Signer;
         if (signer.WasReplacedAfter(entry))
-            return new(signer.Post, PersonNames.Written(entry.PersonName));
+            return new(signer.TitleOf(entry.Role!), PersonNames.Written(entry.PersonName));
         if (signer.IsLeftOpen)
             return new(Post: "", Name: null);
         return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
@@ -396,7 +400,7 @@ public sealed class MergeFieldBuilder(
             ("officialDate", facts.OfficialDate.Print()),
             ("decisionDate", facts.DecisionDate.Print()),
             ("cell", Name(facts.Cell ?? state.Organisation)),
-            ("helper", facts.Helper is { } helper ? Name(helper) : null)
+            ("helper", facts.Helper is { } helper ? DistinctName(helper) : null)
         );
     }
 
@@ -486,7 +490,7 @@ public sealed class MergeFieldBuilder(
     private string PrintValue(RecordPath path, Value value) =>
         path.Type switch
         {
-            RecordPath.Member when value.Whole is { } id => Name(new PersonId(id)),
+            RecordPath.Member when value.Whole is { } id => DistinctName(new PersonId(id)),
             RecordPath.Organisation when value.Whole is { } id => Name(new OrganisationId(id)),
             _ => value.Print(),
         };
@@ -523,7 +527,7 @@ public sealed class MergeFieldBuilder(
         if (visit.Outcome == Vote.Reached)
             mergeFields["reached"] = true;
         mergeFields["excluded"] = ExclusionReasons
-            .OnMinutes([.. vote.Excluded.Select(voter => (Name(voter.Person), voter.Reason))])
+            .OnMinutes([.. vote.Excluded.Select(voter => (DistinctName(voter.Person), voter.Reason))])
             .Select(pair => MergeFields(("name", pair.Name), ("reason", pair.Reason)))
             .ToList();
         return mergeFields;
@@ -534,7 +538,8 @@ public sealed class MergeFieldBuilder(
 
     /// <summary>A graded ballot and an election record the sentence of their rule, not its id.</summary>
     private string RuleFromStoredSentence(string sentence) =>
-        vietnamese.Rules.All.FirstOrDefault(rule => rule.Cited.Vi == sentence) is { } matching
+        vietnamese.Rules.All.FirstOrDefault(rule => rule.Cited.Vi == LegalBasis.WithoutSuccessor(sentence))
+            is { } matching
             ? WithSource(matching)
             : sentence;
 
@@ -559,7 +564,7 @@ public sealed class MergeFieldBuilder(
                 continue;
             mergeFields[field.Id] = field.Type switch
             {
-                FieldType.Member when Value.From(value).Number is { } id => Name(new PersonId((int)id)),
+                FieldType.Member when Value.From(value).Number is { } id => DistinctName(new PersonId((int)id)),
                 FieldType.Organisation when Value.From(value).Whole is { } id => Name(new OrganisationId(id)),
                 FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value
                     .EnumerateArray()
@@ -647,6 +652,8 @@ public sealed class MergeFieldBuilder(
         vietnamese.Organisations.Find(id)?.Named(entry.At).Name ?? vietnamese.Organisations.NameOf(id);
 
     private string Name(PersonId id) => PersonNames.Written(people.GetValueOrDefault(id) ?? vietnamese.NameOf(id));
+
+    private string DistinctName(PersonId id) => Namesakes.Of(id, Name(id));
 
     private bool HasCommittee(OrganisationId id) =>
         vietnamese.Organisations.Find(id) is not null && !vietnamese.Organisations.Committee(id, paper.Date).IsEmpty;

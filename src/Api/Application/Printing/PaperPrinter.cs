@@ -70,6 +70,7 @@ public sealed class PaperPrinter(
     ViewContexts views,
     PaperEditions editions,
     ListedCases listed,
+    Namesakes namesakes,
     ReferenceDataCache referenceData
 )
 {
@@ -227,6 +228,11 @@ public sealed class PaperPrinter(
             people = await members.NamesAsync([.. named.Union(people.Keys)], paperEntry.At);
             context = context with { Members = people };
         }
+        var revision = await editions.RevisionOfAsync(number);
+        var distinct =
+            revision >= MergeFieldRevision.OneIdentity
+                ? await namesakes.InCaseAsync(people, state.Organisation, views.ProvinceReader(), Language.Vietnamese)
+                : DistinctNames.None;
         var printsQuotas = paper.Definition.List && templates.Contains(paper.Definition.Template, "{{#each quotas}}");
         // today's engine may need rule values that an earlier edition lacks
         var forEngine = dataAtEntry with { Competence = editionData.Competence };
@@ -234,7 +240,8 @@ public sealed class PaperPrinter(
         {
             Comments = MergeFieldBuilder.CommentsIn(found.Entries, paper.Entry),
             WrittenVotes = WrittenVoteRequest.In(found.Entries, paper.Entry),
-            Revision = await editions.RevisionOfAsync(number),
+            Revision = revision,
+            Namesakes = distinct,
             Amended = paper.Definition.List
                 ? VoidRows.AmendedBy(paper, CasePapers.Of(found.Entries, definition, context), rows)
                 : null,
@@ -276,7 +283,10 @@ public sealed class PaperPrinter(
                 context,
                 people,
                 catalogue.Citations
-            );
+            )
+            {
+                Namesakes = distinct,
+            };
             return rowBuilder.AsRow(index + 1);
         }
     }

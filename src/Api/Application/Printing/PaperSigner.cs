@@ -20,6 +20,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     /// <summary>True for a paper of <see cref="MergeFieldRevision.First"/>, which keeps the words that it had.</summary>
     public bool IsOfFirstRevision { get; init; }
 
+    /// <summary>False for a paper that is older than <see cref="MergeFieldRevision.OneIdentity"/>.</summary>
+    public bool HasOneIdentity { get; init; } = true;
+
     /// <summary>The people whom the paper is about. They do not sign it.</summary>
     public IReadOnlySet<PersonId> Concerned { get; init; } = PaperIdentity.ConcernedBy(paper.Definition, state, []);
 
@@ -42,18 +45,21 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
 
     /// <summary>
     /// Whether the author held the signing post when the paper was made, but has since lost it with effect from an
-    /// earlier date. This happens when a congress is entered late. The author remains the signer.
+    /// earlier date. This happens when a congress is entered late, or a sanction takes effect on the same day. The
+    /// author remains the signer.
     /// </summary>
     public bool WasReplacedAfter(CaseEntry entry) =>
         entry is { Person: { } author }
         && !Concerned.Contains(author)
         && entry.At.Day == paper.Date
-        && entry.Role == (Holder?.Role ?? Role)
+        && (entry.Role == (Holder?.Role ?? Role) || HasOneIdentity && entry.Role == Role)
         && entry.Organisation == paper.Issuer
         && organisations.LostPostsOf(author, paper.Date).Contains((entry.Role, paper.Issuer));
 
-    public string Post =>
-        (Holder?.Role ?? Role) switch
+    public string Post => TitleOf(Holder?.Role ?? Role);
+
+    public string TitleOf(string role) =>
+        role switch
         {
             Roles.CellSecretary or Roles.CommitteeSecretary => "BÍ THƯ",
             Roles.CellDeputy or Roles.StandingDeputySecretary => "PHÓ BÍ THƯ",

@@ -19,6 +19,7 @@ public sealed class MyCellQueries(
     SubjectCaseStore cases,
     MemberStore members,
     MemberReads reads,
+    Namesakes namesakes,
     ReferenceDataCache referenceData,
     ViewContexts views
 )
@@ -57,9 +58,11 @@ public sealed class MyCellQueries(
 
         var roll = await members.RollAsync(cell, viewer.Today);
         await reads.RecordAsync(viewer, roll.Select(member => member.Person.Value));
+        var names = await namesakes.AmongAsync(roll.Select(member => (member.Person, member.Name)), viewer, language);
         var rows = roll.Select(member => Row(member, held, open[member.Person], context))
             .OrderByDescending(member => member.Missed)
-            .ThenBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal);
+            .ThenBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)
+            .Select(member => member with { Name = names.Of(member.Id, member.Name) });
         return new MyCellView(context.OrganisationWithParents(cell), coming, held, [.. rows])
         {
             ExpectsMeeting = coming is not null || context.InUse.Feeds(FigureFeed.RegularMeetings, cell, context.Today),

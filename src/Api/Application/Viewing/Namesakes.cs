@@ -3,7 +3,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>Tells apart the people of one list who have the same name. The register is read only if there are such people.</summary>
+/// <summary>Tells apart the people of one list who have the same name.</summary>
 public sealed class Namesakes(PersonStore register, ViewContexts views)
 {
     /// <param name="people">everybody whom one page lists; a person may occur several times</param>
@@ -27,6 +27,18 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
             NotesOf([.. group.Select(summaries.GetValueOrDefault).OfType<PersonSummary>()], context)
         );
         return new(notes.ToDictionary());
+    }
+
+    /// <summary>Tells the people whom a case names apart from each other, and from the other members of its cell.</summary>
+    public async Task<DistinctNames> InCaseAsync(
+        IEnumerable<KeyValuePair<PersonId, string>> named,
+        OrganisationId organisation,
+        Viewer viewer,
+        Language language
+    )
+    {
+        var ofCell = await register.MembersOfAsync(organisation);
+        return await AmongAsync(named.Select(person => (person.Key, person.Value)).Concat(ofCell), viewer, language);
     }
 
     /// <summary>Uses the first description that is different for everybody, so that it shows no more personal data than needed.</summary>

@@ -11,6 +11,9 @@ public sealed class PersonStore(IDatabase database)
     private static readonly Statement OfCell = new(
         "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in (select person from member_rows where organisation = $1:int) order by id"
     );
+    private static readonly Statement NamesInCell = new(
+        $"select id, name from persons where cell = $1:int and state in ('{MemberStates.Official}', '{MemberStates.Probationary}')"
+    );
     private static readonly Statement WithAccount = new("select person, user_name from accounts where enabled");
 
     public async Task<ImmutableArray<MemberRow>> HistoriesAsync(
@@ -41,6 +44,10 @@ public sealed class PersonStore(IDatabase database)
         );
         return accounts.DistinctBy(account => account.Person).ToDictionary();
     }
+
+    /// <summary>Today's members of a cell. Empty for any other organisation.</summary>
+    public Task<List<(PersonId Person, string Name)>> MembersOfAsync(OrganisationId cell) =>
+        database.ListAsync(NamesInCell.With(cell), row => (row.Person(0), row.Text(1)));
 
     public Task<Dictionary<PersonId, PersonSummary>> SummariesAsync(IEnumerable<PersonId> people) =>
         PersonSummary.ReadAsync(database.Reader(default), people);

@@ -63,7 +63,8 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    internal void TickLine(string code, DossierTick tick)
+    /// <param name="isPrinted">a step has just printed the paper, so it counts although nobody checked it</param>
+    internal void TickLine(string code, DossierTick tick, bool isPrinted = false)
     {
         var known = State.Dossier.GetValueOrDefault(code);
         var line = new DossierState(
@@ -71,7 +72,7 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
             tick.PaperDate,
             tick.ValidUntil,
             tick.KeptAt.TrimOrNull(),
-            tick.State == DossierState.Checked ? By.Person : null,
+            tick.State == DossierState.Checked && !isPrinted ? By.Person : null,
             tick.Scan ?? known?.Scan
         );
         if (known != line)

@@ -34,6 +34,7 @@ internal sealed class Completion(Run run) : RunPart(run)
             Chosen = FormChecks.ChosenIn(step, done.Outcome),
             Given = step.Issues is { Rows: null } ? done.Given : null,
         };
+        var unnumbered = done.IsFromPage ? Run.LateEntry.PapersWithoutNumber(context) : [];
         context = context with { Typed = step.Fill(context) };
         if (context.Chosen is { DidNotHappen: true })
             context = context with { Typed = OutcomeFields.Keep(context) };
@@ -43,6 +44,8 @@ internal sealed class Completion(Run run) : RunPart(run)
         done = done with { Data = Run.Scores.WithDefaultGrades(currentStep, context.Typed) };
         context = context with { Typed = done.Data };
         var data = Run.FormChecks.ReadForm(currentStep, context.Chosen, done, step.DayOfEvent(context), out var errors);
+        foreach (var (path, sentence) in unnumbered)
+            errors.Add(path, sentence);
         var notOffered = context.Chosen is { } chosen
             ? Run.FormChecks.RefusalIfNotOffered(currentStep, chosen, data)
             : null;
@@ -223,7 +226,7 @@ internal sealed class Completion(Run run) : RunPart(run)
     {
         foreach (var line in step.Dossier)
             if (!done.Dossier.ContainsKey(line.Code) && Definition.Prints(step, outcome.Id, line.Code))
-                Run.Dossier.TickLine(line.Code, new(DossierState.Checked, on, null, null, null));
+                Run.Dossier.TickLine(line.Code, new(DossierState.Checked, on, null, null, null), isPrinted: true);
         foreach (var (code, tick) in done.Dossier)
             Run.Dossier.TickLine(code, tick);
     }

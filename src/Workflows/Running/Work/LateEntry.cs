@@ -13,18 +13,40 @@ internal sealed class LateEntry(Run run) : RunPart(run)
     {
         get
         {
-            if (!Facts.Rules.TryAt(DaysRule, Today, out var days, Facts.Province))
-                return false;
             var visits = DatedVisits().Select(dated => dated.Visit).Where(visit => !visit.Lapsed);
             var last = visits.MaxBy(visit => visit.Number);
-            return last is not null && last.EventDate.AddDays(days.Count) < last.At.Day;
+            return last is not null && IsLate(last.EventDate, enteredOn: last.At.Day);
         }
     }
 
-    /// <summary>Whether the field would suggest today for something that probably happened earlier.</summary>
+    private bool IsLate(DateOnly day, DateOnly enteredOn) =>
+        Facts.Rules.TryAt(DaysRule, Today, out var days, Facts.Province) && day.AddDays(days.Count) < enteredOn;
+
+    /// <summary>Whether the field would suggest today, or today's next number, for something that probably happened earlier.</summary>
     internal bool WouldGuess(Field field) =>
-        field is { Type: FieldType.Date, ReadOnly: false, Future: false, Prefill: PathTerm { Path: "today" } }
+        field
+            is { Type: FieldType.Date, ReadOnly: false, Future: false, Prefill: PathTerm { Path: "today" } }
+                or { ReadOnly: false, Prefill: PathTerm { Path: "register.nextNumber" } }
         && IsGoingOn;
+
+    /// <summary>A paper that was signed well before its entry has a number already, so the book's next one would be a guess.</summary>
+    internal ImmutableArray<(string Path, Text Sentence)> PapersWithoutNumber(StepContext context)
+    {
+        if (context is not { Chosen.Id: DocumentStep.Issued, Given: null, Step.Issues: { } issued })
+            return [];
+        return
+        [
+            .. from paper in issued.Unnumbered(context.Typed)
+            where IsLate(paper.Date, enteredOn: Today)
+            select (
+                paper.Path,
+                new Text(
+                    $"Văn bản này đã ký ngày {paper.Date.Print()}. Đề nghị ghi số có trên bản giấy.",
+                    $"This paper was signed on {paper.Date.Print()}. Enter the number that it has."
+                )
+            ),
+        ];
+    }
 
     /// <summary>Returns the step with its event date as a required field, if the case is being entered late.</summary>
     internal HumanStep WithDayRequired(HumanStep step)

@@ -44,7 +44,10 @@ internal sealed class FieldChecks(
                 !unread.Contains(path)
                 && (RequiresCompleteForm && field.Required || field.RequiredWhen?.Holds(values) == true)
             )
-                Refuse(path, kind.Missing(field.Label));
+                Refuse(
+                    path,
+                    field is { Type: FieldType.Repeat, MinItems: > 1 } ? MissingRows(field) : kind.Missing(field.Label)
+                );
         }
     }
 
@@ -52,6 +55,12 @@ internal sealed class FieldChecks(
         CheckGroup(columns, row, new RowInForm(form, row), prefix);
 
     public void Refuse(string path, Text sentence) => errors.Add(new FieldError(path, sentence));
+
+    private static Text MissingRows(Field repeat) =>
+        new(
+            $"Đề nghị thêm ít nhất {repeat.MinItems} dòng: {repeat.Label.Vi}.",
+            $"Add at least {repeat.MinItems} rows to “{repeat.Label.En}”."
+        );
 
     /// <summary>Removes the errors of a hidden field, because its content does not matter.</summary>
     private void RemoveErrors(string path)

@@ -13,7 +13,13 @@ namespace Procedures.Api.Application.Cases.Content;
 /// Reads the recorded content of a case for one viewer. It reads the case once, with storage's access check, and takes missing names from
 /// the register.
 /// </summary>
-public sealed class ContentQueries(CaseStore cases, MemberStore members, FileStore files, ViewContexts views)
+public sealed class ContentQueries(
+    CaseStore cases,
+    MemberStore members,
+    FileStore files,
+    Namesakes namesakes,
+    ViewContexts views
+)
 {
     public async Task<ContentView?> OfAsync(Viewer viewer, CaseId id, Language language) =>
         await cases.FindAsync(viewer.ForReads(), id) is { } found
@@ -63,6 +69,14 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
         var recorded = RecordedContent.Of(found.Entries, definition, found.Definitions.Find, context.Language);
         var submissions = recorded.Steps.SelectMany(step => step.Submissions).ToArray();
         var people = isRecord ? await NamesThenAsync(submissions) : await NamesNowAsync(submissions, context);
+        var distinct = isRecord
+            ? await namesakes.InCaseAsync(
+                people.Values.SelectMany(named => named),
+                found.State.Organisation,
+                context.Viewer,
+                context.Language
+            )
+            : DistinctNames.None;
         var names = HasFiles(recorded)
             ? await files.NamesAsync(found.State.Id)
             : ImmutableDictionary<string, string>.Empty;
@@ -73,7 +87,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
             recorded,
             found.State,
             context,
-            new FieldWords(recorded, context, people, found.State),
+            new FieldWords(recorded, context, people, distinct, found.State),
             names,
             papers
         );

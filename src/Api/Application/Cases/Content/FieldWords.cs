@@ -13,6 +13,7 @@ internal sealed class FieldWords(
     RecordedContent recorded,
     ViewContext context,
     IReadOnlyDictionary<int, IReadOnlyDictionary<PersonId, string>> people,
+    DistinctNames namesakes,
     CaseState @case
 )
 {
@@ -52,8 +53,11 @@ internal sealed class FieldWords(
         : words.Length > 2 * UnmaskedLength ? $"{Mask}{words[^UnmaskedLength..]}"
         : Mask;
 
-    private string NameOf(PersonId person, StepSubmission submission) =>
-        people.GetValueOrDefault(submission.Entry.Number)?.GetValueOrDefault(person) ?? context.NameOf(person);
+    private string NameOf(PersonId person, StepSubmission submission)
+    {
+        var name = people.GetValueOrDefault(submission.Entry.Number)?.GetValueOrDefault(person);
+        return namesakes.Of(person, name ?? context.NameOf(person));
+    }
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>
     private string? ChoiceLabel(string from, JsonElement value, StepSubmission submission)
