@@ -177,11 +177,8 @@ public sealed class TrueRecordTests
             .Append(Path.Combine(Scenarios.Shipped.Folder, "regulations", "generations.json"))
             .ToDictionary(file => Path.GetRelativePath(Scenarios.Shipped.Folder, file), File.ReadAllText);
         var rules = new Procedures.Own.Shipped(files).Rules;
-        var old = rules.All.First(value =>
-            value is { Basis.Number: "294-QĐ/TW", To: null } && rules.All.Count(other => other.Id == value.Id) == 1
-        );
 
-        $"{rules.At(old.Id, DateOnly.Parse(day, null)).Basis}".ShouldBe(source);
+        $"{rules.At("vote.cell.ordinary", DateOnly.Parse(day, null)).Basis}".ShouldBe(source);
     }
 
     [Fact]
@@ -198,7 +195,7 @@ public sealed class TrueRecordTests
                 IsFromPage = true,
             };
 
-        @case.RefusesAt("number", Signed("2026-01-20")).ShouldContain("bản giấy");
+        @case.RefusesAt("number", Signed("2026-01-20")).ShouldContain("signed on 20/01/2026");
         @case.Does(Signed("2026-03-02"));
 
         @case.State.Papers.ShouldHaveSingleItem().Number.ShouldBe("01-NQ/CB");

@@ -240,7 +240,7 @@ public sealed class FormReaderTests
         errors
             .Select(error => error.Path)
             .ShouldBe(["sponsors[0].togetherSince", "sponsors[1].member", "sponsors[1].togetherSince"]);
-        Refused(Sponsors, "{}", "sponsors", "Đề nghị thêm ít nhất một dòng: Người giới thiệu.");
+        Refused(Sponsors, "{}", "sponsors", "Đề nghị thêm ít nhất 2 dòng: Người giới thiệu.");
         Refused(
             Sponsors,
             """{ "sponsors": [ { "member": 3, "togetherSince": "2024-01-01" } ] }""",

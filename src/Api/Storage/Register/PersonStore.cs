@@ -8,6 +8,8 @@ namespace Procedures.Api.Storage.Register;
 /// <summary>Names and histories of people, and who can sign in. The caller decides who may see them.</summary>
 public sealed class PersonStore(IDatabase database)
 {
+    private static readonly PageCache<OrganisationId, List<(PersonId Person, string Name)>> MembersByCell = new();
+
     private static readonly Statement OfCell = new(
         "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in (select person from member_rows where organisation = $1:int) order by id"
     );
@@ -47,7 +49,9 @@ public sealed class PersonStore(IDatabase database)
 
     /// <summary>Today's members of a cell. Empty for any other organisation.</summary>
     public Task<List<(PersonId Person, string Name)>> MembersOfAsync(OrganisationId cell) =>
-        database.ListAsync(NamesInCell.With(cell), row => (row.Person(0), row.Text(1)));
+        MembersByCell.GetAsync(cell, () =>
+            database.ListAsync(NamesInCell.With(cell), row => (row.Person(0), row.Text(1)))
+        );
 
     public Task<Dictionary<PersonId, PersonSummary>> SummariesAsync(IEnumerable<PersonId> people) =>
         PersonSummary.ReadAsync(database.Reader(default), people);
