@@ -162,7 +162,7 @@ internal sealed class ContentViews(
         );
     }
 
-    /// <summary>Whether a submission no longer counts. A postponement always does, and an invitation as long as its papers do.</summary>
+    /// <summary>Whether a submission is void. A postponement never is, and an invitation only together with its papers.</summary>
     private bool IsReplaced(StepSubmission submission)
     {
         if (submission.ChosenOutcome is { DidNotHappen: true })
