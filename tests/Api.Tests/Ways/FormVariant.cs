@@ -144,6 +144,8 @@ internal sealed record FormVariant(string Name)
             .ToArray();
         var left = members.Take(members.Length / 2 + 1).Select(member => new { member, now = ElectionFields.Left });
         await TypeAsync(page, "rollChanges", JsonSerializer.SerializeToElement(left));
+        // without a quorum, the page no longer asks for ballots
+        await page.ActAsync("recheck");
     }
 
     /// <summary>Types a value as a case records it. It adds and removes rows by their buttons.</summary>

@@ -50,7 +50,9 @@ internal static class PageWaits
               const database = await resultOf(indexedDB.open('procedures'));
               const items = await resultOf(database.transaction('outbox').objectStore('outbox').getAll());
               database.close();
-              return items.some(item => item.entries?.some(([, value]) => value === {{JsonSerializer.Serialize(typed)}}));
+              return items.some(item => item.entries?.some(([, value]) => value === {{JsonSerializer.Serialize(
+                typed
+            )}}));
             }
             """
         );
