@@ -27,7 +27,7 @@ internal sealed class ClaimedEvent() : WarningCheck("claimed-event")
             _ => ("template", ClaimsOf(paper.Template ?? TemplateTexts.Plain, facts, [])),
         };
 
-    private static IEnumerable<string> ClaimsOf(string name, CheckFacts facts, HashSet<string> seen) =>
+    private static string[] ClaimsOf(string name, CheckFacts facts, HashSet<string> seen) =>
         seen.Add(name) && facts.Templates?.GetValueOrDefault(name) is { } template
             ? ClaimsOf(template, facts, seen)
             : [];

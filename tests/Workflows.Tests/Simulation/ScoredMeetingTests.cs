@@ -95,7 +95,7 @@ public sealed class ScoredMeetingTests
         province.AdvanceTo(Day("2027-02-04"));
         var february = Of(province, Monthly, "2027-02");
         var offer = province.Look(february, february.State.WorkItems.Keys.Single(), Actor.Clock);
-        Value.At(offer.Prefill, "lastTasks").Items.Count().ShouldBe(isAdopted ? 1 : 0);
+        Value.At(offer.Prefill, "lastTasks").Items.Length.ShouldBe(isAdopted ? 1 : 0);
     }
 
     /// <summary>20 of 22 came for 90 minutes; the meeting rates its content good, its chairing fair, its principles good.</summary>
