@@ -30,7 +30,7 @@ public sealed class BlueprintTests
         Differences(definition => Activity(definition, "cell-vote")["threshold"] = "competence")
             .ShouldBe(["/root/activities/cell-vote/threshold: shipped \"vote.cell.admit\", drawn \"competence\""]);
         Differences(definition => Activity(definition, "cv").Remove("eventDate"))
-            .ShouldBe(["/root/activities/cv/eventDate: shipped \"cvDate\", not drawn"]);
+            .ShouldBe(["/root/activities/cv/eventDate: shipped \"stampedOn\", not drawn"]);
         Differences(definition => Activity(definition, "cv")["class"] = "C")
             .ShouldBe(["/root/activities/cv/class: drawn \"C\", not shipped"]);
         Differences(definition => definition["root"]!["connections"]!.AsArray().RemoveAt(0))

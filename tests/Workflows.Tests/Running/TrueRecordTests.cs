@@ -188,7 +188,14 @@ public sealed class TrueRecordTests
             {"type":"Procedures.Document","eventDate":"signedOn",
              "document":{"code":"NQ","vi":"Nghị quyết","series":"NQ/CB","issuer":"cell","numberField":"number","dateField":"signedOn"}}
             """;
-        var @case = Of(new WorkflowBuilder().Task("issue", Resolution).Finish("done").Lines("issue.issued > done"));
+        var @case = Of(
+            new WorkflowBuilder()
+                .Task("apply", Dated)
+                .Task("issue", Resolution)
+                .Finish("done")
+                .Lines("apply > issue, issue.issued > done")
+        );
+        @case.Completes("apply", data: """{"on":"2026-01-10"}""");
         CompleteWorkItem Signed(string day) =>
             @case.Completing("issue", "issued", data: $$"""{"signedOn":"{{day}}"}""") with
             {

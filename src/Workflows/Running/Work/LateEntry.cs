@@ -29,10 +29,13 @@ internal sealed class LateEntry(Run run) : RunPart(run)
                 or { ReadOnly: false, Prefill: PathTerm { Path: "register.nextNumber" } }
         && IsGoingOn;
 
-    /// <summary>A paper that was signed well before its entry has a number already, so the book's next one would be a guess.</summary>
+    /// <summary>
+    /// In a late case, a paper that was signed well before its entry has a number already, so the book's next one would be a guess. In
+    /// other cases, such a paper may only have waited for its signer.
+    /// </summary>
     internal ImmutableArray<(string Path, Text Sentence)> PapersWithoutNumber(StepContext context)
     {
-        if (context is not { Chosen.Id: DocumentStep.Issued, Given: null, Step.Issues: { } issued })
+        if (context is not { Chosen.Id: DocumentStep.Issued, Given: null, Step.Issues: { } issued } || !IsGoingOn)
             return [];
         return
         [
