@@ -58,7 +58,7 @@ internal static class ProcedureFormat
             HasShortForm = true,
         };
 
-    private static ObjectShape Procedure =>
+    public static ObjectShape Procedure =>
         Closed(
             new("en", English, "The English texts of the procedure."),
             new("prefix", AText, "The case number prefix."),

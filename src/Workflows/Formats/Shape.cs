@@ -1,5 +1,6 @@
 using System.Reflection;
 using Procedures.Definitions;
+using Procedures.Steps;
 
 namespace Procedures.Formats;
 
@@ -32,6 +33,12 @@ internal sealed record Property(string Name, Shape Shape, string? Description = 
 
     /// <summary>The member into which it is deserialised. Its comment is the description.</summary>
     public MemberInfo? Member { get; init; }
+
+    /// <summary>Set if a kind of step declares it.</summary>
+    public StepInput? Input { get; init; }
+
+    /// <summary>It belongs to Elsa or to an editor.</summary>
+    public bool IsUnread { get; init; }
 }
 
 /// <summary>An object with named properties.</summary>

@@ -46,5 +46,5 @@ internal static class Shapes
 
     /// <summary>Properties that belong to Elsa or to an editor. The engine does not read them.</summary>
     public static IEnumerable<Property> Unread(params IEnumerable<string> names) =>
-        names.Select(name => new Property(name, Anything));
+        names.Select(name => new Property(name, Anything) { IsUnread = true });
 }

@@ -158,7 +158,7 @@ internal static class StepFormat
         var description = sentences
             .Where(sentence => sentence.Length > 0)
             .Select(sentence => sentence.TrimEnd('.') + ".");
-        return new(input.Property, ShapeOf(input), string.Join(' ', description));
+        return new(input.Property, ShapeOf(input), string.Join(' ', description)) { Input = input };
     }
 
     private static Shape ShapeOf(StepInput input) =>

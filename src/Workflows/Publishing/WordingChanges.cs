@@ -44,6 +44,12 @@ public static partial class WordingChanges
         var labels = PaperWording
             .FieldsOf(definition, paper)
             .ToDictionary(field => field.Path, field => field.Label.Vi);
+        return ParagraphsOf(html, labels);
+    }
+
+    /// <param name="labels">the names of the fields, by path</param>
+    internal static string[] ParagraphsOf(string html, Dictionary<string, string> labels)
+    {
         var paragraphs = EndOfParagraph().Split(PaperTemplate.Mark().Replace(html, WordsOf));
         return [.. paragraphs.Select(Plain).Where(words => words.Length > 0)];
 

@@ -9,7 +9,7 @@ namespace Procedures.Workflows.Tests.Publishing;
 /// <summary>What changed between two versions, in words: each row edits one thing of the same workflow.</summary>
 public sealed class DefinitionChangesTests
 {
-    private const string Drawing = """
+    internal const string Drawing = """
         { "id": "p-1", "definitionId": "p", "name": "Xét đơn", "customProperties": { "procedure": { "prefix": "XD", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] },
             "terms": { "age": { "monthsBetween": [ "check.on", "today" ] } }, "dossier": [ { "code": "D1", "vi": "Đơn", "en": "Request" } ],
             "spans": [ { "id": "all", "vi": "Cả quy trình", "en": "All of it", "rule": "admission.decide", "from": "check.on", "startsAt": "check", "until": "decide" } ],
@@ -41,7 +41,7 @@ public sealed class DefinitionChangesTests
         ];
     }
 
-    private static JsonObject Step(JsonObject drawing, string id) =>
+    internal static JsonObject Step(JsonObject drawing, string id) =>
         drawing["root"]!["activities"]!.AsArray().OfType<JsonObject>().First(step => (string?)step["id"] == id);
 
     public static TheoryData<string, string, string, string> Edits =>
@@ -56,7 +56,7 @@ public sealed class DefinitionChangesTests
             {
                 "check.deadline.rule",
                 "\"sla.admission.union-resolution\"",
-                "Bước 1 “Kiểm tra”: hạn vẫn 15 ngày làm việc, theo quy định khác (",
+                "Bước 1 “Kiểm tra”: hạn vẫn 15 ngày làm việc, theo quy định “Nghị quyết Đoàn",
                 "15 working days as before"
             },
             {
@@ -89,21 +89,27 @@ public sealed class DefinitionChangesTests
             {
                 "customProperties.procedure.start.single",
                 "false",
-                "Một đối tượng nay có thể có nhiều hồ sơ cùng lúc.",
-                "several open cases"
+                "Mở hồ sơ › mỗi đối tượng chỉ một hồ sơ đang mở: không thay vì có.",
+                "for each subject: no instead of yes"
             },
-            { "check.deadline.statutory", "true", "Bước 1 “Kiểm tra”: hạn nay là pháp định.", "now statutory" },
             {
-                "check.deadline.ladder",
-                "\"ladder.statutory\"",
-                "Bước 1 “Kiểm tra”: mốc nhắc thay đổi.",
-                "reminders changed"
+                "check.en.displayText",
+                "\"Review\"",
+                "Bước 1 “Kiểm tra”: tên tiếng Anh: “Review” thay vì “Check”.",
+                "English name: “Review” instead of “Check”"
             },
+            {
+                "check.deadline.statutory",
+                "true",
+                "Bước 1 “Kiểm tra”: thời hạn › là hạn pháp định: có thay vì không.",
+                "statutory: yes instead of no"
+            },
+            { "check.deadline.ladder", "\"ladder.statutory\"", "Bước 1 “Kiểm tra”: thêm lần nhắc", "new reminder" },
             {
                 "check.deadline.from",
                 "\"check.on\"",
-                "Bước 1 “Kiểm tra”: ngày bắt đầu tính hạn thay đổi.",
-                "has a different start date"
+                "Bước 1 “Kiểm tra”: thời hạn › tính từ: “Ngày” (trước không có).",
+                "counted from: “Date” (it had none)"
             },
             {
                 "check.deadline",
@@ -120,81 +126,86 @@ public sealed class DefinitionChangesTests
             {
                 "check.who",
                 "[{\"role\":\"organisation-officer\",\"of\":\"grassroots\"}]",
-                "Bước 1 “Kiểm tra”: do Cán bộ tổ chức (đảng ủy (chi ủy) cơ sở) xử lý thay vì Bí thư chi bộ (chi bộ của hồ sơ).",
-                "assigned to Organisation officer"
+                "Bước 1 “Kiểm tra”: ai xử lý: Cán bộ tổ chức (đảng ủy (chi ủy) cơ sở) thay vì Bí thư chi bộ (chi bộ của hồ sơ).",
+                "assignee: Organisation officer"
             },
-            { "check.class", "\"C\"", "Bước 1 “Kiểm tra”: mức bảo mật C thay vì –.", "confidentiality C instead of –" },
+            { "check.class", "\"C\"", "Bước 1 “Kiểm tra”: mức bảo mật: C (trước không có).", "confidentiality: C" },
             {
                 "check.metadata.displayText",
                 "\"Thẩm tra\"",
-                "Bước 1 “Thẩm tra”: tên “Thẩm tra” thay vì “Kiểm tra”.",
-                "renamed in Vietnamese from “Kiểm tra” to “Thẩm tra”"
+                "Bước 1 “Thẩm tra”: tên: “Thẩm tra” thay vì “Kiểm tra”.",
+                "Vietnamese name: “Thẩm tra” instead of “Kiểm tra”"
             },
-            { "check.instructions", "\"Xem kỹ\"", "Bước 1 “Kiểm tra”: hướng dẫn thay đổi.", "instructions changed" },
+            {
+                "check.instructions",
+                "\"Xem kỹ\"",
+                "Bước 1 “Kiểm tra”: hướng dẫn: “Xem kỹ” (trước không có).",
+                "instructions: “Xem kỹ”"
+            },
             {
                 "check.type",
                 "\"Procedures.Approval\"",
-                "Bước 1 “Kiểm tra”: nay là bước “Phê duyệt” thay vì “Thực hiện”.",
+                "Bước 1 “Kiểm tra”: nay là bước “Phê duyệt” thay vì “Thực hiện” (",
                 "changed type from “Task” to “Approval”"
             },
             {
                 "check.fields",
                 "[{\"id\":\"on\",\"type\":\"date\",\"vi\":\"Ngày\",\"en\":\"Date\"}]",
-                "Bước 1 “Kiểm tra”: mục “Ngày” không còn bắt buộc.",
-                "no longer required"
+                "Bước 1 “Kiểm tra”: mục “Ngày” › bắt buộc: không thay vì có.",
+                "required: no instead of yes"
             },
             {
                 "check.fields",
                 "[{\"id\":\"on\",\"type\":\"date\",\"vi\":\"Ngày\",\"en\":\"Date\",\"required\":true},{\"id\":\"n\",\"type\":\"number\",\"vi\":\"Số\",\"en\":\"Number\",\"required\":true}]",
-                "Bước 1 “Kiểm tra”: thêm mục “Số” (bắt buộc).",
-                "the field “Number” was added (required)"
+                "Bước 1 “Kiểm tra”: thêm mục “Số” (kiểu: “Số”; bắt buộc).",
+                "added the field “Number” (type: “Number”; required)"
             },
             {
                 "check.fields",
                 "[{\"id\":\"on\",\"type\":\"date\",\"vi\":\"Ngày\",\"en\":\"Date\",\"required\":true,\"future\":true}]",
-                "Bước 1 “Kiểm tra”: mục “Ngày” thay đổi.",
-                "the field “Date” changed"
+                "Bước 1 “Kiểm tra”: mục “Ngày” › được ghi ngày tương lai: có thay vì không.",
+                "may be in the future: yes instead of no"
             },
             {
                 "check.outcomes",
-                "[{\"id\":\"ok\",\"vi\":\"Đạt\",\"en\":\"Fine\"},{\"id\":\"no\",\"vi\":\"Không được\",\"en\":\"Not OK\"}]",
-                "Bước 1 “Kiểm tra”: kết quả “Đạt” thay vì “Được”.",
-                "an outcome was renamed from “OK” to “Fine”"
+                "[{\"id\":\"ok\",\"vi\":\"Đạt\",\"en\":\"OK\"},{\"id\":\"no\",\"vi\":\"Không được\",\"en\":\"Not OK\"}]",
+                "Bước 1 “Kiểm tra”: kết quả “Đạt” › tên: “Đạt” thay vì “Được”.",
+                "outcome “OK” › Vietnamese name: “Đạt” instead of “Được”"
             },
             {
                 "check.outcomes",
                 "[{\"id\":\"ok\",\"vi\":\"Được\",\"en\":\"OK\",\"commentRequired\":true},{\"id\":\"no\",\"vi\":\"Không được\",\"en\":\"Not OK\"}]",
-                "Bước 1 “Kiểm tra”: kết quả “Được” thay đổi.",
-                "the outcome “OK” changed"
+                "Bước 1 “Kiểm tra”: kết quả “Được” › phải ghi ý kiến: có thay vì không.",
+                "needs a comment: yes instead of no"
             },
             {
                 "vote.threshold",
                 "\"competence\"",
-                "Bước 2 “Biểu quyết”: tỷ lệ cần đạt: theo bảng thẩm quyền thay vì “",
-                "threshold: from the competence table instead of"
+                "Bước 2 “Biểu quyết”: tỷ lệ cần đạt: “theo bảng thẩm quyền” thay vì “Kết nạp",
+                "threshold: “from the competence table” instead of"
             },
             {
                 "young.condition.expression.value.value",
-                "420",
-                "“Còn trẻ”: điều kiện rẽ nhánh thay đổi.",
-                "its condition changed"
+                "2000000",
+                "“Còn trẻ”: điều kiện: “age” dưới 2.000.000 thay vì “age” dưới 400.",
+                "less than 2,000,000 instead of “age” is less than 400"
             },
             {
                 "name",
                 "\"Xét đơn nghỉ\"",
                 "Tên quy trình: “Xét đơn nghỉ” thay vì “Xét đơn”.",
-                "renamed from “Xét đơn” to “Xét đơn nghỉ”"
+                "name: “Xét đơn nghỉ” instead of “Xét đơn”"
             },
             {
                 "customProperties.procedure.start.every",
                 "\"month\"",
-                "Lịch mở hồ sơ thay đổi.",
-                "The schedule for opening cases changed."
+                "Mở hồ sơ › mỗi kỳ một hồ sơ, theo: “tháng” (trước không có).",
+                "one case for each: “month”"
             },
             {
                 "customProperties.procedure.class",
                 "\"C\"",
-                "Mức bảo mật của hồ sơ: C thay vì B.",
+                "Mức bảo mật: C thay vì B.",
                 "Confidentiality: C instead of B"
             },
             {
@@ -206,39 +217,39 @@ public sealed class DefinitionChangesTests
             {
                 "customProperties.procedure.matter",
                 "\"admission\"",
-                "Việc theo bảng thẩm quyền thay đổi",
-                "the proposing and deciding bodies may be different"
+                "Việc theo bảng thẩm quyền: “admission” thay vì “p”.",
+                "“admission” instead of “p”"
             },
             {
                 "customProperties.procedure.start",
                 "{\"who\":[{\"role\":\"clerk\",\"of\":\"grassroots\"}]}",
-                "Người được mở hồ sơ: Văn thư (đảng ủy (chi ủy) cơ sở) thay vì Bí thư chi bộ (chi bộ của hồ sơ).",
-                "Who may open a case: Clerk"
+                "Mở hồ sơ › người được mở: Văn thư (đảng ủy (chi ủy) cơ sở) thay vì Bí thư chi bộ (chi bộ của hồ sơ).",
+                "who may open: Clerk"
             },
             {
                 "customProperties.procedure.dossier",
                 "[{\"code\":\"D1\",\"vi\":\"Đơn\",\"en\":\"Request\",\"required\":true}]",
-                "Giấy tờ “Đơn” thay đổi.",
-                "The paper “Request” changed."
+                "Giấy tờ “Đơn” › bắt buộc: có thay vì không.",
+                "“Request” › required: yes instead of no"
             },
-            { "customProperties.procedure.dossier", "[]", "Bỏ giấy tờ “Đơn”.", "The paper “Request” was removed." },
+            { "customProperties.procedure.dossier", "[]", "Bỏ giấy tờ “Đơn”.", "Removed the dossier item “Request”." },
             {
                 "customProperties.procedure.terms.age",
                 "\"today\"",
-                "Cách tính “age” thay đổi.",
-                "The named value “age” changed."
+                "Cách tính “age”: “Hôm nay” thay vì số tháng từ “Kiểm tra › Ngày” đến “Hôm nay”.",
+                "instead of months from “Check › Date” to “Today”"
             },
             {
                 "customProperties.procedure.spans",
                 "[]",
                 "Bỏ thời hạn “Cả quy trình”.",
-                "The deadline “All of it” was removed."
+                "Removed the deadline “All of it”."
             },
             {
                 "customProperties.procedure.interrupts",
                 "[{\"id\":\"withdrawn\",\"command\":\"withdraw\",\"vi\":\"Rút đơn\",\"en\":\"Withdrawn\",\"goTo\":\"done\"}]",
-                "Sự việc giữa chừng “Rút đơn” thay đổi.",
-                "The interrupt “Withdrawn” changed."
+                "Sự việc giữa chừng “Rút đơn” › đi tiếp ở bước: “Xong” (trước không có).",
+                "continues at: “Done”"
             },
         };
 
@@ -276,10 +287,11 @@ public sealed class DefinitionChangesTests
                 ShippedRules.Book,
                 ShippedRules.Day("02-03-2026")
             )
-            .ShouldHaveSingleItem()
-            .Sentence.Vi.ShouldEndWith(
-                ": nội dung biểu quyết bằng thẻ: thêm “Dự toán năm”, bỏ “Thông qua nghị quyết, kết luận”."
-            );
+            .Select(change => change.Sentence.Vi.Split(": ")[1].Split(" (")[0])
+            .ShouldBe([
+                "thêm nội dung biểu quyết bằng thẻ “Dự toán năm”",
+                "bỏ nội dung biểu quyết bằng thẻ “Thông qua nghị quyết, kết luận”.",
+            ]);
     }
 
     [Fact]
@@ -298,6 +310,8 @@ public sealed class DefinitionChangesTests
                 first["metadata"]!["designer"]!["position"]!["x"] = 700;
                 first["nodeId"] = "Workflow1:root:check";
                 first["checks"] = new JsonArray();
+                first["customProperties"] = new JsonObject { ["canStartWorkflow"] = false };
+                first["who"] = first["who"]![0]!.DeepClone();
                 first["deadline"]!["statutory"] = false;
                 drawing["id"] = "p-2";
                 drawing["version"] = 2;
@@ -325,10 +339,10 @@ public sealed class DefinitionChangesTests
                 );
             })
             .ShouldBe([
-                "Thêm bước 2 “Hỏi ý kiến”.",
-                "Bỏ bước “Biểu quyết”.",
                 "Bước 1 “Kiểm tra”: “Được” nay dẫn tới “Hỏi ý kiến” thay vì “Biểu quyết”.",
                 "Bước 1 “Kiểm tra”: “Không được” không còn nối tới “Xong”.",
+                "Thêm bước 2 “Hỏi ý kiến” (loại bước: “Thực hiện”; ai xử lý: Văn thư (đảng ủy (chi ủy) cơ sở); “Xong” dẫn tới “Còn trẻ”).",
                 "“Còn trẻ”: “Không” nay dẫn tới “Kiểm tra” thay vì “Xong”.",
+                "Bỏ bước “Biểu quyết”.",
             ]);
 }

@@ -39,7 +39,7 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
             yield return new($"bỏ lần nhắc {oldText.Vi}", $"removed reminder {oldText.En}");
     }
 
-    private Text Row(LadderRung row)
+    internal Text Row(LadderRung row)
     {
         var when = When(row);
         var to = Recipients(row);

@@ -1,0 +1,248 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Publishing;
+
+/// <summary>Says in one language what a part of a workflow is called, and what it holds.</summary>
+internal sealed class PartWords(ChangeContext context, Language language)
+{
+    /// <summary>These hold what a person typed. Any other text is the id of something.</summary>
+    private static readonly string[] FreeTexts =
+    [
+        "vi",
+        "en",
+        "name",
+        "displayText",
+        "description",
+        "instructions",
+        "text",
+        "about",
+        "words",
+        "series",
+        "prefix",
+        "code",
+    ];
+
+    private static readonly string[] StepSettings =
+    [
+        "at",
+        "after",
+        "goTo",
+        "startsAt",
+        "until",
+        "without",
+        "returnsTo",
+    ];
+
+    /// <summary>A summary leaves these out, because the item's name says enough.</summary>
+    private static readonly string[] Naming =
+    [
+        "id",
+        "label",
+        "vi",
+        "en",
+        "metadata",
+        "example",
+        "help",
+        "instructions",
+        "consequence",
+    ];
+
+    /// <summary>Returns "mục “Ngày họp”" for an item, and "bắt buộc" for a setting.</summary>
+    public string NameOf(WorkflowPart part)
+    {
+        if (part.Parent is { Form: PartForm.Items or PartForm.Map } list)
+            return $"{SettingNames.OfItem(list.Key)?.In(language) ?? NameOf(list)} {LabelOf(part)}";
+        var owner = part.Parent is { Parent.Form: PartForm.Items or PartForm.Rows } item ? item.Parent : part.Parent;
+        var name = part.Input?.Label ?? SettingNames.Of(owner?.Key ?? "", part.Key);
+        if (name is null)
+            return $"“{part.Key}”";
+        var words = name.In(language);
+        var startsWithLanguage = words.Split(' ')[0] is "English" or "Vietnamese" or "ID";
+        return startsWithLanguage ? words : words.LowerFirst();
+    }
+
+    /// <summary>The name of an item, in quotation marks.</summary>
+    public string LabelOf(WorkflowPart item)
+    {
+        var workflow = item.Workflow;
+        var node = workflow.Nodes.GetValueOrDefault(item.Step?.Key ?? "");
+        var label = item.Parent!.Key switch
+        {
+            _ when item.IsStep => node?.Label,
+            "terms" or "termNames" => workflow.TermNames.GetValueOrDefault(item.Key),
+            "knows" or "sees" => workflow.Nodes.GetValueOrDefault(item.Key)?.Label,
+            _ when item["vi"]?.Text is { } vi => new(vi, item["en"]?.Text),
+            "dossier" => workflow.DossierLine(item.Key)?.Name,
+            "fields" => (node as HumanStep)?.Field(item.Key)?.Label,
+            "outcomes" or "cases" or Outline.LeadsTo when node is not null => PortLabel(node, item),
+            _ => null,
+        };
+        return $"“{label?.In(language) ?? item.Key}”";
+    }
+
+    public string ValueOf(WorkflowPart part) =>
+        part switch
+        {
+            { Parent.Key: Outline.LeadsTo, Form: PartForm.Value } => StepNames(part.Workflow, Exits.TargetsOf(part)),
+            { Form: PartForm.Formula } => Formulas(part).Of(part.Value),
+            { Form: PartForm.Value, Text: { } text } => TextOf(part, text),
+            { Form: PartForm.Value } => Formulas(part).Literal(part.Value),
+            { Form: PartForm.Items } => Joined(part, ", ", LabelOf),
+            { Form: PartForm.Texts } => Joined(part, ", ", ValueOf),
+            { ShapeName: "assignees" } => Joined(part, language.Say(" hoặc ", " or "), ValueOf),
+            { Form: PartForm.Rows } => Joined(part, "; ", ValueOf),
+            { Form: PartForm.Map } => Joined(part, "; ", entry => $"{LabelOf(entry)}: {ValueOf(entry)}"),
+            { ShapeName: "words" } => $"“{new Text(part["vi"]?.Text ?? "", part["en"]?.Text).In(language)}”",
+            { ShapeName: "assignee" } => Assignee(part),
+            { ShapeName: "effect" } => WithDetails(EffectNames.OfKind(part.Kind ?? "").In(language), part, "kind"),
+            { Key: PartReader.Duration } when DurationOf(part) is { } duration => InWords(duration),
+            { Key: PartReader.ReminderPlan } when RemindersOf(part) is [_, ..] rows => string.Join(
+                "; ",
+                rows.Select(row => Reminders(part).Row(row).In(language))
+            ),
+            { IsWhole: true, Children.Count: 1, Key: not PartReader.PaperText } => ValueOf(
+                part.Children.GetAt(0).Value
+            ),
+            _ => Summary(part),
+        };
+
+    /// <summary>Lists the settings of an object: "kiểu: số; bắt buộc".</summary>
+    public string Summary(WorkflowPart part, params string[] except)
+    {
+        var settings = part.Children.Values.Where(child => !except.Contains(child.Key));
+        var isItem = part.Parent?.Form == PartForm.Items;
+        return string.Join("; ", settings.Where(child => !isItem || !IsNaming(child)).Select(Setting));
+
+        bool IsNaming(WorkflowPart child) => Naming.Contains(child.Key) || child.Text == part.Key;
+    }
+
+    public string WithDetails(string name, WorkflowPart part, params string[] except) =>
+        Summary(part, except) is { Length: > 0 } details ? $"{name} ({details})" : name;
+
+    /// <summary>The one length of a deadline; null if it has a fixed date or several lengths.</summary>
+    public Duration? DurationOf(WorkflowPart group)
+    {
+        if (group.Children.Count > 1)
+            return null;
+        if (context.Rule(group["rule"]?.Text)?.Content is DurationRule rule)
+            return rule.Duration;
+        var step = group.Workflow.Nodes.GetValueOrDefault(group.Step?.Key ?? "") as HumanStep;
+        return group["lasts"] is not null && step?.Deadline?.Lasts is [{ When: null } only] ? only.Length : null;
+    }
+
+    public string InWords(Duration duration) => language.Say(duration.Vi, duration.En);
+
+    public ImmutableArray<LadderRung> RemindersOf(WorkflowPart? group)
+    {
+        if (group is null)
+            return [];
+        var plan = group.Step is { } step
+            ? (group.Workflow.Nodes.GetValueOrDefault(step.Key) as HumanStep)?.Deadline?.Plan
+            : group.Workflow.Spans.FirstOrDefault(span => span.Id == group.Parent!.Key)?.Plan;
+        return plan?.Find(context.Rules, context.On, context.Province)?.Rungs ?? [];
+    }
+
+    public ReminderWords Reminders(WorkflowPart part) => new(context.Roles, part.Workflow);
+
+    public string StepNames(Definition workflow, IEnumerable<string> steps) =>
+        string.Join(
+            ", ",
+            steps.Select(step => $"“{workflow.Nodes.GetValueOrDefault(step)?.Label.In(language) ?? step}”")
+        );
+
+    private string Setting(WorkflowPart setting) =>
+        setting switch
+        {
+            { Value.ValueKind: JsonValueKind.True, Form: PartForm.Value } => NameOf(setting),
+            { Key: Outline.LeadsTo } => Joined(setting, "; ", exit =>
+                language.Say($"{LabelOf(exit)} dẫn tới {ValueOf(exit)}", $"{LabelOf(exit)} leads to {ValueOf(exit)}")
+            ),
+            { Key: "deadline" } when setting[PartReader.Duration] is { } duration => Setting(duration),
+            { Form: PartForm.Object, IsWhole: false } => WithDetails(NameOf(setting), setting),
+            _ => $"{NameOf(setting)}: {ValueOf(setting)}",
+        };
+
+    private string Assignee(WorkflowPart who)
+    {
+        if (who["role"]?.Text is not { } role)
+            return Summary(who);
+        var place = who["of"] is { } of ? ValueOf(of) : PlaceName(Places.Cell);
+        var post = $"{context.Roles.LabelOf(role).In(language)} ({place})";
+        return Summary(who, "role", "of") is { Length: > 0 } details ? $"{post}, {details}" : post;
+    }
+
+    public string TextOf(WorkflowPart part, string text)
+    {
+        var setting = part.Parent is { Form: PartForm.Texts } list ? list : part;
+        if (setting.Key == "html")
+            return $"“{string.Join(' ', WordingChanges.ParagraphsOf(text, labels: []))}”";
+        if (FreeTexts.Contains(setting.Key))
+            return $"“{text}”";
+        if (setting.ShapeName == "place" && PlaceName(text) is { } place)
+            return place;
+        if (setting.Key is "is" or "then" or "class")
+            return text;
+        return NameOfValue(setting, text) is { } name ? $"“{name.In(language)}”" : Formulas(part).Reference(text);
+    }
+
+    private Text? NameOfValue(WorkflowPart setting, string id)
+    {
+        var workflow = setting.Workflow;
+        var ownStep = workflow.Nodes.GetValueOrDefault(setting.Step?.Key ?? "") as HumanStep;
+        var steps = ownStep is null ? workflow.Nodes.Values.OfType<HumanStep>() : [ownStep];
+        var name = setting.Key switch
+        {
+            "type" when setting.Parent!.IsStep => StepKinds.Of(id)?.Name,
+            "type" => Enum.TryParse<FieldType>(id, ignoreCase: true, out var type) && Enum.IsDefined(type)
+                ? FieldKind.Of(type).Name
+                : null,
+            "topic" => Topic.Of(id).Name,
+            "role" or "signs" => context.Roles.LabelOf(id),
+            "kind" => PostBook.Shipped.Bodies.Kinds.FirstOrDefault(body => body.Id == id)?.Name,
+            "outcomes" when setting.Path == "outcomes" => workflow.Nodes.GetValueOrDefault(id)?.Label,
+            "outcomes" or "on" or "mainWay" => steps
+                .Select(step => step.Outcome(id)?.Label)
+                .FirstOrDefault(label => label is not null),
+            "lapse" or "document" => workflow.DossierLine(id)?.Name,
+            _ when id == VotingBody.OfCompetence => new("theo bảng thẩm quyền", "from the competence table"),
+            _ => null,
+        };
+        var namesStep =
+            StepSettings.Contains(setting.Key)
+            || setting.Input?.Editor == InputEditor.Step
+            || setting is { Key: "of" or "before", Step: null }
+            || setting.Parent?.Key == "sees";
+        return name
+            ?? (namesStep ? new PathNames(setting, context, rows: null).LabelOf(id) : null)
+            ?? setting.Input?.Options.FirstOrDefault(option => option.Id == id)?.Label
+            ?? SettingNames.OfValue(setting.Key, id);
+    }
+
+    private string? PlaceName(string id) =>
+        Places.All.FirstOrDefault(place => place.Id == id).Name?.In(language).LowerFirst();
+
+    private static Text? PortLabel(Node node, WorkflowPart port) =>
+        node switch
+        {
+            HumanStep when port.Key == HumanStep.Overdue => new("Quá hạn", "Overdue"),
+            HumanStep step when step.Outcome(port.Key) is { } outcome => outcome.Label,
+            FlowDecision => port.Key == "True" ? new("Có", "Yes") : new("Không", "No"),
+            FlowSwitch when port.Key == FlowSwitch.Default => new("Còn lại", "Otherwise"),
+            _ when port.Key == "Done" => new("Xong", "Done"),
+            _ when port.Key == WaitStep.Due => new("Đến hạn", "Due"),
+            _ when port.Step?["metadata"]?["ports"]?[port.Key] is { } label => new(
+                label["vi"]?.Text ?? port.Key,
+                label["en"]?.Text
+            ),
+            _ => null,
+        };
+
+    private FormulaWords Formulas(WorkflowPart part) => new(part, context, language);
+
+    private static string Joined(WorkflowPart part, string joint, Func<WorkflowPart, string> describe) =>
+        string.Join(joint, part.Children.Values.Select(describe));
+}

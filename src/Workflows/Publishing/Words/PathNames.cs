@@ -1,0 +1,100 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Publishing;
+
+/// <summary>Names the paths that a formula at one place of a workflow reads.</summary>
+/// <param name="rows">the repeating group whose columns the formula reads</param>
+internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field? rows)
+{
+    /// <summary>What every step or interrupt records beside its fields.</summary>
+    private static readonly Dictionary<string, Text> Recorded = new()
+    {
+        ["outcome"] = new("Kết quả", "Outcome"),
+        ["eventDate"] = new("Ngày thực hiện", "Event date"),
+        ["handler"] = new("Tổ chức đã xử lý", "Handling organisation"),
+        ["grade"] = new("Mức được chọn", "Resulting grade"),
+        ["on"] = new("Ngày", "Date"),
+        ["reason"] = new("Lý do", "Reason"),
+    };
+
+    /// <summary>Paths whose second segment is a step.</summary>
+    private static readonly Dictionary<string, Text> AboutStep = new()
+    {
+        ["visits"] = new("Số lần thực hiện", "Times completed"),
+        ["opened"] = new("Ngày giao việc", "Assigned on"),
+        ["from"] = new("Bước liền trước", "Previous step"),
+        ["deadline"] = new("Ngày đến hạn", "Due date"),
+    };
+
+    private Definition Workflow => place.Workflow;
+
+    /// <summary>The step or interrupt that holds the formula.</summary>
+    private string Owner =>
+        (place.Step ?? place.Upwards.FirstOrDefault(part => part.Parent?.Key == "interrupts"))?.Key ?? "";
+
+    /// <returns>null if the path has no name</returns>
+    public Text? NameOf(string path)
+    {
+        var names = path.Split('.');
+        if (FieldAt(path) is { } field)
+            return names.Length > 1 && names[0] != Owner ? Within(names[0], field.Label) : field.Label;
+        if (SystemPaths.Find(path, context.Roles) is { } known)
+            return known.Label;
+        return names switch
+        {
+            ["terms", var term] => Workflow.TermNames.GetValueOrDefault(term) ?? new(term),
+            [var head, var step, ..] when AboutStep.TryGetValue(head, out var name) && LabelOf(step) is not null =>
+                Within(step, name),
+            [var step, var value] when LabelOf(step) is not null => Within(
+                step,
+                Recorded.GetValueOrDefault(value) ?? new(value)
+            ),
+            _ => context.NameOfRule(path),
+        };
+    }
+
+    /// <summary>Names a value with which a path is compared.</summary>
+    public Text OptionOf(string path, string id)
+    {
+        var option = path.Split('.') switch
+        {
+            ["outcome"] => StepOf(Owner)?.Outcome(id)?.Label,
+            [var step, "outcome"] => StepOf(step)?.Outcome(id)?.Label,
+            ["from", _] => LabelOf(id),
+            _ => FieldAt(path)?.Options.FirstOrDefault(candidate => candidate.Id == id)?.Label,
+        };
+        return option ?? new(id);
+    }
+
+    public Field? FieldAt(string path)
+    {
+        var names = path.Replace("[]", "", StringComparison.Ordinal).Split('.');
+        if (names.Length > 1 && FieldsOf(names[0]) is { IsEmpty: false } fields)
+            return Find(fields, names[1..]);
+        var own = FieldsOf(Owner);
+        return Find([.. rows?.Fields ?? [], .. own, .. own.SelectMany(field => field.Fields)], names);
+    }
+
+    /// <summary>The name of a step, an interrupt or a span.</summary>
+    public Text? LabelOf(string id) =>
+        Workflow.Nodes.GetValueOrDefault(id)?.Label
+        ?? InterruptOf(id)?.Name
+        ?? Workflow.Spans.FirstOrDefault(span => span.Id == id)?.Name;
+
+    /// <summary>Many steps have a field such as "Ngày họp", so it is named with its step.</summary>
+    private Text Within(string step, Text name) =>
+        LabelOf(step) is { } label ? new($"{label.Vi} › {name.Vi}", $"{label.En} › {name.En}") : name;
+
+    private HumanStep? StepOf(string id) => Workflow.Nodes.GetValueOrDefault(id) as HumanStep;
+
+    private Interrupt? InterruptOf(string id) => Workflow.Interrupts.FirstOrDefault(interrupt => interrupt.Id == id);
+
+    private ImmutableArray<Field> FieldsOf(string id) => StepOf(id)?.Fields ?? InterruptOf(id)?.Fields ?? [];
+
+    private static Field? Find(ImmutableArray<Field> fields, string[] names)
+    {
+        var field = fields.FirstOrDefault(candidate => candidate.Id == names[0]);
+        return field is null || names.Length == 1 ? field : Find(field.Fields, names[1..]);
+    }
+}
