@@ -49,6 +49,9 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
         await page.ActAsync("send");
         page.Errors!.ShouldContain("Còn 1980 dòng khác");
         page.Type("f.keptElsewhere", "true");
+        page.Type("f.generalQuestions", "60");
+        page.Type("f.languageQuestions", "30");
+        page.Type("f.computingQuestions", "0");
         await page.ReadRowsAsync(
             Csv("Số báo danh,Kiến thức chung,Ngoại ngữ", numbers.Reverse().Select(number => $"ts{number:0000},30,15"))
         );

@@ -84,7 +84,7 @@ public sealed class RatingYearJourney(Browser browser)
         await Assertions
             .Expect(Page.Locator("thead .help").First)
             .ToHaveTextAsync("Chỉ cần ghi khi điểm đạt mức xuất sắc.");
-        await TapAsync(Button("Tất cả hoàn thành đúng hạn"));
+        await TapAsync(Button("Tất cả hoàn thành đúng hạn, không có hạn chế cũ"));
         for (var member = 1; member <= Members; member++)
             await TypeAsync(
                 Input(member, "points"),
