@@ -66,6 +66,10 @@ public static class StorageRegistration
         services.AddSingleton<ReferenceDataCache>();
         services.AddSingleton<DefinitionStore>();
         services.AddSingleton<DefinitionVersionStore>();
+        services.AddSingleton<ShippedVersionStore>();
+        services.AddSingleton<ReleasePlanner>();
+        services.AddSingleton<ReleaseImport>();
+        services.AddSingleton<UpgradeForecasts>();
         services.AddSingleton<FirstDayStore>();
         services.AddSingleton<PaperBookStore>();
         services.AddSingleton<PublicationStore>();
@@ -214,9 +218,7 @@ public static class StorageRegistration
         await services.GetRequiredService<CaseClock>().LoadAsync(settings, cancel);
         await services.GetRequiredService<PaperEditionStore>().LoadAsync(cancel);
         await services.GetRequiredService<ReferenceDataCache>().RefreshAsync(cancel);
-        await services
-            .GetRequiredService<DefinitionStore>()
-            .ImportFilesAsync(services.GetRequiredService<ShippedFiles>().Folder, cancel);
+        await services.GetRequiredService<ReleaseImport>().RunAsync(cancel);
     }
 
     /// <summary>Claims the database for this host. Call it before <see cref="PrepareStorageAsync"/>.</summary>

@@ -1,4 +1,4 @@
-import { useEffect, useId, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { loadCatalogue, openDraft, openVersion } from '../api/definitions';
 import type { Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
@@ -15,6 +15,8 @@ import type { Workflow } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
 import { DiagramComparison } from '../picture/DiagramComparison';
 import { localise, t } from '../words/locale';
+import { UpdateNote } from '../versions/UpdateNote';
+import { Changes } from './Changes';
 import { chosenMoves, groupKey, revisionIn } from './choices';
 import { MoveLater } from './MoveLater';
 import { PublicationResult } from './PublicationResult';
@@ -68,7 +70,6 @@ function Publishing({
   last,
   reload,
 }: Opened & { readonly id: string; readonly reload: () => void }) {
-  const field = useId();
   // the latest version is not a draft, so there is nothing to publish, but there may be something to undo
   const hasNoDraft = versions.some((version) => version.id === draft.id && version.state !== 'draft');
   const [preview, setPreview] = useState<Preview>();
@@ -181,18 +182,8 @@ function Publishing({
     void runAction(async () => setDone(await publish(id, revisionIn(revision), reason, move.moves, mapping)));
   return (
     <>
-      <section className="sheet" aria-labelledby={`${field}-changes`}>
-        <h2 id={`${field}-changes`}>{t('Thay đổi so với bản đang dùng', 'Changes')}</h2>
-        {preview.changes.length === 0 ? (
-          <p>{t('Bản nháp không khác bản đang dùng.', 'The draft is the same as the current version.')}</p>
-        ) : (
-          <ul className="changes">
-            {preview.changes.map((change, index) => (
-              <li key={index}>{localise(change.text)}</li>
-            ))}
-          </ul>
-        )}
-      </section>
+      <UpdateNote id={id} versions={versions} />
+      <Changes changes={preview.changes} />
       {errors.length > 0 && (
         <div className="errors" role="alert">
           <h2>

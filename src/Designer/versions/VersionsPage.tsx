@@ -11,6 +11,7 @@ import { ProcedureLayout } from '../editor/ProcedureLayout';
 import { Icon } from '../icons/Icon';
 import { formatDateTime, formatNumber, t } from '../words/locale';
 import { Comparison } from './Comparison';
+import { UpdateNote } from './UpdateNote';
 
 const states = {
   draft: t('Bản nháp', 'Draft'),
@@ -31,6 +32,7 @@ export function VersionsPage({ id }: { readonly id: string }) {
   if (opened === undefined) return <Loading what={t('Đang tải các phiên bản…', 'Loading the versions…')} />;
   return (
     <ProcedureLayout id={id} workflow={opened.workflow} page="versions">
+      <UpdateNote id={id} versions={opened.versions} />
       <List id={id} versions={opened.versions} reload={reload} />
       {opened.versions.length > 1 && <Comparison id={id} versions={opened.versions} />}
     </ProcedureLayout>

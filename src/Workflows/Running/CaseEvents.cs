@@ -368,7 +368,7 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
 }
 
 /// <summary>A deadline was started, paused, resumed, extended, restarted or recounted.</summary>
-/// <param name="Change">such as started, rested (paused), resumed, extended, restarted, recounted, migrated, passed or kept</param>
+/// <param name="Change">such as started, rested (paused), resumed, extended, restarted, recounted, migrated, excused, passed or kept</param>
 public sealed record DeadlineChanged(Deadline Deadline, string Change, string? Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
@@ -390,6 +390,9 @@ public sealed record DeadlineAttached(int WorkItem, int Deadline) : CaseEvent
 public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int LateDays, string? BreachReason)
     : CaseEvent
 {
+    /// <summary>It was missed only because a rule was corrected. See <see cref="Running.Deadline.ExcusedUntil"/>.</summary>
+    public bool IsExcused { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) => @case with { Deadlines = @case.Deadlines.Remove(Deadline) };
 }
 

@@ -528,6 +528,17 @@ public sealed record Deadline
     [JsonIgnore]
     public bool ComesInRest => Reminder is Review or Closing or Lapse;
 
+    /// <summary>
+    /// The former due date, if a corrected rule has moved the deadline into the past. Until then the delay counts against nobody.
+    /// </summary>
+    public DateOnly? ExcusedUntil { get; init; }
+
+    /// <summary>The last day on which the work does not count as late.</summary>
+    internal DateOnly LateAfter => ExcusedUntil > Due ? ExcusedUntil.Value : Due;
+
+    /// <summary>Checks whether the work is overdue on this day only because a rule was corrected.</summary>
+    public bool IsExcusedOn(DateOnly day) => Due < day && day <= LateAfter;
+
     /// <summary>Whether the overdue path was started, or lateness was recorded.</summary>
     public bool Passed { get; init; }
 

@@ -198,7 +198,11 @@ public sealed record MigrateCase(
     string Version,
     ImmutableSortedDictionary<string, string> Mapping,
     string Reason
-) : CaseCommand;
+) : CaseCommand
+{
+    /// <summary>The target version brings a release's corrections. Work that this makes overdue counts against nobody.</summary>
+    public bool IsCorrection { get; init; }
+}
 
 /// <summary>Takes the case back to the version from which it was migrated, if nobody has acted in it since.</summary>
 public sealed record UndoMigration(string Reason) : CaseCommand;
@@ -212,7 +216,11 @@ public sealed record TimePassed(int Deadline) : Command
 }
 
 /// <summary>The calendar was changed: every open deadline is counted again.</summary>
-public sealed record RecountDeadlines(string Reason) : CaseCommand;
+public sealed record RecountDeadlines(string Reason) : CaseCommand
+{
+    /// <summary>A release has corrected the rules. Work that this makes overdue counts against nobody.</summary>
+    public bool IsCorrection { get; init; }
+}
 
 /// <summary>Brings the store's counts of a step's sub-cases. The step ends if enough are done or its last day has come.</summary>
 public sealed record EndCampaign(string Step, Campaigns.CampaignCounts Counts) : CaseCommand;

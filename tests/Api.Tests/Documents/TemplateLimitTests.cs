@@ -143,7 +143,12 @@ public sealed class TemplateLimitTests(AHost host)
         definition["id"] = "admission-99";
         definition["version"] = 99;
         await File.WriteAllTextAsync(folder.File("workflow.json"), definition.ToJsonString());
-        await host.Get<DefinitionStore>().ImportFilesAsync(folder.Path, default);
+        var versions = host.Get<DefinitionVersionStore>();
+        var release = host.Get<ShippedFiles>() with { Folder = folder.Path };
+        var planner = new ReleasePlanner(release, versions, host.Get<ShippedVersionStore>());
+        await new ReleaseImport(host.Get<IDatabase>(), planner, versions, host.Get<ReferenceDataCache>()).RunAsync(
+            default
+        );
         host.Get<ReferenceDataCache>().Current.Definitions.Latest("admission")!.Version.ShouldBe(99);
     }
 

@@ -20,6 +20,10 @@ internal static class LeftOut
             "/designer /elsa /api/procedures /api/designer/checks /api/designer/paper-fields /api/designer/paper-preview /api/designer/reminder-preview /api/designer/deadline /api/designer/bundles /api/designer/procedures/*/lock /api/designer/procedures/*/publication-preview /api/designer/procedures/*/rehearsal /api/designer/procedures/*/scenario-updates /api/designer/procedures/*/versions"
         ),
         (
+            "It needs an update that a release has shipped. It writes a draft, or moves cases as publishing does.",
+            "/api/designer/updates /administration/updates"
+        ),
+        (
             "It writes rules by the same command as the change of one rule, which is an act.",
             "/api/rules/import /api/rules/template /api/rules/*/*/preview /api/rules/*/*/keep /api/rules/*$"
         ),

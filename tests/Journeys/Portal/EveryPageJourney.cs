@@ -152,6 +152,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/figures/half-year?period=2025-H2",
             "/closings",
             "/administration/health",
+            "/administration/updates",
+            "/administration/updates/admission",
             "/administration/trouble",
             "/administration/vacancies",
             "/administration/outbox",

@@ -966,6 +966,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnType("date")
                         .HasColumnName("due");
 
+                    b.Property<DateOnly?>("ExcusedUntil")
+                        .HasColumnType("date")
+                        .HasColumnName("excused_until");
+
                     b.Property<int>("ExtendedBy")
                         .HasColumnType("integer")
                         .HasColumnName("extended_by");
@@ -1085,6 +1089,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnName("author_name")
                         .UseCollation("C");
 
+                    b.Property<string>("BeforeMerge")
+                        .HasColumnType("text")
+                        .HasColumnName("before_merge")
+                        .UseCollation("C");
+
                     b.Property<long>("CreatedAt")
                         .HasColumnType("bigint")
                         .HasColumnName("created_at");
@@ -1095,12 +1104,22 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnName("json")
                         .UseCollation("C");
 
+                    b.Property<string>("MergedFrom")
+                        .HasColumnType("text")
+                        .HasColumnName("merged_from")
+                        .UseCollation("C");
+
                     b.Property<string>("Name")
                         .IsRequired()
                         .ValueGeneratedOnAdd()
                         .HasColumnType("text")
                         .HasDefaultValue("")
                         .HasColumnName("name")
+                        .UseCollation("C");
+
+                    b.Property<string>("Origin")
+                        .HasColumnType("text")
+                        .HasColumnName("origin")
                         .UseCollation("C");
 
                     b.Property<string>("Procedure")
@@ -3354,6 +3373,38 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasName("pk_sheet_drafts");
 
                     b.ToTable("sheet_drafts", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ShippedVersionRow", b =>
+                {
+                    b.Property<string>("VersionId")
+                        .HasColumnType("text")
+                        .HasColumnName("version_id")
+                        .UseCollation("C");
+
+                    b.Property<long>("ArrivedAt")
+                        .HasColumnType("bigint")
+                        .HasColumnName("arrived_at");
+
+                    b.Property<byte[]>("PackedJson")
+                        .IsRequired()
+                        .HasColumnType("bytea")
+                        .HasColumnName("packed_json");
+
+                    b.Property<string>("Procedure")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("procedure")
+                        .UseCollation("C");
+
+                    b.Property<int>("Version")
+                        .HasColumnType("integer")
+                        .HasColumnName("version");
+
+                    b.HasKey("VersionId")
+                        .HasName("pk_shipped_versions");
+
+                    b.ToTable("shipped_versions", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SignedFileRow", b =>

@@ -888,6 +888,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("due");
 
+                    b.Property<DateOnly?>("ExcusedUntil")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("excused_until");
+
                     b.Property<int>("ExtendedBy")
                         .HasColumnType("INTEGER")
                         .HasColumnName("extended_by");
@@ -1001,6 +1005,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasDefaultValue("")
                         .HasColumnName("author_name");
 
+                    b.Property<string>("BeforeMerge")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("before_merge");
+
                     b.Property<long>("CreatedAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("created_at");
@@ -1010,12 +1018,20 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("json");
 
+                    b.Property<string>("MergedFrom")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("merged_from");
+
                     b.Property<string>("Name")
                         .IsRequired()
                         .ValueGeneratedOnAdd()
                         .HasColumnType("TEXT")
                         .HasDefaultValue("")
                         .HasColumnName("name");
+
+                    b.Property<string>("Origin")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("origin");
 
                     b.Property<string>("Procedure")
                         .IsRequired()
@@ -3098,6 +3114,36 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasName("pk_sheet_drafts");
 
                     b.ToTable("sheet_drafts", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ShippedVersionRow", b =>
+                {
+                    b.Property<string>("VersionId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("version_id");
+
+                    b.Property<long>("ArrivedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("arrived_at");
+
+                    b.Property<byte[]>("PackedJson")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasColumnName("packed_json");
+
+                    b.Property<string>("Procedure")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("procedure");
+
+                    b.Property<int>("Version")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("version");
+
+                    b.HasKey("VersionId")
+                        .HasName("pk_shipped_versions");
+
+                    b.ToTable("shipped_versions", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SignedFileRow", b =>

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
@@ -19,7 +20,7 @@ public sealed class ApprovedActs(
     UserCommands users,
     AccountHandOuts accounts,
     ContactCommands contacts,
-    PublishingCommands publishing,
+    ApprovedPublications publications,
     OverrideCommands overrides,
     RegisterCommands register,
     SeatCommands seats,
@@ -32,8 +33,9 @@ public sealed class ApprovedActs(
             GuardedKind.User => RunAsync(Read<GuardedUserAct>(json), requester),
             GuardedKind.HandOut => RunAsync(Read<GuardedHandOut>(json), requester),
             GuardedKind.Contacts => RunAsync(Read<GuardedContacts>(json), requester),
-            GuardedKind.Publish => RunAsync(Read<GuardedPublication>(json), requester),
-            GuardedKind.UndoPublication => RunAsync(Read<GuardedPublicationUndo>(json), requester),
+            GuardedKind.Publish => publications.RunAsync(Read<GuardedPublication>(json), requester),
+            GuardedKind.UndoPublication => publications.RunAsync(Read<GuardedPublicationUndo>(json), requester),
+            GuardedKind.MoveCases => publications.RunAsync(Read<GuardedCaseMove>(json), requester),
             GuardedKind.Override => RunAsync(Read<GuardedOverride>(json), requester),
             GuardedKind.Register => RunAsync(Read<GuardedRegisterAct>(json), requester),
             GuardedKind.Seats => RunAsync(Read<GuardedSeats>(json), requester),
@@ -59,24 +61,6 @@ public sealed class ApprovedActs(
 
     private async Task<ApprovalResult> RunAsync(GuardedContacts stored, Viewer requester) =>
         new(await contacts.SetAsync(requester, [.. stored.Changes]));
-
-    private async Task<ApprovalResult> RunAsync(GuardedPublication stored, Viewer requester)
-    {
-        var (procedure, revision, reason, move, mapping) = stored;
-        var result = await publishing.PublishAsync(
-            procedure,
-            revision,
-            reason,
-            move,
-            mapping,
-            requester,
-            Language.Vietnamese
-        );
-        return new(result.Refusal);
-    }
-
-    private async Task<ApprovalResult> RunAsync(GuardedPublicationUndo stored, Viewer requester) =>
-        new((await publishing.UndoAsync(stored.Procedure, requester, Language.Vietnamese)).Refusal);
 
     private async Task<ApprovalResult> RunAsync(GuardedOverride stored, Viewer requester) =>
         new(await overrides.AddAsync(requester, stored.Entries, stored.Seen, default));

@@ -73,6 +73,15 @@ internal static class BindingDeadlines
             return null;
         var name = context.Say(LimitWords.Name(limit, definition));
         var left = context.Say(LimitWords.Left(limit.DaysLeft(today, calendar))).ToLowerInvariant();
-        return $"{name}: {limit.Due.Print()}, {left}. {shortfall?.Words.In(context.Language)}".TrimEnd();
+        var isExcused = @case.Deadlines.Values.Any(span =>
+            span.IsSpan && span.Of == limit.Of && span.IsExcusedOn(today)
+        );
+        var remark = isExcused
+            ? context.Say(
+                "Quá hạn do quy định được sửa, chưa tính là chậm.",
+                "A rule was corrected, so this does not count as late yet."
+            )
+            : shortfall?.Words.In(context.Language);
+        return $"{name}: {limit.Due.Print()}, {left}. {remark}".TrimEnd();
     }
 }

@@ -57,8 +57,14 @@ internal static class DeadlineViews
                     $"Paused, still due on {deadline.Due.Print()}"
                 )
                 : Words(state, daysLeft, deadline.Due, context);
-        // the legal due date still applies, but the text says that it passed before the case or the work existed
-        if (state == Late && definition.Start.OpensByItself && deadline.Due < @case.OpenedAt.Day)
+        // the legal due date still applies, but the text says why nobody could have met it
+        if (state == Late && deadline.IsExcusedOn(context.Today))
+            words = context.Say(
+                $"Quá hạn {deadline.Due.Print()} do quy định được sửa; đến hết {deadline.ExcusedUntil.Print()} không tính là chậm",
+                $"Overdue since {deadline.Due.Print()} because a rule was corrected; "
+                    + $"it does not count as late until after {deadline.ExcusedUntil.Print()}"
+            );
+        else if (state == Late && definition.Start.OpensByItself && deadline.Due < @case.OpenedAt.Day)
             words = context.Say(
                 $"Hạn {deadline.Due.Print()} đã qua trước khi mở hồ sơ",
                 $"Due on {deadline.Due.Print()}, before the case was opened"

@@ -39,6 +39,7 @@ internal static class DossierViews
         )
         {
             Scans = state.Scan is { } scan ? [new ScanView(scan)] : null,
+            IsConditional = line is { Required: true, When: not null },
         };
     }
 }

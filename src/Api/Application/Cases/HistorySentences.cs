@@ -704,6 +704,11 @@ internal sealed class HistorySentences(
                 $"“{name}” theo thời hạn và lịch nhắc của phiên bản mới: hạn {due}",
                 $"“{name}” follows the new version's deadline and reminders: due {due}"
             ),
+            "excused" => (
+                $"“{name}” quá hạn sớm hơn chỉ vì quy định được sửa; đến hết hạn cũ {deadline.ExcusedUntil.Print()} không tính là chậm",
+                $"“{name}” became overdue earlier only because a rule was corrected. The time up to the former due "
+                    + $"date, {deadline.ExcusedUntil.Print()}, counts against nobody"
+            ),
             "passed" => ($"“{name}” đã quá hạn {due}", $"“{name}” is overdue: it was due on {due}"),
             "reached" => ($"“{name}”: đã qua ngày {due}", $"“{name}”: {due} has passed"),
             "extended" => ($"Gia hạn “{name}” đến {due}", $"“{name}” was extended to {due}"),
@@ -725,6 +730,12 @@ internal sealed class HistorySentences(
     private HistoryLineView? DescribeDeadlineEnd(DeadlineEnded ended)
     {
         var name = Name(ended.Of);
+        if (ended.IsExcused)
+            return Line(
+                "deadline-ended",
+                $"“{name}” xong sau hạn đã sửa nhưng trong hạn cũ, nên không tính là chậm.",
+                $"“{name}” was completed after the corrected due date but within the former one, so it does not count as late."
+            );
         if (ended.LateDays > 0)
             return Line(
                 "deadline-ended",

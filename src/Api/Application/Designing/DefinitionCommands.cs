@@ -45,13 +45,13 @@ public sealed class DefinitionCommands(
     /// <summary>Saves the workflow as the procedure's draft.</summary>
     /// <param name="revision">the revision that the editor has seen; null: use the version id inside the workflow</param>
     /// <param name="overwrite">overwrite whatever is stored, as a confirmed import does</param>
-    /// <param name="asDraft">create a draft even if the latest version was published and has the same content</param>
+    /// <param name="restored">the earlier version that the workflow is. It always becomes a draft, with that version's origin</param>
     public async Task<DefinitionResult> SaveAsync(
         IncomingDefinition incoming,
         int? revision,
         Viewer viewer,
         bool overwrite = false,
-        bool asDraft = false,
+        DefinitionVersion? restored = null,
         CancellationToken cancel = default
     )
     {
@@ -69,7 +69,7 @@ public sealed class DefinitionCommands(
                 (baseVersionId, revision) = (latest.Id, latest.Revision);
             // The same workflow again: it was saved before, and only the answer was lost.
             if (
-                (latest.IsDraft || !asDraft)
+                (restored is null || latest.IsDraft && latest.Origin == restored.Origin)
                 && IncomingDefinition.AreSame(stored, incoming.Write(procedure, latest.Id, latest.Version))
             )
                 return new(new(latest, stored), null, WasAlreadyDone: true);
@@ -82,7 +82,10 @@ public sealed class DefinitionCommands(
             (id, version) => incoming.Write(procedure, id, version),
             viewer.Person,
             viewer.Name
-        );
+        )
+        {
+            Origin = restored is null ? null : new(restored.Origin),
+        };
         return await versions.SaveAsync(saving, cancel) is { } saved
             ? new DefinitionResult(await WithJsonAsync(saved, cancel), null)
             : DefinitionRefusals.StaleDraft;
@@ -188,7 +191,7 @@ public sealed class DefinitionCommands(
             return DefinitionRefusals.NoSuchDefinition;
         if (!IncomingDefinition.TryRead(json, imported: false, out var incoming, out var refusal))
             return refusal;
-        return await SaveAsync(incoming, null, viewer, overwrite: true, asDraft: true, cancel);
+        return await SaveAsync(incoming, null, viewer, overwrite: true, restored: earlier, cancel);
     }
 
     /// <summary>Deletes one version; refused while it is in force or cases use it.</summary>

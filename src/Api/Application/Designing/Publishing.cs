@@ -67,7 +67,7 @@ public sealed class PublishingCommands(
     PublicationStore publications,
     ReferenceDataCache referenceData,
     DraftChecks checks,
-    CaseRunner runner,
+    RunningCases cases,
     CaseDryRun dryRuns,
     CaseClock clock,
     VersionInForce inForce,
@@ -76,8 +76,7 @@ public sealed class PublishingCommands(
     VersionComparison comparison
 )
 {
-    private const int BatchSize = 200;
-    private const int MaxParallelism = 8;
+    private const int BatchSize = RunningCases.BatchSize;
     private const string FirstAct = "first-act";
 
     private static readonly Refusal NothingToPublish = new(
@@ -117,7 +116,7 @@ public sealed class PublishingCommands(
         var passed = new PassedSteps(next);
         var running = 0;
         await foreach (
-            var (state, isVisible) in OpenStatesAsync(
+            var (state, isVisible) in cases.OpenAsync(
                 procedure,
                 latest is { Version.IsDraft: false } && draftJson is null ? latest.Version.Id : null,
                 viewer,
@@ -128,9 +127,12 @@ public sealed class PublishingCommands(
             if (!isVisible || current.Definitions.Find(state.DefinitionVersion) is not { } from)
                 continue;
             running++;
-            var group = GroupOf(state, from);
+            var group = RunningCases.GroupOf(state, from);
             var (view, count, overdue) = groups.GetValueOrDefault(group, (NewGroup(group, from, next, language), 0, 0));
-            string[] places = [.. CurrentStepsOf(state, from).Select(place => mapping.GetValueOrDefault(place, place))];
+            string[] places =
+            [
+                .. RunningCases.CurrentStepsOf(state, from).Select(place => mapping.GetValueOrDefault(place, place)),
+            ];
             foreach (var name in passed.Of(from, places).Select(step => step.Label.In(language)).Distinct())
                 view = view with { Passed = view.Passed.SetItem(name, view.Passed.GetValueOrDefault(name) + 1) };
             groups[group] = (
@@ -308,9 +310,12 @@ public sealed class PublishingCommands(
         var stayed = ImmutableArray<StayedCase>.Empty;
         foreach (var batch in (await publications.OfVersionAsync(publication.VersionId)).Chunk(BatchSize))
         {
-            var (movedBack, failures) = await RunOnCasesAsync(
+            var (movedBack, failures) = await cases.RunAsync(
                 await publications.StatesAsync(batch),
-                _ => new UndoMigration($"Thu hồi công bố: {publication.Asked.Reason}") { By = ActorOf(viewer) },
+                _ => new UndoMigration($"Thu hồi công bố: {publication.Asked.Reason}")
+                {
+                    By = RunningCases.ActorOf(viewer),
+                },
                 language
             );
             moved += movedBack;
@@ -325,13 +330,17 @@ public sealed class PublishingCommands(
         var publication = (await publications.LatestAsync(procedure))!;
         var stayed = publication.Failed.Select(failure => failure.Case).ToHashSet();
         var failed = publication.Failed;
+        var origins = (await versions.OfAsync(procedure)).ToDictionary(
+            version => version.Id,
+            version => version.Origin
+        );
         var batch = new List<CaseState>(BatchSize);
-        await foreach (var (state, _) in OpenStatesAsync(procedure, publication.VersionId, viewer, default))
+        await foreach (var (state, _) in cases.OpenAsync(procedure, publication.VersionId, viewer, default))
         {
             if (
                 !stayed.Contains(state.Number)
                 && referenceData.Current.Definitions.Find(state.DefinitionVersion) is { } from
-                && publication.Asked.Move.Contains(GroupOf(state, from))
+                && publication.Asked.Move.Contains(RunningCases.GroupOf(state, from))
             )
                 batch.Add(state);
             if (batch.Count == BatchSize)
@@ -342,7 +351,7 @@ public sealed class PublishingCommands(
 
         async Task FlushAsync()
         {
-            var (moved, failures) = await RunOnCasesAsync(
+            var (moved, failures) = await cases.RunAsync(
                 batch,
                 state => new MigrateCase(
                     referenceData.Current.Definitions.Find(state.DefinitionVersion)!,
@@ -351,58 +360,14 @@ public sealed class PublishingCommands(
                     publication.Asked.Reason
                 )
                 {
-                    By = ActorOf(viewer),
+                    By = RunningCases.ActorOf(viewer),
+                    IsCorrection = origins[state.DefinitionVersion] != origins[publication.VersionId],
                 },
                 language
             );
             failed = failed.AddRange(failures);
             await publications.RecordProgressAsync(publication.VersionId, moved, failed);
             batch.Clear();
-        }
-    }
-
-    /// <summary>
-    /// Runs a command on many cases, several at a time, so that waiting writes share a commit. Restricted cases are not counted or
-    /// listed.
-    /// </summary>
-    private async Task<(int Done, ImmutableArray<StayedCase> Stayed)> RunOnCasesAsync(
-        IReadOnlyCollection<CaseState> cases,
-        Func<CaseState, Command> command,
-        Language language
-    )
-    {
-        var done = 0;
-        var stayed = new System.Collections.Concurrent.ConcurrentBag<StayedCase>();
-        await Parallel.ForEachAsync(
-            cases,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism },
-            async (state, _) =>
-            {
-                try
-                {
-                    if (await runner.RunAsync(state.Id, command(state), cancel: default) is RunResult.Refused refused)
-                        RecordFailure(state, refused.Refusal.Sentence);
-                    else if (!state.Class.IsNeedToKnow())
-                        Interlocked.Increment(ref done);
-                }
-                catch (UnknownRule unknown)
-                {
-                    RecordFailure(
-                        state,
-                        new Text(
-                            $"Quy định “{unknown.RuleId}” chưa có giá trị vào ngày {unknown.On.Print()}.",
-                            $"The rule “{unknown.RuleId}” has no value on {unknown.On.Print()}."
-                        )
-                    );
-                }
-            }
-        );
-        return (done, [.. stayed.OrderBy(failure => failure.Case, StringComparer.Ordinal)]);
-
-        void RecordFailure(CaseState state, Text reason)
-        {
-            if (!state.Class.IsNeedToKnow())
-                stayed.Add(new(state.Number, reason.In(language)));
         }
     }
 
@@ -418,11 +383,11 @@ public sealed class PublishingCommands(
         var total = 0;
         var missing = new SortedDictionary<string, Text>(StringComparer.Ordinal);
         if (!move.IsEmpty)
-            await foreach (var (state, isVisible) in OpenStatesAsync(procedure, null, viewer, default))
+            await foreach (var (state, isVisible) in cases.OpenAsync(procedure, null, viewer, default))
             {
                 if (
                     referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from
-                    || !move.Contains(GroupOf(state, from))
+                    || !move.Contains(RunningCases.GroupOf(state, from))
                 )
                     continue;
                 // A restricted case whose step is gone stays on its version, and the response does not reveal it.
@@ -436,7 +401,9 @@ public sealed class PublishingCommands(
                         .Tokens.Values.Select(token => token.Node)
                         .Where(node => !secret.Contains(node))
                         .Concat(secret)
-                        .Where(node => !CanMoveTo(next, mapping.GetValueOrDefault(node, node), secret.Contains(node)))
+                        .Where(node =>
+                            !RunningCases.CanMoveTo(next, mapping.GetValueOrDefault(node, node), secret.Contains(node))
+                        )
                 )
                     missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
             }
@@ -477,11 +444,11 @@ public sealed class PublishingCommands(
         if (groups.IsEmpty)
             return [];
         var moves = new Dictionary<CaseGroup, MoveRehearsal>();
-        await foreach (var (state, isVisible) in OpenStatesAsync(procedure, null, viewer, default))
+        await foreach (var (state, isVisible) in cases.OpenAsync(procedure, null, viewer, default))
         {
             if (!isVisible || referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from)
                 continue;
-            var group = GroupOf(state, from);
+            var group = RunningCases.GroupOf(state, from);
             if (group.Step is null || !groups.Contains(group))
                 continue;
             var move = moves.GetValueOrDefault(group) ?? new(from, group.Step, mapping, []);
@@ -490,10 +457,6 @@ public sealed class PublishingCommands(
         }
         return [.. moves.Values];
     }
-
-    /// <summary>Cases at a secret step may move only to another secret step.</summary>
-    private static bool CanMoveTo(Definition next, string node, bool fromSecret) =>
-        next.Nodes.ContainsKey(node) && (!fromSecret || next.Class.IsNeedToKnow() || next.SecretSteps().Contains(node));
 
     /// <summary>
     /// Counts the cases that cannot go back: opened under the version, or worked on since they were moved to it.
@@ -524,7 +487,7 @@ public sealed class PublishingCommands(
         {
             return await dryRuns.TryAsync(
                     state,
-                    new MigrateCase(from, next.VersionId, mapping, "preview") { By = ActorOf(viewer) },
+                    new MigrateCase(from, next.VersionId, mapping, "preview") { By = RunningCases.ActorOf(viewer) },
                     current,
                     next,
                     cancel
@@ -546,41 +509,6 @@ public sealed class PublishingCommands(
     private bool IsOverdue(Deadline deadline) =>
         deadline is { IsWait: false, Reminder: null, RestingWith: null } && deadline.Due < clock.Today;
 
-    private async IAsyncEnumerable<(CaseState State, bool IsVisible)> OpenStatesAsync(
-        string procedure,
-        string? exceptVersion,
-        Viewer viewer,
-        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancel
-    )
-    {
-        foreach (
-            var batch in (await publications.OpenCasesAsync(procedure, exceptVersion, viewer.ForReads(), cancel)).Chunk(
-                BatchSize
-            )
-        )
-        {
-            var visibleIds = batch.Where(row => row.Shown).Select(row => row.Id).ToHashSet();
-            foreach (var state in await publications.StatesAsync(batch.Select(row => row.Id), cancel))
-                if (!state.IsClosed && state.DefinitionVersion != exceptVersion)
-                    yield return (state, visibleIds.Contains(state.Id));
-        }
-    }
-
-    /// <summary>Returns the case's group: its first current step that is not secret, or else the last such step that it left.</summary>
-    private static CaseGroup GroupOf(CaseState state, Definition from) =>
-        new(state.DefinitionVersion, CurrentStepsOf(state, from).FirstOrDefault());
-
-    private static IEnumerable<string> CurrentStepsOf(CaseState state, Definition from)
-    {
-        var secret = from.SecretSteps();
-        return state
-            .Tokens.Values.Where(token => token.Host is null)
-            .OrderBy(token => secret.Contains(token.Node))
-            .Select(token => secret.Contains(token.Node) ? token.From : token.Node)
-            .OfType<string>()
-            .Where(step => !secret.Contains(step));
-    }
-
     private static GroupView NewGroup(CaseGroup group, Definition from, Definition next, Language language) =>
         new(
             group.Version,
@@ -595,12 +523,6 @@ public sealed class PublishingCommands(
             0,
             group.Step is { } at && !next.Nodes.ContainsKey(at)
         );
-
-    private static Actor ActorOf(Viewer viewer)
-    {
-        var post = viewer.Posts.FirstOrDefault(post => post.Role == Roles.Administrator);
-        return new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, Administrator: true);
-    }
 }
 
 /// <param name="Version">the version that is in force again</param>

@@ -13,6 +13,8 @@ public sealed record ChangeView(string? Node, TextView Text);
 /// <summary>Says in sentences how two workflows of a procedure differ.</summary>
 public sealed class VersionComparison(
     DefinitionVersionStore versions,
+    ShippedVersionStore shipped,
+    ShippedFiles files,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -21,6 +23,14 @@ public sealed class VersionComparison(
         "Quy trình mới, chưa có phiên bản nào được công bố.",
         "This is a new procedure with no published version."
     );
+
+    internal ChangeContext Context =>
+        new(
+            referenceData.Current.Rules,
+            clock.Today,
+            referenceData.Current.Province,
+            referenceData.Current.Directory.Roles
+        );
 
     /// <returns>null when one of the two is no version of this procedure</returns>
     public async Task<ChangeView[]?> BetweenAsync(string procedure, string from, string to, CancellationToken cancel)
@@ -52,12 +62,59 @@ public sealed class VersionComparison(
     public ChangeView[] Between(WorkflowDocument before, WorkflowDocument after) =>
         [.. ChangesBetween(before, after).Select(change => new ChangeView(change.Node, TextView.Of(change.Sentence)))];
 
-    internal IEnumerable<DefinitionChange> ChangesBetween(WorkflowDocument before, WorkflowDocument after)
+    /// <summary>
+    /// Describes a new version to a second person. What people have changed is listed in full.
+    /// What comes unchanged from a shipped update is summed up by the release's notes.
+    /// </summary>
+    internal async Task<Text[]> ForApproverAsync(WorkflowDocument before, WorkflowDocument after)
+    {
+        var changes = ChangesBetween(before, after).ToArray();
+        var oldOrigin = await OriginOfAsync(before);
+        var newOrigin = await OriginOfAsync(after);
+        if (oldOrigin is null || newOrigin is null || NumberOf(newOrigin) <= NumberOf(oldOrigin))
+            return [.. changes.Select(change => change.Sentence)];
+
+        var ofRelease = DefinitionChanges.PathsBetween(oldOrigin, newOrigin);
+        var ofOffice = DefinitionChanges
+            .PathsBetween(oldOrigin, before)
+            .AddRange(DefinitionChanges.PathsBetween(newOrigin, after));
+        var isShipped = changes.ToLookup(change => ofRelease.Contains(change.Path) && !ofOffice.Any(change.Touches));
+        var notes = files
+            .Notes[after.ToDefinition().Id]
+            .Where(note =>
+                note.Version > NumberOf(oldOrigin) && isShipped[true].Any(change => note.Explains(change.Path))
+            );
+        var count = isShipped[true].Count();
+        return
+        [
+            .. isShipped[false].Select(change => change.Sentence),
+            new(
+                $"Ngoài ra có {count} thay đổi lấy nguyên từ bản cập nhật của hệ thống, không do người quản trị viết.",
+                $"In addition, {Plural.Of(count, "change comes", "changes come")} from a shipped update, not from the administrator."
+            ),
+            .. notes.Select(note => new Text(note.Vi, note.En)),
+        ];
+
+        static int NumberOf(WorkflowDocument workflow) => workflow.ToDefinition().Version;
+    }
+
+    private async Task<WorkflowDocument?> OriginOfAsync(WorkflowDocument workflow)
+    {
+        var definition = workflow.ToDefinition();
+        var version = (await versions.OfAsync(definition.Id)).FirstOrDefault(stored =>
+            stored.Id == definition.VersionId
+        );
+        return version?.Origin is { } origin && await shipped.JsonAsync(origin) is { } json
+            ? WorkflowDocument.Parse(json)
+            : null;
+    }
+
+    private IEnumerable<DefinitionChange> ChangesBetween(WorkflowDocument before, WorkflowDocument after)
     {
         var current = referenceData.Current;
         var templates = TemplateTexts.On(current.Shipped, current.Overrides, clock.Today);
         return DefinitionChanges
-            .Between(before, after, current.Rules, clock.Today, current.Province, current.Directory.Roles)
+            .Between(before, after, Context)
             .Concat(WordingChanges.Between(before.ToDefinition(), after.ToDefinition(), templates));
     }
 }

@@ -198,7 +198,7 @@ public sealed class VersionInForce(
                     "This new procedure reads sanctions or assigns posts."
                 ),
             ]
-            : comparison.ChangesBetween(before, after).Select(change => change.Sentence);
+            : await comparison.ForApproverAsync(before, after);
         if (inForce?.Class.IsNeedToKnow() == true && !after.ToDefinition().Class.IsNeedToKnow())
             changes = changes.Prepend(NoLongerRestricted);
         return new(

@@ -13,16 +13,29 @@ public sealed record VersionView(
     int Cases,
     int Open,
     int Revision
-);
+)
+{
+    /// <summary>The id of the shipped version from which it came; null in a procedure of the office's own.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>A release has shipped a newer version than its origin.</summary>
+    public bool LacksUpdate { get; init; }
+}
 
 /// <summary>Lists the versions of procedures.</summary>
-public sealed class VersionQueries(DefinitionVersionStore versions, PublicationStore publications)
+public sealed class VersionQueries(
+    DefinitionVersionStore versions,
+    ShippedVersionStore shipped,
+    PublicationStore publications
+)
 {
     /// <summary>The versions of one procedure, each with the cases that the viewer may count.</summary>
     public async Task<VersionView[]> OfAsync(Viewer viewer, string procedure)
     {
         var counts = await publications.CountAsync(procedure, viewer.ForReads());
-        return [.. (await versions.OfAsync(procedure)).Select(ViewOf)];
+        var shippedVersions = (await shipped.AllAsync()).Where(version => version.Procedure == procedure);
+        var lineage = new Lineage(procedure, await versions.OfAsync(procedure), [.. shippedVersions]);
+        return [.. lineage.Versions.Select(ViewOf)];
 
         VersionView ViewOf(DefinitionVersion version)
         {
@@ -38,7 +51,11 @@ public sealed class VersionQueries(DefinitionVersionStore versions, PublicationS
                 cases,
                 open,
                 version.Revision
-            );
+            )
+            {
+                Origin = version.Origin,
+                LacksUpdate = lineage.IsBehind(version),
+            };
         }
     }
 

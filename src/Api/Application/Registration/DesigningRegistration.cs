@@ -3,6 +3,7 @@ using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Designing.Descriptions;
 using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Application.Designing.Updates;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -17,6 +18,13 @@ public static class DesigningRegistration
             .AddSingleton<VersionInForce>()
             .AddSingleton<DefinitionCommands>()
             .AddSingleton<PublishingCommands>()
+            .AddSingleton<RunningCases>()
+            .AddSingleton<WaitingUpdates>()
+            .AddSingleton<CorrectedVersions>()
+            .AddSingleton<UpdateQueries>()
+            .AddSingleton<UpdateCommands>()
+            .AddSingleton<CorrectedCaseCommands>()
+            .AddSingleton<CaseDecisionLog>()
             .AddSingleton<VersionComparison>()
             .AddSingleton<Patterns>()
             .AddSingleton<DraftChecks>()

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Application.Health;
 
 namespace Procedures.Api.Application.Registration;
@@ -12,6 +13,7 @@ internal static class HealthRegistration
             .AddSingleton<IHealthChecks, SendingChecks>()
             .AddSingleton<IHealthChecks, OfficeChecks>()
             .AddSingleton<IHealthChecks, GapChecks>()
+            .AddSingleton<IHealthChecks, UpdateChecks>()
             .AddSingleton<IHealthChecks, RevocationChecks>()
             .AddSingleton<IHealthChecks, RuntimeChecks>()
             .AddSingleton<Doctor>()

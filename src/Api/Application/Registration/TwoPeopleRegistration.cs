@@ -10,6 +10,7 @@ internal static class TwoPeopleRegistration
         services
             .AddSingleton<TwoPersonRule>()
             .AddSingleton<ApprovedActs>()
+            .AddSingleton<ApprovedPublications>()
             .AddSingleton<RequestCommands>()
             .AddSingleton<RequestQueries>();
 }

@@ -2,9 +2,11 @@ using System.Collections.Concurrent;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Own;
+using Procedures.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
@@ -20,6 +22,7 @@ public sealed class Recounts(
     OverrideImpactStore ruleMoves,
     SettingStore settings,
     ReferenceDataCache referenceData,
+    PaperEditionStore editions,
     CaseRunner runner,
     CaseClock clock
 ) : IDisposable
@@ -27,6 +30,11 @@ public sealed class Recounts(
     private const int BatchSize = 100;
     private const int MaxParallelism = 8;
     private const string NewFilesReason = "Lịch làm việc được cập nhật";
+
+    private const string NewRulesReason = "Bản cập nhật của hệ thống sửa thời hạn theo quy định";
+
+    /// <summary>The setting that holds the edition of the shipped rules by which all deadlines are counted.</summary>
+    private const string CountedEditionSetting = "rules-followed";
 
     /// <summary>The setting that holds the number of the last override up to which all deadlines are recounted.</summary>
     private const string LastRecountedSetting = "own-followed";
@@ -42,6 +50,8 @@ public sealed class Recounts(
         try
         {
             var round = new Round(cancel);
+            // first, because any other recount would apply the new rules under its own reason
+            await ApplyShippedRulesAsync(round);
             foreach (var change in await calendars.RunningAsync(cancel))
                 await ApplyCalendarChangeAsync(change, round);
             await ApplyOverridesAsync(round);
@@ -56,6 +66,23 @@ public sealed class Recounts(
     }
 
     public void Dispose() => oneAtATime.Dispose();
+
+    private async Task ApplyShippedRulesAsync(Round round)
+    {
+        var edition = editions.Current.Name;
+        if (await settings.GetAsync(CountedEditionSetting, round.Cancel) == edition)
+            return;
+        var current = await referenceData.RefreshAsync(round.Cancel);
+        var durations = current
+            .Rules.All.Where(rule => rule.Content is DurationRule)
+            .Select(rule => rule.Id)
+            .ToHashSet();
+        var moves = await ruleMoves.MovesAsync(current, durations, DateOnly.MinValue, clock.Today, round.Cancel);
+        // a deadline that keeps its length has moved with the calendar, which is recounted later
+        var cases = moves.Where(move => move.HasNewLength).Select(move => move.Case);
+        if (await RecountAllAsync(cases, Because(NewRulesReason) with { IsCorrection = true }, round))
+            await settings.SetAsync(CountedEditionSetting, edition, round.Cancel);
+    }
 
     private async Task ApplyCalendarChangeAsync(CalendarChange change, Round round)
     {
@@ -74,7 +101,7 @@ public sealed class Recounts(
             visibleRemaining.UnionWith(untried.Where(move => !move.IsHidden).Select(move => move.Case));
             foreach (var batch in untried.Select(move => move.Case).Distinct().Chunk(BatchSize))
             {
-                failed.UnionWith(await RecountAsync(batch, change.Words.Vi, round));
+                failed.UnionWith(await RecountAsync(batch, Because(change.Words.Vi), round));
                 tried.UnionWith(batch);
                 visibleRemaining.ExceptWith(batch.Except(failed));
                 await calendars.ProgressAsync(change.Id, visibleRemaining.Count, done: false, round.Cancel);
@@ -84,7 +111,7 @@ public sealed class Recounts(
         if (change.MayCoverYear)
         {
             var casesInYear = await calendars.CountingInAsync(change.Day.Year, round.Cancel);
-            failed.UnionWith(await RecountAsync(casesInYear.Except(tried), change.Words.Vi, round));
+            failed.UnionWith(await RecountAsync(casesInYear.Except(tried), Because(change.Words.Vi), round));
         }
         round.Recounted += tried.Count;
         if (failed.Count == 0)
@@ -106,7 +133,11 @@ public sealed class Recounts(
                     ? kind.Words(entry.Key, content, current.ContextOn(clock.Today)).Vi
                     : rule;
                 var moves = await ruleMoves.MovesAsync(current, [rule], entry.From, clock.Today, round.Cancel);
-                allSucceeded &= await RecountAllAsync(moves.Select(move => move.Case), $"Quy định mới: {words}", round);
+                allSucceeded &= await RecountAllAsync(
+                    moves.Select(move => move.Case),
+                    Because($"Quy định mới: {words}"),
+                    round
+                );
             }
             if (allSucceeded)
                 reached = entry.Number;
@@ -124,26 +155,28 @@ public sealed class Recounts(
         var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);
         // a case that has just failed would otherwise get this reason instead of that of its change
         var cases = moves.Select(move => move.Case).Except(round.Faults.Keys);
-        return await RecountAllAsync(cases, NewFilesReason, round) && round.Faults.IsEmpty;
+        return await RecountAllAsync(cases, Because(NewFilesReason), round) && round.Faults.IsEmpty;
     }
 
+    private static RecountDeadlines Because(string reason) => new(reason) { By = Actor.Clock };
+
     /// <returns>whether no case has failed</returns>
-    private async Task<bool> RecountAllAsync(IEnumerable<CaseId> cases, string reason, Round round)
+    private async Task<bool> RecountAllAsync(IEnumerable<CaseId> cases, RecountDeadlines recount, Round round)
     {
         var distinct = cases.ToHashSet();
         round.Recounted += distinct.Count;
-        var failed = await RecountAsync(distinct, reason, round);
+        var failed = await RecountAsync(distinct, recount, round);
         return failed.Count == 0;
     }
 
     /// <returns>the cases that failed</returns>
-    private async Task<List<CaseId>> RecountAsync(IEnumerable<CaseId> cases, string reason, Round round)
+    private async Task<List<CaseId>> RecountAsync(IEnumerable<CaseId> cases, RecountDeadlines recount, Round round)
     {
         var failed = new List<CaseId>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = round.Cancel };
         foreach (var batch in cases.Chunk(BatchSize))
         {
-            await Parallel.ForEachAsync(batch, options, (@case, _) => RecountAsync(@case, reason, round));
+            await Parallel.ForEachAsync(batch, options, (@case, _) => RecountAsync(@case, recount, round));
             failed.AddRange(batch.Where(round.Faults.ContainsKey));
             // this ends the round if the database is unavailable, so that thousands of cases do not wait for it one by one
             if (failed.Count > 0)
@@ -152,11 +185,11 @@ public sealed class Recounts(
         return failed;
     }
 
-    private async ValueTask RecountAsync(CaseId @case, string reason, Round round)
+    private async ValueTask RecountAsync(CaseId @case, RecountDeadlines recount, Round round)
     {
         try
         {
-            await runner.RunAsync(@case, new RecountDeadlines(reason) { By = Actor.Clock }, cancel: round.Cancel);
+            await runner.RunAsync(@case, recount, cancel: round.Cancel);
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up all others
         catch (Exception fault) when (!round.Cancel.IsCancellationRequested)

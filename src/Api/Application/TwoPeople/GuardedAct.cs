@@ -24,4 +24,5 @@ internal enum GuardedKind
     Seats,
     ConfirmImport,
     UndoImport,
+    MoveCases,
 }

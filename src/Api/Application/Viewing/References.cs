@@ -92,6 +92,9 @@ public sealed record DossierLineView(
     /// <summary>Photos and scans of it; null: there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScanView>? Scans { get; init; }
+
+    /// <summary>It is required while a condition holds, which the step that asks for it checks.</summary>
+    public bool IsConditional { get; init; }
 }
 
 /// <summary>The dossier as a checklist: how many of the required lines are checked.</summary>

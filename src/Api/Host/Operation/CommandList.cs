@@ -87,7 +87,7 @@ internal static class CommandList
             OnDatabase(SetAside, "Move the database aside before a restore. Nothing is deleted"),
             OnDatabase(
                     Changes,
-                    "List what is new since an earlier version",
+                    "List what is new since an earlier version, and what it means for this office",
                     Value(Format, "N", "The earlier version's data format")
                 )
                 .WithArgument("FOLDER", "The earlier version's program folder"),

@@ -1,6 +1,8 @@
+using System.Data.Common;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -18,10 +20,27 @@ internal static class UpgradeCommands
             return 0;
         }
         var changes = new ShippedChanges(WorkflowsOf(line.File!), WorkflowsOf(AppContext.BaseDirectory));
+        var forecast = await ForecastAsync(configuration);
         await output.WriteLineAsync(
-            UpgradeReport.Write(changes, configuration.GetValue<int?>("format"), configuration)
+            UpgradeReport.Write(changes, forecast, configuration.GetValue<int?>("format"), configuration)
         );
         return 0;
+    }
+
+    private static async Task<UpgradeForecast?> ForecastAsync(IConfiguration configuration)
+    {
+        try
+        {
+            await using var storage = new ServiceCollection().AddStorage(configuration).BuildServiceProvider();
+            await storage.RequireStorageAsync();
+            var today = Instant.From(storage.GetRequiredService<TimeProvider>().GetUtcNow()).Day;
+            return await storage.GetRequiredService<UpgradeForecasts>().MakeAsync(today);
+        }
+        catch (Exception fault)
+            when (fault is DbException or ConfigurationFaultException || DatabaseFaults.IsUnavailable(fault))
+        {
+            return null;
+        }
     }
 
     private static async Task<Text> SetAsideAsync(IConfiguration configuration)

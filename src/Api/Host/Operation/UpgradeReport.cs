@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Host.Operation;
@@ -6,6 +7,9 @@ namespace Procedures.Api.Host.Operation;
 internal static class UpgradeReport
 {
     private const int MaxNames = 30;
+    private const string NoDatabase = "  không đọc được cơ sở dữ liệu / the database cannot be read";
+    private const string Recount =
+        "  thời hạn đang chạy được tính lại theo quy định mới / running deadlines are recalculated with the new rules";
 
     /// <summary>Each task concerns those who upgrade from a data format below its own.</summary>
     private static readonly (int Format, Text Task)[] TasksOfFormats =
@@ -34,9 +38,9 @@ internal static class UpgradeReport
         ),
     ];
 
-    private static readonly Text ReviewRules = new(
-        "Đề nghị người quản trị mở trang Quy định: trang này nêu những mục mà cả cơ quan và bản mới cùng sửa.",
-        "Ask the administrator to review the Rules page. It lists the items changed by both the office and this release."
+    private static readonly Text ReviewUpdates = new(
+        "Sau khi nâng cấp, đề nghị người quản trị mở trang Bản cập nhật (/administration/updates).",
+        "After the upgrade, ask the administrator to open the Updates page (/administration/updates)."
     );
     private static readonly Text OwnFolder = new(
         "Cấu hình Workflows chỉ đến thư mục riêng, nên các thay đổi trên chưa có hiệu lực. Đề nghị cập nhật thư mục đó.",
@@ -48,7 +52,13 @@ internal static class UpgradeReport
     );
 
     /// <param name="earlierFormat">null if it is not known; every task is then listed</param>
-    public static string Write(ShippedChanges changes, int? earlierFormat, IConfiguration configuration)
+    /// <param name="forecast">null if the database cannot be read</param>
+    public static string Write(
+        ShippedChanges changes,
+        UpgradeForecast? forecast,
+        int? earlierFormat,
+        IConfiguration configuration
+    )
     {
         string[] lines =
         [
@@ -58,11 +68,42 @@ internal static class UpgradeReport
             .. Section("Lịch làm việc / calendars", changes.Calendars),
             .. Section("Mẫu văn bản và thư / templates", changes.Templates),
             "",
+            "Tại cơ quan này / in this office:",
+            .. forecast is null ? [NoDatabase] : ForOffice(forecast),
+            "",
             "Việc cần làm / to do:",
             .. Tasks(earlierFormat ?? 0, configuration).Select(task => $"  * {task.Vi}\n    {task.En}"),
         ];
         return string.Join('\n', lines);
     }
+
+    private static string[] ForOffice(UpgradeForecast forecast) =>
+        [
+            .. Listed("có hiệu lực ngay / come into force", forecast.InForce),
+            .. Listed(
+                "cơ quan đã sửa, bản mới chờ ghép / changed by the office, the update waits",
+                [
+                    .. forecast.Waiting.Select(update =>
+                        $"{update.Procedure} ({update.Conflicts} chỗ phải chọn / to choose)"
+                    ),
+                ]
+            ),
+            .. Listed("bản nháp được giữ, chờ ghép / the draft is kept, to be merged", forecast.Drafts),
+            .. Listed(
+                "lần nâng cấp trước đã thay bản của cơ quan / an earlier upgrade replaced the office's version",
+                forecast.Replaced
+            ),
+            .. Listed("mục cơ quan đã sửa, mặc định nay đổi / overrides whose default changes", forecast.Overrides),
+            .. Listed(
+                "hồ sơ đang chạy theo bản có lỗi đã được sửa / running cases on a version with a corrected legal fault",
+                [
+                    .. forecast
+                        .Corrected.Where(found => found.Cases > 0)
+                        .Select(found => $"{found.Procedure} ({found.Cases})"),
+                ]
+            ),
+            Recount,
+        ];
 
     private static string FormatChange(int? earlier) =>
         earlier switch
@@ -96,7 +137,7 @@ internal static class UpgradeReport
                 yield return task;
         if (!string.IsNullOrEmpty(configuration["Workflows"]))
             yield return OwnFolder;
-        yield return ReviewRules;
+        yield return ReviewUpdates;
         yield return RunDoctor;
     }
 }

@@ -87,7 +87,7 @@ internal static class CaseBatch
     );
     private static readonly Statement ReadDeadlines = InRange(
         "deadlines",
-        "deadline, \"of\", class, is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, is_reminder, working_days, extended_by"
+        "deadline, \"of\", class, is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, is_reminder, working_days, extended_by, excused_until"
     );
     private static readonly Statement ReadPapers = InRange(
         "papers",
@@ -214,6 +214,7 @@ internal static class CaseBatch
             IsReminder = row.Flag(12),
             WorkingDays = row.IntOrNull(13),
             ExtendedBy = row.Int(14),
+            ExcusedUntil = row.DayOrNull(15),
         };
 
     private static PaperRow PaperOf(CaseId id, Row row) =>

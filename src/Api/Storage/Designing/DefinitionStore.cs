@@ -1,9 +1,7 @@
-using System.Text;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Papers;
 
 namespace Procedures.Api.Storage.Designing;
 
@@ -58,84 +56,6 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
             return false;
         await referenceData.RefreshAsync(cancel);
         return true;
-    }
-
-    /// <summary>The workflows that come with the program: all new ones in one commit, or none. A changed workflow comes with a new version.</summary>
-    internal async Task ImportFilesAsync(string folder, CancellationToken cancel)
-    {
-        var files = await NewFilesAsync(folder, cancel);
-        if (files.Count == 0)
-            return;
-        // one workflow may open cases of another, so each is checked as if all were already imported
-        var definitions = referenceData.Current.Definitions.With(files.Select(file => file.Definition));
-        var facts = ReferenceDataCache.CheckFacts(
-            referenceData.Current with
-            {
-                Definitions = definitions,
-            },
-            today: null
-        );
-        // An office's rewording must not stop the start, so the shipped text of each template is checked in its place.
-        var templates = facts.Templates!.ToDictionary();
-        foreach (var reworded in referenceData.Current.Overrides.Keys(TemplateKind.Kind))
-            if (referenceData.Current.Shipped.Templates.TryGetValue(reworded, out var shipped))
-                templates[reworded] = PaperTemplate.Read(shipped);
-        facts = facts with { Templates = templates };
-        foreach (var file in files)
-        {
-            if (DefinitionChecks.Errors(file.Document, facts) is { IsEmpty: false } errors)
-                throw new ConfigurationFaultException($"{file.Path}: {new DefinitionRefusedException(errors).Message}");
-        }
-        await database.WriteAsync(
-            [
-                .. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)),
-                ReferenceDataCache.Invalidating(),
-            ],
-            cancel
-        );
-        await referenceData.ReloadAsync(definitions, cancel);
-    }
-
-    private sealed record ShippedFile(string Path, string Json, WorkflowDocument Document, Definition Definition);
-
-    private async Task<List<ShippedFile>> NewFilesAsync(string folder, CancellationToken cancel)
-    {
-        var files = new List<ShippedFile>();
-        foreach (
-            var path in Directory
-                .EnumerateFiles(folder, "workflow.json", SearchOption.AllDirectories)
-                .Order(StringComparer.Ordinal)
-        )
-        {
-            var json = await File.ReadAllTextAsync(path, cancel);
-            if (IdOf(json) is { } id && referenceData.Current.Definitions.Has(id))
-                continue;
-            var document = WorkflowDocument.Parse(json);
-            // earlier releases published a file without an id under the empty id
-            if (document.Json["id"] is null && !referenceData.Current.Definitions.Has(""))
-            {
-                document.Json["id"] = $"{document.Json["definitionId"]}-{document.Json["version"] ?? 1}";
-                json = document.Write();
-            }
-            var definition = document.ToDefinition();
-            if (!referenceData.Current.Definitions.Has(definition.VersionId))
-                files.Add(new(path, json, document, definition));
-        }
-        return files;
-    }
-
-    /// <summary>Reads a workflow only as far as its id. Null: it has none.</summary>
-    private static string? IdOf(string json)
-    {
-        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(json));
-        reader.Read();
-        while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
-        {
-            if (reader.ValueTextEquals("id"u8) && reader.Read())
-                return reader.GetString();
-            reader.Skip();
-        }
-        return null;
     }
 
     /// <summary>Returns the calls that add a version. The first inserts it, and touches no row if it already exists.</summary>

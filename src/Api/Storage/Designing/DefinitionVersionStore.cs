@@ -4,6 +4,7 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
+using Procedures.Running;
 
 namespace Procedures.Api.Storage.Designing;
 
@@ -33,6 +34,15 @@ public sealed record DefinitionVersion(
         Retired = "retired",
         TakenBack = "undone";
 
+    /// <summary>It came with the program, and no person wrote it.</summary>
+    public bool IsShipped { get; init; }
+
+    /// <summary>The id of the shipped version from which it came; null in a procedure of the office's own.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>For a draft into which an update was merged: the version that held the office's changes.</summary>
+    public string? MergedFrom { get; init; }
+
     public bool IsDraft => PublishedAt is null;
     public string State =>
         IsDraft ? Draft
@@ -52,7 +62,19 @@ public sealed record DefinitionToSave(
     Func<string, int, string> Json,
     PersonId Author,
     string AuthorName
-);
+)
+{
+    /// <summary>Null: it has the origin of the version that was edited.</summary>
+    public DraftOrigin? Origin { get; init; }
+}
+
+/// <summary>Where the content of a draft comes from.</summary>
+/// <param name="Shipped">the id of a shipped version</param>
+/// <param name="MergedFrom">if an update was merged into it: the version that held the office's changes</param>
+public sealed record DraftOrigin(string? Shipped, string? MergedFrom = null, UnmergedDraft? Before = null);
+
+/// <summary>A draft as it was before an update was merged into it.</summary>
+public sealed record UnmergedDraft(string? Origin, string Json);
 
 /// <summary>The versions of all procedures, for designers. Cases use <see cref="DefinitionStore"/>, which has the published ones.</summary>
 public sealed class DefinitionVersionStore(
@@ -62,11 +84,18 @@ public sealed class DefinitionVersionStore(
     CaseClock clock
 )
 {
-    private const string Columns =
-        "version_id, procedure, version, published, name, created_at, revision, saved_at, author_name, published_at, reason, exists (select 1 from publications where publications.version_id = definitions.version_id and undone_at is not null)";
+    private const string EarlierColumns =
+        "version_id, procedure, version, published, name, created_at, revision, saved_at, author_name, published_at, reason, exists (select 1 from publications where publications.version_id = definitions.version_id and undone_at is not null), author is null";
+    private const string Columns = $"{EarlierColumns}, origin, merged_from";
 
     private static readonly Statement ReadAll = new(
         $"select {Columns} from definitions order by procedure, version desc"
+    );
+    private static readonly Statement ReadAllWithoutOrigins = new(
+        $"select {EarlierColumns}, null, null from definitions order by procedure, version desc"
+    );
+    private static readonly Statement ReadUnmerged = new(
+        "select before_merge from definitions where version_id = $1:text"
     );
     private static readonly Statement ReadOf = new(
         $"select {Columns} from definitions where procedure = $1:text order by version desc"
@@ -74,15 +103,21 @@ public sealed class DefinitionVersionStore(
     private static readonly Statement ReadJson = new("select json from definitions where version_id = $1:text");
     private static readonly Statement Insert = new(
         """
-        insert into definitions (version_id, procedure, version, published, name, json, created_at, revision, saved_at, author, author_name)
-        select $1:text, $2:text, $3:int, $4:flag, $5:text, $6:text, $7:long, $8:int, $7, $9:int, $10:text where not exists (select 1 from definitions where procedure = $2 and version >= $3) on conflict do nothing
+        insert into definitions (version_id, procedure, version, published, name, json, created_at, revision, saved_at, author, author_name, origin, merged_from, before_merge)
+        select $1:text, $2:text, $3:int, $4:flag, $5:text, $6:text, $7:long, $8:int, $7, $9:int, $10:text, $11:text, $12:text, $13:text where not exists (select 1 from definitions where procedure = $2 and version >= $3) on conflict do nothing
         """
     );
     private static readonly Statement Update = new(
-        "update definitions set name = $3:text, json = $4:text, revision = revision + 1, saved_at = $5:long, author = $6:int, author_name = $7:text where version_id = $1:text and revision = $2:int and published_at is null"
+        """
+        update definitions set name = $3:text, json = $4:text, revision = revision + 1, saved_at = $5:long, author = $6:int, author_name = $7:text,
+            origin = case when $8:flag then $9:text else origin end,
+            merged_from = case when $8 then $10:text else merged_from end,
+            before_merge = case when $8 then $11:text else before_merge end
+        where version_id = $1:text and revision = $2:int and published_at is null
+        """
     );
     private static readonly Statement PublishDraft = new(
-        "update definitions set published = $3:flag, published_at = $4:long, reason = $5:text, author = $6:int, author_name = $7:text where version_id = $1:text and revision = $2:int and published_at is null"
+        "update definitions set published = $3:flag, published_at = $4:long, reason = $5:text, author = $6:int, author_name = $7:text, before_merge = null where version_id = $1:text and revision = $2:int and published_at is null"
     );
     private static readonly Statement SetPublished = new(
         "update definitions set published = $2:flag where version_id = $1:text and published <> $2 and published_at is not null"
@@ -112,6 +147,16 @@ public sealed class DefinitionVersionStore(
 
     public Task<ImmutableArray<DefinitionVersion>> AllAsync(CancellationToken cancel = default) =>
         ReadAsync(ReadAll.With(), cancel);
+
+    /// <summary>Reads a database that has not been migrated to data format 22.</summary>
+    internal Task<ImmutableArray<DefinitionVersion>> AllWithoutOriginsAsync(CancellationToken cancel) =>
+        ReadAsync(ReadAllWithoutOrigins.With(), cancel);
+
+    /// <summary>Returns null unless an update was merged into this draft.</summary>
+    public async Task<UnmergedDraft?> UnmergedAsync(string draftId, CancellationToken cancel = default) =>
+        await database.OneAsync(ReadUnmerged.With(draftId), row => row.TextOrNull(0), cancel) is { } json
+            ? JsonSerializer.Deserialize<UnmergedDraft>(json, CaseJson.Options)
+            : null;
 
     /// <summary>The versions of a procedure, the latest first.</summary>
     public Task<ImmutableArray<DefinitionVersion>> OfAsync(string procedure, CancellationToken cancel = default) =>
@@ -146,10 +191,24 @@ public sealed class DefinitionVersionStore(
             ? (latest.Id, latest.Version)
             : (NewId(), (latest?.Version ?? 0) + 1);
         var json = saving.Json(id, number);
+        var origin = saving.Origin ?? new(latest?.Origin);
+        var unmerged = origin.Before is null ? null : JsonSerializer.Serialize(origin.Before, CaseJson.Options);
         var touched = await database.WriteAsync(
             [
                 latest is { IsDraft: true }
-                    ? Update.With(id, latest.Revision, saving.Name, json, Now, saving.Author, saving.AuthorName)
+                    ? Update.With(
+                        id,
+                        latest.Revision,
+                        saving.Name,
+                        json,
+                        Now,
+                        saving.Author,
+                        saving.AuthorName,
+                        saving.Origin is not null,
+                        origin.Shipped,
+                        origin.MergedFrom,
+                        unmerged
+                    )
                     : Insert.With(
                         id,
                         saving.Procedure,
@@ -160,7 +219,10 @@ public sealed class DefinitionVersionStore(
                         Now,
                         (latest?.Revision ?? 0) + 1,
                         saving.Author,
-                        saving.AuthorName
+                        saving.AuthorName,
+                        origin.Shipped,
+                        origin.MergedFrom,
+                        unmerged
                     ),
             ],
             cancel
@@ -249,10 +311,7 @@ public sealed class DefinitionVersionStore(
     private async Task<ImmutableArray<DefinitionVersion>> ReadAsync(Call call, CancellationToken cancel)
     {
         var found = ImmutableArray.CreateBuilder<DefinitionVersion>();
-        await database.ReadAsync(
-            cancel,
-            new Query(call, row =>
-                found.Add(
+        await database.ReadAsync(cancel, new Query(call, row => found.Add(
                     new(
                         row.Text(0),
                         row.Text(1),
@@ -268,9 +327,12 @@ public sealed class DefinitionVersionStore(
                         row.Flag(11),
                         IsLatest: found.Count == 0 || found[^1].Procedure != row.Text(1)
                     )
-                )
-            )
-        );
+                    {
+                        IsShipped = row.Flag(12) && !row.IsNull(9),
+                        Origin = row.TextOrNull(13),
+                        MergedFrom = row.TextOrNull(14),
+                    }
+                )));
         return found.ToImmutable();
     }
 }

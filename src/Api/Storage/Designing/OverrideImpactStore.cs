@@ -153,8 +153,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
             from row in db.Deadlines
             join @case in db.CasesVisibleTo(ReadScope.ForSystem) on row.CaseId equals @case.Id
             where
-                !row.Resting
-                && !row.IsWait
+                !row.IsWait
                 && !row.IsReminder
                 && row.Start >= @from
                 && stepsAndSpans.Contains(row.Of)
@@ -192,7 +191,9 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                 DeadlineArithmetic.Due(deadline.row.Start, length, calendar),
                 deadline.row.ExtendedBy
             );
-            if (due != deadline.row.Due)
+            // a paused deadline follows the calendar only when it resumes
+            var hasNewLength = length != new Duration(deadline.row.WorkingDays ?? 0, DeadlineUnit.WorkingDays);
+            if (due != deadline.row.Due && (hasNewLength || !deadline.row.Resting))
                 moves.Add(
                     new(
                         deadline.row.CaseId,
@@ -207,6 +208,9 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                         deadline.DefinitionVersion,
                         deadline.row.Class.IsNeedToKnow() || deadline.Class.IsNeedToKnow()
                     )
+                    {
+                        HasNewLength = hasNewLength,
+                    }
                 );
         }
         return moves.ToImmutable();

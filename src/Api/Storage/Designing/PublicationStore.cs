@@ -44,6 +44,7 @@ public sealed record OpenCaseRow(CaseId Id, string Version, bool Shown);
 public sealed class PublicationStore(IDatabase database)
 {
     private const string Columns = "version_id, procedure, previous, at, person, asked, moved, failed, undone_at";
+    private const string SettledSetting = "cases-settled.";
 
     private static readonly Statement ReadLatest = new(
         $"select {Columns} from publications where procedure = $1:text order by at desc limit 1"
@@ -63,6 +64,34 @@ public sealed class PublicationStore(IDatabase database)
     private static readonly Statement ReadOfVersion = new(
         $"select id from {CaseRows.ForSystem} where definition_version = $1:text"
     );
+    private static readonly Statement CountOpen = new(
+        $"select definition_version, count(*) from {CaseRows.ForAnybody} c where procedure = $1:text and status in ('running', 'suspended') group by definition_version"
+    );
+    private static readonly Statement ReadSettled = new(
+        $"select name, value from settings where name like '{SettledSetting}%'"
+    );
+
+    /// <summary>Counts the open cases of a procedure by version. Restricted cases are left out.</summary>
+    public async Task<Dictionary<string, int>> OpenByVersionAsync(
+        string procedure,
+        CancellationToken cancel = default
+    ) =>
+        (
+            await database.ListAsync(CountOpen.With(procedure), row => (row.Text(0), (int)row.Long(1)), cancel)
+        ).ToDictionary();
+
+    /// <summary>By procedure: the shipped version for which the administrator has decided whether running cases move to it.</summary>
+    public async Task<Dictionary<string, string>> SettledOriginsAsync(CancellationToken cancel = default) =>
+        (
+            await database.ListAsync(
+                ReadSettled.With(),
+                row => (row.Text(0)[SettledSetting.Length..], row.Text(1)),
+                cancel
+            )
+        ).ToDictionary();
+
+    public static Call Settling(string procedure, string origin) =>
+        SettingStore.Setting(SettledSetting + procedure, origin);
 
     public async Task<Publication?> LatestAsync(string procedure, CancellationToken cancel = default) =>
         await database.OneAsync<Publication?>(

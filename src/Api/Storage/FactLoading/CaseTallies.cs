@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.FactLoading;
@@ -20,7 +21,9 @@ internal static class CaseTallies
     private static readonly Statement CountOverdue = new(
         $"""
         select count(*) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
-        where d.due < $1:day and d.unit_path >= $2:text and d.unit_path < $3:text and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Unrestricted} and c.status = 'running'
+        where d.due < $1:day and {DeadlineRow.IsNotExcusedOn(
+            "$1"
+        )} and d.unit_path >= $2:text and d.unit_path < $3:text and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Unrestricted} and c.status = 'running'
         """
     );
 

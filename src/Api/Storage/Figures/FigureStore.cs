@@ -60,7 +60,9 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         select unit_path, outcome, definition_version,
             case when status = 'running' then (
                 select min(d."of") from deadlines d
-                where d.case_id = c.id and d.due < $5:day and d.{ByClass.Unrestricted}
+                where d.case_id = c.id and d.due < $5:day and {DeadlineRow.IsNotExcusedOn(
+            "$5"
+        )} and d.{ByClass.Unrestricted}
                     and not d.is_span and not d.is_wait and not d.is_reminder and not d.resting
             ) end
         from {CaseRows.ForAnybody} c

@@ -180,10 +180,10 @@ internal static class StepStatements
 
     public static readonly Statement PutDeadline = new(
         """
-        insert into deadlines (case_id, deadline, "of", is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, unit_path, class, is_reminder, working_days, extended_by)
-        values ($1:case, $2:int, $3:text, $4:flag, $5:flag, $6:int, $7:flag, $8:day, $9:day, $10:flag, $11:flag, $12:long, $13:text, $14:int, $15:flag, $16:int, $17:int)
+        insert into deadlines (case_id, deadline, "of", is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, unit_path, class, is_reminder, working_days, extended_by, excused_until)
+        values ($1:case, $2:int, $3:text, $4:flag, $5:flag, $6:int, $7:flag, $8:day, $9:day, $10:flag, $11:flag, $12:long, $13:text, $14:int, $15:flag, $16:int, $17:int, $18:day)
         on conflict (case_id, deadline) do update set "of" = excluded."of", work_item = excluded.work_item, statutory = excluded.statutory, class = excluded.class, start = excluded.start, due = excluded.due, passed = excluded.passed,
-        resting = excluded.resting, next_at = excluded.next_at, unit_path = excluded.unit_path, working_days = excluded.working_days, extended_by = excluded.extended_by, claimed_until = null
+        resting = excluded.resting, next_at = excluded.next_at, unit_path = excluded.unit_path, working_days = excluded.working_days, extended_by = excluded.extended_by, excused_until = excluded.excused_until, claimed_until = null
         """
     )
     {

@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Deadlines;
 
 namespace Procedures.Api.Storage.Leading;
@@ -103,7 +104,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
             left join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Unrestricted}
                 and (d.is_span or w.item = d.work_item)
             left join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
-            where {condition}
+            where {condition} and {DeadlineRow.IsNotExcusedOn("$1")}
                 and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Unrestricted}
             order by d.due, c.number, d.deadline, a.person
             """;

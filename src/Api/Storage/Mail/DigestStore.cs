@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Digests;
@@ -30,10 +31,10 @@ public sealed class DigestStore(IDatabase database)
         """;
 
     private static readonly Statement ReadItems = new(
-        $"{Items} and d.unit_path >= $2:text and d.unit_path < $3:text order by d.due, d.case_id, d.deadline"
+        $"{Items} and d.unit_path >= $2:text and d.unit_path < $3:text and {DeadlineRow.IsNotExcusedOn("$4:day")} order by d.due, d.case_id, d.deadline"
     );
     private static readonly Statement ReadOfUnit = new(
-        $"{Items} and d.case_id in (select id from {CaseRows.ForSystem} where unit_path >= $2:text and unit_path < $3:text) order by d.case_id, d.deadline"
+        $"{Items} and d.case_id in (select id from {CaseRows.ForSystem} where unit_path >= $2:text and unit_path < $3:text) and {DeadlineRow.IsNotExcusedOn("$4:day")} order by d.case_id, d.deadline"
     );
 
     // cases with something late, cases with work assigned at the province, and the province's own cases
@@ -41,7 +42,9 @@ public sealed class DigestStore(IDatabase database)
         $"""
         {Items} and d.case_id in (select case_id from deadlines where due < $2:day
         union select case_id from work_item_assignees where organisation = $3:int and box in ('mine', 'queue')
-        union select id from {CaseRows.ForSystem} where unit_path = $4:text) order by d.case_id, d.deadline
+        union select id from {CaseRows.ForSystem} where unit_path = $4:text) and {DeadlineRow.IsNotExcusedOn(
+            "$2"
+        )} order by d.case_id, d.deadline
         """
     );
     private static readonly Statement ReadOwn = new(
@@ -86,7 +89,7 @@ public sealed class DigestStore(IDatabase database)
         var end = UnitPaths.EndOf(path);
         await database.ReadAsync(
             cancel,
-            new Query(ReadItems.With(until, path, end), collector.Add),
+            new Query(ReadItems.With(until, path, end, today), collector.Add),
             new Query(ReadParked.With(path, end), collector.AddParked)
         );
         return collector.Found;
@@ -106,7 +109,7 @@ public sealed class DigestStore(IDatabase database)
         var call =
             unit == referenceData.Directory.Root
                 ? ReadOfProvince.With(until, today, unit, path)
-                : ReadOfUnit.With(until, path, UnitPaths.EndOf(path));
+                : ReadOfUnit.With(until, path, UnitPaths.EndOf(path), today);
         await database.ReadAsync(cancel, new Query(call, collector.Add));
         return collector.Found;
     }

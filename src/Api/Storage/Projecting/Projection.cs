@@ -327,6 +327,7 @@ public static class Projection
             WorkingDays = deadline.Length is { Unit: DeadlineUnit.WorkingDays } length ? length.Amount : null,
             ExtendedBy = deadline.ExtendedBy + deadline.RestedFor,
             Passed = deadline.Passed,
+            ExcusedUntil = deadline.ExcusedUntil,
             Resting = deadline.RestingWith is not null,
             NextAt = deadline.RestingWith is null ? deadline.Next : null,
             UnitPath = unitPath,

@@ -54,6 +54,9 @@ public sealed record DeadlineMove(
 {
     /// <summary>It is the last day for written answers at the step.</summary>
     public bool IsOfWrittenVote { get; init; }
+
+    /// <summary>Its rule now gives another length.</summary>
+    public bool HasNewLength { get; init; }
 }
 
 /// <summary>A change of a calendar, and how many of its cases are recounted.</summary>

@@ -44,7 +44,7 @@ public sealed class DefinitionCatalogue
         ImmutableDictionary<string, SwitchOrder?> switches
     ) => (this.versions, this.latest, this.numbers, Switches) = (versions, latest, numbers, switches);
 
-    /// <summary>The catalogue as it would be if these versions were published too.</summary>
+    /// <summary>The catalogue as it would be if these versions were in force.</summary>
     public DefinitionCatalogue With(IEnumerable<Definition> added)
     {
         var allVersions = versions.ToBuilder();
@@ -54,11 +54,7 @@ public sealed class DefinitionCatalogue
         {
             allVersions[definition.VersionId] = new(definition);
             allNumbers[definition.VersionId] = (definition.Id, definition.Version);
-            var isNewest =
-                !allLatest.TryGetValue(definition.Id, out var before)
-                || allVersions[before].Value.Version < definition.Version;
-            if (isNewest)
-                allLatest[definition.Id] = definition.VersionId;
+            allLatest[definition.Id] = definition.VersionId;
         }
         return new(allVersions.ToImmutable(), allLatest.ToImmutable(), allNumbers.ToImmutable(), Switches);
     }

@@ -1,5 +1,7 @@
+using Procedures.Api.Storage.Database;
 using Procedures.Deadlines;
 using Procedures.Own;
+using Procedures.Publishing;
 
 namespace Procedures.Api.Storage.Rules;
 
@@ -23,6 +25,14 @@ public sealed record ShippedFiles(string Folder, string? Province)
                 )
         );
 
+    /// <summary>Why releases have changed each procedure, by its folder.</summary>
+    public ILookup<string, ReleaseNote> Notes { get; } =
+        (
+            from file in Directory.EnumerateFiles(Folder, ReleaseNote.FileName, SearchOption.AllDirectories)
+            from note in ReadNotes(file)
+            select (Procedure: Path.GetFileName(Path.GetDirectoryName(file)), Note: note)
+        ).ToLookup(found => found.Procedure, found => found.Note);
+
     public WorkingCalendar Calendar { get; } =
         WorkingCalendar.Load(
             Directory
@@ -30,4 +40,16 @@ public sealed record ShippedFiles(string Folder, string? Province)
                 .Order(StringComparer.Ordinal)
                 .Select(File.ReadAllText)
         );
+
+    private static ImmutableArray<ReleaseNote> ReadNotes(string file)
+    {
+        try
+        {
+            return ReleaseNote.ReadAll(File.ReadAllText(file));
+        }
+        catch (JsonException exception)
+        {
+            throw new ConfigurationFaultException($"{file}: {exception.Message}");
+        }
+    }
 }

@@ -216,7 +216,8 @@ internal sealed class StepRows(DataCipher cipher)
                         deadline.Class,
                         deadline.IsReminder,
                         deadline.WorkingDays,
-                        deadline.ExtendedBy
+                        deadline.ExtendedBy,
+                        deadline.ExcusedUntil
                     )
             );
     }

@@ -69,7 +69,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     /// <summary>On the day after the due date, records the lateness and starts the overdue path. This happens once.</summary>
     private void MarkOverdue(Deadline deadline)
     {
-        if (deadline.Passed || Now < Instant.StartOf(deadline.Due.AddDays(1)))
+        if (deadline.Passed || Now < Instant.StartOf(deadline.LateAfter.AddDays(1)))
             return;
         if (Run.Spans.SpanOf(deadline) is { ComesByItself: true } automaticSpan)
         {

@@ -125,7 +125,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             deadline is { Statutory: true, Passed: false } && Run.Spans.SpanOf(deadline) is not { ComesByItself: true };
         var skipped = RemindersOf(deadline)
             .Where(rung => Now > Instant.StartOf(rung.On) + Morning)
-            .Where(rung => !mustEscalate || rung.On <= deadline.Due);
+            .Where(rung => !mustEscalate || rung.On <= deadline.LateAfter);
         return deadline with { Sent = [.. skipped.Select(rung => rung.Index)] };
     }
 
@@ -133,7 +133,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     internal Deadline RestartReminders(Deadline deadline) => Schedule(SkipPastReminders(deadline));
 
     internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> RemindersOf(Deadline deadline) =>
-        ScheduleOf(deadline)?.InOrder(deadline.Due, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
+        ScheduleOf(deadline)?.InOrder(deadline.LateAfter, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
         ?? [];
 
     private Ladder? ScheduleOf(Deadline deadline) =>
@@ -151,7 +151,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             .Where(rung => !deadline.Sent.Contains(rung.Index))
             .Select(rung => Instant.StartOf(rung.On) + Morning);
         if (!deadline.Passed)
-            moments = moments.Append(Instant.StartOf(deadline.Due.AddDays(1)));
+            moments = moments.Append(Instant.StartOf(deadline.LateAfter.AddDays(1)));
         return deadline with { Next = moments.Order().Cast<Instant?>().FirstOrDefault() };
     }
 
@@ -174,7 +174,10 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         var pausedDays = from is { } day
             ? Math.Max(0, Calendar.WorkingDaysBetween(day, Today))
             : deadline.RestingWith!.Value - Calendar.WorkingDaysBetween(Today, deadline.Due);
-        var counted = Count(resumed with { RestedFor = deadline.RestedFor + pausedDays });
+        var excusedUntil = deadline.ExcusedUntil is { } former
+            ? Calendar.AddWorkingDays(former, pausedDays)
+            : (DateOnly?)null;
+        var counted = Count(resumed with { RestedFor = deadline.RestedFor + pausedDays, ExcusedUntil = excusedUntil });
         return counted.Due == deadline.Due ? counted : RestartReminders(counted);
     }
 }

@@ -92,10 +92,13 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                 deadline.Of,
                 on,
                 on is { } day && IsLate(deadline, day)
-                    ? Math.Max(1, Calendar.WorkingDaysBetween(deadline.Due, day))
+                    ? Math.Max(1, Calendar.WorkingDaysBetween(deadline.LateAfter, day))
                     : 0,
                 reason
             )
+            {
+                IsExcused = on is not null && deadline.IsExcusedOn(on.Value),
+            }
         );
 
     /// <summary>
@@ -107,7 +110,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             Emit(new DeadlineChanged(deadline with { WorkItem = null }, "kept", null));
     }
 
-    internal static bool IsLate(Deadline deadline, DateOnly on) => on > deadline.Due;
+    internal static bool IsLate(Deadline deadline, DateOnly on) => on > deadline.LateAfter;
 
     /// <summary>
     /// Pauses a deadline for a supplement. A statutory deadline instead starts again when the papers are complete,
@@ -192,17 +195,36 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     internal Decision Recount(RecountDeadlines recount)
     {
         Run.Disturbances.FollowCalendar(recount.Reason);
+        if (recount.IsCorrection)
+            ExcuseNewDelays();
         Run.TakingBack.PreserveUndo();
         return Accept(Nothing);
+    }
+
+    /// <summary>Marks the deadlines that this command has moved into the past. Their reminders keep to the former due date.</summary>
+    internal void ExcuseNewDelays()
+    {
+        foreach (var deadline in State.Deadlines.Values.Where(timer => timer is { Reminder: null, IsWait: false }))
+        {
+            var isOverdue = deadline.RestingWith is { } daysLeft ? daysLeft < 0 : deadline.Due < Today;
+            var former = Run.Before!.Deadlines.GetValueOrDefault(deadline.Id);
+            if (
+                !isOverdue
+                || former is null
+                || former.Due <= deadline.Due
+                || Run.Spans.SpanOf(deadline) is { ComesByItself: true }
+            )
+                continue;
+            var excused = deadline with { ExcusedUntil = former.LateAfter };
+            Emit(new DeadlineChanged(Run.Counting.RestartReminders(excused), "excused", null));
+        }
     }
 
     internal void RecountRunning(string reason)
     {
         foreach (
             var deadline in State.Deadlines.Values.Where(deadline =>
-                deadline.RestingWith is null
-                && deadline.Length is not null
-                && (!State.IsClosed || Run.Spans.OutlivesCase(deadline))
+                deadline.Length is not null && (!State.IsClosed || Run.Spans.OutlivesCase(deadline))
             )
         )
         {
@@ -210,10 +232,15 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                 deadline.Rule is { } rule && Facts.Rules.TryAt(rule, deadline.Start, out _, Facts.Province)
                     ? Run.Counting.RuleOn(rule, deadline.Start).Duration.Duration
                     : deadline.Length!;
-            // only limits in working days depend on the calendar
-            if (length == deadline.Length && length.Unit != DeadlineUnit.WorkingDays)
+            // only limits in working days depend on the calendar, and a paused one follows it when it resumes
+            var followsCalendar = length.Unit == DeadlineUnit.WorkingDays && deadline.RestingWith is null;
+            if (length == deadline.Length && !followsCalendar)
                 continue;
             var counted = Run.Counting.Count(deadline with { Length = length });
+            counted = counted with
+            {
+                RestingWith = deadline.RestingWith + Calendar.WorkingDaysBetween(deadline.Due, counted.Due),
+            };
             if (counted.Due != deadline.Due)
                 Emit(
                     new DeadlineChanged(
@@ -268,6 +295,6 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         return spans
             .Prepend(own)
             .OfType<Deadline>()
-            .FirstOrDefault(deadline => deadline.Statutory && deadline.RestingWith is null && Today > deadline.Due);
+            .FirstOrDefault(deadline => deadline.Statutory && deadline.RestingWith is null && IsLate(deadline, Today));
     }
 }

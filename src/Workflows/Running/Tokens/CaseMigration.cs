@@ -54,6 +54,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         foreach (var token in State.Tokens.Values)
             MigrateToken(token, places[token.Node], !changedNodes.Contains(token.Node), migrate.Reason);
         MigrateOtherDeadlines(migrate);
+        if (migrate.IsCorrection)
+            Run.Deadlines.ExcuseNewDelays();
         foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))
             Run.DeadlineMigration.NotifyHandlers(deadline, deadlinesBefore[deadline.Id].Due);
         if (State.Status == CaseStatus.Running)

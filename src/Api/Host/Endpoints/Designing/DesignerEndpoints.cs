@@ -46,6 +46,7 @@ internal static class DesignerEndpoints
             .WithTags("Publishing");
         designer.MapEditing();
         designer.MapPublishing();
+        designer.MapUpdates();
         designer.MapBundles();
     }
 

@@ -54,6 +54,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         new("/administration/rollout", "play", "Triển khai", "Rollout"),
         new("/designer", "workflow", "Quy trình", "Procedures"),
         Rules,
+        new("/administration/updates", "merge", "Bản cập nhật", "Updates"),
         FailedCases,
         new("/administration/calendar", "calendar-clock", "Lịch làm việc", "Working calendar"),
         new("/administration/outbox", "mail", "Thư", "Outbox"),

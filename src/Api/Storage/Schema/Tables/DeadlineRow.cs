@@ -30,6 +30,9 @@ internal sealed record DeadlineRow
     public int ExtendedBy { get; init; }
     public bool Passed { get; init; }
 
+    /// <summary>Until this day it counts against nobody, because only a corrected rule has made it overdue.</summary>
+    public DateOnly? ExcusedUntil { get; init; }
+
     /// <summary>The deadline is paused.</summary>
     public bool Resting { get; init; }
 
@@ -39,6 +42,9 @@ internal sealed record DeadlineRow
     /// <summary>One host has claimed it until then, and the others skip it. Real time.</summary>
     public Instant? ClaimedUntil { get; init; }
     public required string UnitPath { get; init; }
+
+    /// <summary>Returns the SQL condition that the deadline "d" is not excused on the day in this parameter.</summary>
+    public static string IsNotExcusedOn(string day) => $"(d.excused_until is null or d.excused_until < {day})";
 
     internal sealed class Table : IEntityTypeConfiguration<DeadlineRow>
     {

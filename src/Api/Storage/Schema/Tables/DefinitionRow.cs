@@ -26,6 +26,15 @@ internal sealed class DefinitionRow
     public Instant? PublishedAt { get; init; }
     public string? Reason { get; init; }
 
+    /// <summary>The shipped version from which it came. Null in a procedure of the office's own.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>For a draft into which an update was merged: the version that held the office's changes.</summary>
+    public string? MergedFrom { get; init; }
+
+    /// <summary>For such a draft: its content before the merge, so that the administrator can choose again.</summary>
+    public string? BeforeMerge { get; init; }
+
     internal sealed class Table : IEntityTypeConfiguration<DefinitionRow>
     {
         public void Configure(EntityTypeBuilder<DefinitionRow> builder)
@@ -38,6 +47,22 @@ internal sealed class DefinitionRow
             builder.Property(row => row.SavedAt).HasDefaultValue(default(Instant));
             builder.Property(row => row.AuthorName).HasDefaultValue("");
         }
+    }
+}
+
+/// <summary>A workflow as a release shipped it, whether or not it came into force. Its number is the release's own.</summary>
+internal sealed class ShippedVersionRow
+{
+    public required string VersionId { get; init; }
+    public required string Procedure { get; init; }
+    public int Version { get; init; }
+    public required byte[] PackedJson { get; init; }
+    public Instant ArrivedAt { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<ShippedVersionRow>
+    {
+        public void Configure(EntityTypeBuilder<ShippedVersionRow> builder) =>
+            builder.ToTable("shipped_versions").HasKey(row => row.VersionId);
     }
 }
 

@@ -1,0 +1,75 @@
+using Procedures.Api.Application.Health;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Designing.Updates;
+
+/// <summary>Names what an upgrade has left for the administrator. The first page, the email and "doctor" all show this check.</summary>
+public sealed class UpdateChecks(
+    WaitingUpdates updates,
+    CorrectedVersions corrected,
+    ReferenceDataCache referenceData,
+    CaseClock clock
+) : IHealthChecks
+{
+    public const string Id = "updates";
+    public const string Page = "/administration/updates";
+
+    private const int MaxNames = 5;
+
+    public async Task<Check[]> RunAsync()
+    {
+        var current = referenceData.Current;
+        var lineages = await updates.LineagesAsync(default);
+        var waiting = (await updates.InAsync(lineages, default)).Select(update =>
+            VersionInForce.Of(update.Lineage.Procedure, current)?.Name
+        );
+        var cases = (await corrected.UnsettledAsync(lineages, default)).Select(found => found.InForce.Name);
+        Text[] sentences =
+        [
+            .. Naming(
+                new("Quy trình chờ ghép với phần đơn vị đã sửa", "Procedures to merge with your changes"),
+                waiting
+            ),
+            .. Naming(
+                new("Mục mà cả đơn vị và bản mới đều sửa", "Overrides whose defaults have changed"),
+                ChangedOverrides(current)
+            ),
+            .. Naming(
+                new("Hồ sơ đang chạy cần chuyển sang bản đã sửa", "Running cases to move to a corrected version"),
+                cases
+            ),
+        ];
+        if (sentences is [])
+            return [Check.Fine(Id, "Không có bản cập nhật nào đang chờ", "No update is waiting")];
+        var state = new Text(
+            "Bản cập nhật của hệ thống đang chờ người quản trị",
+            "An update is waiting for the administrator"
+        );
+        var remedy = new Text(
+            string.Join(' ', sentences.Select(text => text.Vi)),
+            string.Join(' ', sentences.Select(text => text.En))
+        );
+        return [new(Id, Urgency.ThisWeek, state) { Remedy = remedy, Page = Page }];
+    }
+
+    private IEnumerable<Text> ChangedOverrides(ReferenceData current) =>
+        from kind in OwnKinds.All
+        from key in current.Overrides.Keys(kind.Id)
+        let item = OwnThing.Find(kind, key, current.Shipped, current.Overrides)
+        where item?.ChangedByBoth(clock.Today) == true
+        select kind.NameOf(key, item.Shown(clock.Today).Content);
+
+    private static Text[] Naming(Text heading, IEnumerable<Text?> names)
+    {
+        Text[] all = [.. names.OfType<Text>()];
+        if (all is [])
+            return [];
+        var more = all.Length > MaxNames ? $" (+{all.Length - MaxNames})" : "";
+        return [new(Sentence(Language.Vietnamese), Sentence(Language.English))];
+
+        string Sentence(Language language) =>
+            $"{heading.In(language)}: {string.Join("; ", all.Take(MaxNames).Select(name => name.In(language)))}{more}.";
+    }
+}

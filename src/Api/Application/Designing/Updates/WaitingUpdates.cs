@@ -1,0 +1,92 @@
+using System.Collections.Concurrent;
+using Procedures.Api.Storage.Designing;
+using Procedures.Definitions;
+using Procedures.Publishing;
+
+namespace Procedures.Api.Application.Designing.Updates;
+
+/// <param name="Office">the version that holds the office's changes</param>
+/// <param name="IsMerged">the draft has both sides, and only needs to be published</param>
+internal sealed record WaitingUpdate(Lineage Lineage, string Cause, DefinitionVersion Office, bool IsMerged);
+
+/// <summary>Finds the procedures in which a shipped version and the office's work have not been brought together.</summary>
+public sealed class WaitingUpdates(
+    ShippedVersionStore shipped,
+    DefinitionVersionStore versions,
+    VersionComparison comparison
+)
+{
+    /// <summary>By the id of a published version, which never changes.</summary>
+    private readonly ConcurrentDictionary<string, bool> hasOwnChanges = [];
+
+    internal Task<Lineage[]> LineagesAsync(CancellationToken cancel) => shipped.LineagesAsync(cancel);
+
+    internal async Task<Lineage?> LineageAsync(string procedure, CancellationToken cancel) =>
+        (await LineagesAsync(cancel)).FirstOrDefault(lineage => lineage.Procedure == procedure);
+
+    internal async Task<List<WaitingUpdate>> InAsync(Lineage[] lineages, CancellationToken cancel)
+    {
+        var waiting = new List<WaitingUpdate>();
+        foreach (var lineage in lineages.OrderBy(lineage => lineage.Procedure, StringComparer.Ordinal))
+            if (await FindAsync(lineage, cancel) is { } update)
+                waiting.Add(update);
+        return waiting;
+    }
+
+    /// <summary>Nothing waits in a retired procedure, until it is used again.</summary>
+    internal async Task<WaitingUpdate?> FindAsync(Lineage lineage, CancellationToken cancel)
+    {
+        if (lineage.InForce is not { } inForce)
+            return null;
+        var draft = lineage.Draft;
+        var isDraftBehind = draft is not null && lineage.IsBehind(draft);
+        if (lineage.IsBehind(inForce))
+            return new(
+                lineage,
+                UpdateCauses.OwnVersion,
+                isDraftBehind ? draft! : inForce,
+                IsMerged: draft is not null && !isDraftBehind
+            );
+        if (isDraftBehind)
+            return new(lineage, UpdateCauses.Draft, draft!, IsMerged: false);
+        if (inForce.IsShipped && lineage.LastOwn is { } own && await HasOwnChangesAsync(own, cancel))
+            return new(lineage, UpdateCauses.Replaced, own, IsMerged: draft?.MergedFrom == own.Id);
+        return null;
+    }
+
+    internal async Task<WorkflowMerge> MergeOfAsync(WaitingUpdate update, CancellationToken cancel)
+    {
+        var origin = update.Office.Origin is { } id ? await ShippedAsync(id, cancel) : null;
+        return new(
+            origin,
+            await OfficeAsync(update.Office, cancel),
+            await UpdateOfAsync(update, cancel),
+            comparison.Context
+        );
+    }
+
+    /// <summary>The changes of a replaced version go into the draft, if the office has begun one since.</summary>
+    internal Task<WorkflowDocument> UpdateOfAsync(WaitingUpdate update, CancellationToken cancel) =>
+        update is { Cause: UpdateCauses.Replaced, Lineage.Draft: { } draft }
+            ? OfficeAsync(draft, cancel)
+            : ShippedAsync(update.Lineage.Newest!.Id, cancel);
+
+    internal async Task<WorkflowDocument> ShippedAsync(string id, CancellationToken cancel) =>
+        WorkflowDocument.Parse((await shipped.JsonAsync(id, cancel))!);
+
+    internal async Task<WorkflowDocument> OfficeAsync(DefinitionVersion version, CancellationToken cancel) =>
+        WorkflowDocument.Parse((await versions.JsonAsync(version.Id, cancel))!);
+
+    private async Task<bool> HasOwnChangesAsync(DefinitionVersion own, CancellationToken cancel)
+    {
+        if (own.Origin is null)
+            return true;
+        if (hasOwnChanges.TryGetValue(own.Id, out var known))
+            return known;
+        var changes = DefinitionChanges.PathsBetween(
+            await ShippedAsync(own.Origin, cancel),
+            await OfficeAsync(own, cancel)
+        );
+        return hasOwnChanges[own.Id] = !changes.IsEmpty;
+    }
+}
