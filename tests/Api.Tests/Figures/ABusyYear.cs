@@ -267,7 +267,8 @@ internal sealed class ABusyYear(Installation office)
                 0,
                 false,
                 null,
-                0
+                0,
+                null
             ),
         ]);
 

@@ -18,7 +18,8 @@ public sealed class InstallerTests : IAsyncLifetime
             --help) echo --version ;;
             --version) echo "Procedures @VERSION@, commit unknown, data format 1" ;;
             backup) echo data >"$2" ;;
-            changes | set-aside | restore) ;;
+            changes) echo "@VERSION@ compares itself with $2" ;;
+            set-aside | restore) ;;
             *) exec node -e 'http.createServer((request, answer) => answer.end()).listen(5080, "localhost")' ;;
         esac
         """;
@@ -38,7 +39,7 @@ public sealed class InstallerTests : IAsyncLifetime
                 mkdir -p "$folder"/{program,docs}
                 cp tools/package/* "$folder/"
                 touch "$folder/THIRD-PARTY-NOTICES.txt"
-                echo "${program/@VERSION@/$version}" >"$folder/program/Procedures.Api"
+                echo "${program//@VERSION@/$version}" >"$folder/program/Procedures.Api"
                 chmod 755 "$folder/program/Procedures.Api"
                 tools/debian/build "$folder" $version all "$shared/$version.deb"
             done
@@ -75,6 +76,16 @@ public sealed class InstallerTests : IAsyncLifetime
             );
             hourInVietnam.Trim().ShouldBe("01:30", zoneOfServer);
         }
+    }
+
+    [Fact]
+    public async Task A_preview_runs_the_new_program_and_changes_nothing()
+    {
+        (await Server.RunAsync("sh /mnt/2/install --preview")).ShouldContain("2 compares itself with /opt/procedures");
+
+        (await Server.RunAsync("ls -d /opt/procedures*")).Trim().ShouldBe("/opt/procedures");
+        (await Server.RunAsync("procedures --version")).ShouldContain("Procedures 1,");
+        (await StateAsync()).ShouldBe("running enabled enabled");
     }
 
     [Theory]

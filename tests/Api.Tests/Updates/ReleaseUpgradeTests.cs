@@ -97,7 +97,7 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
             (await HistoryOfAsync(applicant)).ShouldContain("sửa thời hạn theo quy định", Case.Sensitive, applicant);
         }
         (await LimitOfAsync(Suspended)).GetProperty("daysLeft").GetInt32().ShouldBeLessThanOrEqualTo(45);
-        (await LimitOfAsync(Oldest)).Text("words").ShouldContain("không tính là chậm");
+        (await LimitOfAsync(Oldest)).Text("words").ShouldContain("chưa tính chậm");
         (await HistoryOfAsync(Oldest)).ShouldContain("chỉ vì quy định được sửa");
 
         var today = host.Get<CaseClock>().Today;
@@ -176,13 +176,16 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         asked.ShouldContain(DraftInstructions);
         asked.ShouldContain("hạn 3 thay vì 7");
         asked.ShouldNotContain("Thêm cách tính", customMessage: "the release's own changes are summed up");
+        (await AwaitingApprovalAsync("waiting")).ShouldBe(["admission"]);
         await host.ApproveAsync(request);
         if (!onPublishing)
         {
             var listed = (await administrator.GetAsync(Updates).JsonAsync()).Items("cases");
             listed.Single(row => row.Text("procedure") == "admission").GetProperty("count").GetInt32().ShouldBe(4);
             // the update has changed a restricted step
-            await administrator.PostAsync($"{Updates}/admission/move-cases", null).DoneAsync(host);
+            request = await MoveCasesAsync("admission").ShouldAwaitApprovalAsync(host);
+            (await AwaitingApprovalAsync("cases")).ShouldBe(["admission"]);
+            await host.ApproveAsync(request);
         }
 
         (await DifferencesAsync("admission", "Published")).ShouldBe(
@@ -196,7 +199,7 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         );
         var inForce = host.Get<DefinitionStore>().Latest("admission")!.VersionId;
         (await host.CountAsync($"select count(*) from cases where definition_version = '{inForce}'")).ShouldBe(4);
-        (await LimitOfAsync(Oldest)).Text("words").ShouldContain("không tính là chậm");
+        (await LimitOfAsync(Oldest)).Text("words").ShouldContain("chưa tính chậm");
 
         var robot = new Robot.Robot(host) { Reader = AnInstallation.Head };
         await robot.DriveAsync(await FindAsync(Oldest), until: "decision-received");
@@ -215,9 +218,7 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
             .PostAsJsonAsync($"{Updates}/{procedures[^1]}/leave-cases", new { reason = "Để nguyên" })
             .DoneAsync(host);
         foreach (var procedure in procedures[..^1])
-            (await administrator.PostAsync($"{Updates}/{procedure}/move-cases", null).JsonAsync())
-                .Items("stayed")
-                .ShouldBeEmpty(procedure);
+            (await MoveCasesAsync(procedure).JsonAsync()).Items("stayed").ShouldBeEmpty(procedure);
 
         (await host.Get<Doctor>().CheckAsync()).Single(check => check.Id == "updates").IsBad.ShouldBeFalse();
     }
@@ -227,6 +228,18 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
             $"{Updates}/{procedure}/merge",
             new { revision = await RevisionAsync(procedure), choices }
         );
+
+    private Task<HttpResponseMessage> MoveCasesAsync(string procedure) =>
+        administrator.PostAsJsonAsync($"{Updates}/{procedure}/move-cases", new { reason = "Theo bản đã sửa" });
+
+    private async Task<string[]> AwaitingApprovalAsync(string list)
+    {
+        var rows = (await administrator.GetAsync(Updates).JsonAsync()).Items(list);
+        return
+        [
+            .. rows.Where(row => row.GetProperty("awaitsApproval").GetBoolean()).Select(row => row.Text("procedure")),
+        ];
+    }
 
     private async Task<int> RevisionAsync(string procedure) =>
         (int)(await administrator.DefinitionAsync(procedure))["revision"]!;

@@ -39,6 +39,7 @@ public sealed class UpdateJourney(Browser browser)
         await official.SignInAsync(Accounts.Administrator);
 
         await page.GotoAsync("/administration/updates");
+        await page.GetByLabel("Lý do", new() { Exact = true }).FillAsync("Theo bản đã sửa");
         await official.PressAsync("Chuyển sang bản đã sửa");
         await Assertions
             .Expect(page.Locator(".note", new() { HasText = "Công nhận đảng viên" }))

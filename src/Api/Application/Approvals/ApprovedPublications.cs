@@ -26,5 +26,5 @@ public sealed class ApprovedPublications(PublishingCommands publishing, Correcte
         new((await publishing.UndoAsync(stored.Procedure, requester, Language.Vietnamese)).Refusal);
 
     internal async Task<ApprovalResult> RunAsync(GuardedCaseMove stored, Viewer requester) =>
-        new((await cases.MoveAsync(stored.Procedure, requester, Language.Vietnamese)).Refusal);
+        new((await cases.MoveAsync(stored.Procedure, stored.Reason, requester, Language.Vietnamese)).Refusal);
 }

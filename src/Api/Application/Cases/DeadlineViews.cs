@@ -59,11 +59,7 @@ internal static class DeadlineViews
                 : Words(state, daysLeft, deadline.Due, context);
         // the legal due date still applies, but the text says why nobody could have met it
         if (state == Late && deadline.IsExcusedOn(context.Today))
-            words = context.Say(
-                $"Quá hạn {deadline.Due.Print()} do quy định được sửa; đến hết {deadline.ExcusedUntil.Print()} không tính là chậm",
-                $"Overdue since {deadline.Due.Print()} because a rule was corrected; "
-                    + $"it does not count as late until after {deadline.ExcusedUntil.Print()}"
-            );
+            words = context.Say("Quá hạn do sửa quy định, chưa tính chậm", "Overdue by a corrected rule; excused");
         else if (state == Late && definition.Start.OpensByItself && deadline.Due < @case.OpenedAt.Day)
             words = context.Say(
                 $"Hạn {deadline.Due.Print()} đã qua trước khi mở hồ sơ",

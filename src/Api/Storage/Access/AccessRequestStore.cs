@@ -45,6 +45,9 @@ public sealed class AccessRequestStore(IDatabase database)
     private static readonly Statement ReadOne = new($"{Select} where number = $1:int");
     private static readonly Statement ReadRecent = new($"{Select} where answered_at is null or answered_at >= $1:long");
     private static readonly Statement ReadAct = new("select act from access_requests where number = $1:int");
+    private static readonly Statement ReadWaitingActs = new(
+        "select act from access_requests where answered_at is null"
+    );
     private static readonly Statement ReadAny = new("select 1 from access_requests limit 1");
     private static readonly Statement ReadSame = new(
         "select number from access_requests where answered_at is null and asked_by = $1:int and act = $2:text and summary = $3:text"
@@ -73,6 +76,8 @@ public sealed class AccessRequestStore(IDatabase database)
 
     /// <summary>Returns all waiting requests, and those answered since that moment.</summary>
     public Task<List<AccessRequest>> RecentAsync(Instant since) => database.ListAsync(ReadRecent.With(since), Read);
+
+    public Task<List<string>> WaitingActsAsync() => database.ListAsync(ReadWaitingActs.With(), row => row.Text(0));
 
     public Task<string> ActAsync(int number) => database.SingleAsync(ReadAct.With(number), row => row.Text(0));
 

@@ -216,7 +216,9 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             )
                 continue;
             var excused = deadline with { ExcusedUntil = former.LateAfter };
-            Emit(new DeadlineChanged(Run.Counting.RestartReminders(excused), "excused", null));
+            // work that was overdue anyway needs no line in the history
+            var change = former.LateAfter < Today && former.RestingWith is null ? "kept" : "excused";
+            Emit(new DeadlineChanged(Run.Counting.RestartReminders(excused), change, null));
         }
     }
 

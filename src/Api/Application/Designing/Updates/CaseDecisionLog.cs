@@ -11,7 +11,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing.Updates;
 
-internal sealed record GuardedCaseMove(string Procedure) : GuardedAct(GuardedKind.MoveCases);
+internal sealed record GuardedCaseMove(string Procedure, string Reason) : GuardedAct(GuardedKind.MoveCases);
 
 /// <summary>Records what the administrator has decided about the cases of corrected versions, with a second person where needed.</summary>
 public sealed class CaseDecisionLog(
@@ -42,15 +42,15 @@ public sealed class CaseDecisionLog(
         ConcernsAllCommittees = true,
     };
 
-    internal Task<Refusal?> AllowMoveAsync(CorrectedProcedure procedure, Viewer by) =>
+    internal Task<Refusal?> AllowMoveAsync(CorrectedProcedure procedure, string reason, Viewer by) =>
         rule.GuardAsync(ActingUser.Of(by), async guard =>
         {
-            var change = await CanWidenAsync(procedure) ? ChangeOf(procedure) : null;
+            var change = await CanWidenAsync(procedure) ? ChangeOf(procedure, reason) : null;
             var refusal = by.Administrator
-                ? guard.Check(new GuardedCaseMove(procedure.InForce.Id), change)
+                ? guard.Check(new GuardedCaseMove(procedure.InForce.Id, reason), change)
                 : Refusal.NotAllowed;
             if (refusal is null)
-                await WriteAsync(guard, by, Moved, EntryOf(procedure), []);
+                await WriteAsync(guard, by, Moved, EntryOf(procedure) with { Reason = reason }, []);
             return refusal;
         });
 
@@ -83,7 +83,7 @@ public sealed class CaseDecisionLog(
         return false;
     }
 
-    private AccessChange ChangeOf(CorrectedProcedure procedure)
+    private AccessChange ChangeOf(CorrectedProcedure procedure, string reason)
     {
         var (name, number) = (procedure.InForce.Name, procedure.InForce.Version);
         return new(
@@ -93,13 +93,15 @@ public sealed class CaseDecisionLog(
             ),
             [
                 new(
-                    "Hồ sơ hạn chế, nếu có, cũng chuyển và theo người xử lý của phiên bản này.",
-                    "Any restricted cases move too, and follow the assignees of this version."
+                    "Hồ sơ, kể cả hồ sơ hạn chế, sẽ theo các bước và người xử lý của bản này, gồm cả phần đơn vị đã sửa. Không hoàn tác được.",
+                    "Cases, also restricted ones, will follow this version's steps and assignees, including the office's changes. "
+                        + "This cannot be undone."
                 ),
                 .. procedure.Corrections.Select(note => new Text(
                     $"{note.Vi} ({note.Clause})",
                     $"{note.En} ({note.Clause})"
                 )),
+                RequestLines.Because(reason),
             ],
             referenceData.Current.Directory.Root,
             []

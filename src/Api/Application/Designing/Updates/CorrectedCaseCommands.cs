@@ -16,8 +16,6 @@ public sealed class CorrectedCaseCommands(
     CaseDecisionLog log
 )
 {
-    private const string Reason = "Áp dụng các điểm sửa theo quy định trong bản cập nhật của hệ thống";
-
     private static readonly ImmutableSortedDictionary<string, string> NoMapping = ImmutableSortedDictionary<
         string,
         string
@@ -40,13 +38,16 @@ public sealed class CorrectedCaseCommands(
     /// <summary>Restricted cases move too, but are neither counted nor listed. A repeated call continues an interrupted move.</summary>
     public async Task<(CasesMovedView? View, Refusal? Refusal)> MoveAsync(
         string procedure,
+        string? reason,
         Viewer viewer,
         Language language
     )
     {
         if (await FindAsync(procedure) is not { } found)
             return (null, NothingToMove);
-        if (await log.AllowMoveAsync(found, viewer) is { } refusal)
+        if (Remarks.CheckReason(reason) is { } invalid)
+            return (null, invalid);
+        if (await log.AllowMoveAsync(found, reason!.Trim(), viewer) is { } refusal)
             return (null, refusal);
         var moved = 0;
         var stayed = new List<StayedCase>();
@@ -63,7 +64,7 @@ public sealed class CorrectedCaseCommands(
                 stayed.AddRange(listed.Select(state => new StayedCase(state.Number, obstacle.In(language))));
                 continue;
             }
-            var command = new MigrateCase(from, found.InForce.VersionId, NoMapping, Reason)
+            var command = new MigrateCase(from, found.InForce.VersionId, NoMapping, reason.Trim())
             {
                 By = RunningCases.ActorOf(viewer),
                 IsCorrection = true,

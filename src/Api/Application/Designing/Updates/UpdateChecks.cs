@@ -43,10 +43,7 @@ public sealed class UpdateChecks(
         ];
         if (sentences is [])
             return [Check.Fine(Id, "Không có bản cập nhật nào đang chờ", "No update is waiting")];
-        var state = new Text(
-            "Bản cập nhật của hệ thống đang chờ người quản trị",
-            "An update is waiting for the administrator"
-        );
+        var state = new Text("Bản cập nhật của hệ thống đang chờ xử lý", "An update is waiting to be settled");
         var remedy = new Text(
             string.Join(' ', sentences.Select(text => text.Vi)),
             string.Join(' ', sentences.Select(text => text.En))

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
@@ -15,6 +16,7 @@ public sealed class UpdateQueries(
     ShippedFiles files,
     PaperEditionStore editions,
     PublicationStore publications,
+    AccessRequestStore requests,
     ReferenceDataCache referenceData
 )
 {
@@ -22,6 +24,7 @@ public sealed class UpdateQueries(
     {
         var lineages = await updates.LineagesAsync(cancel);
         var waiting = await updates.InAsync(lineages, cancel);
+        var approvals = await WaitingApprovals.ReadAsync(requests);
         var lastUpgrade = lineages.Max(lineage => lineage.Newest?.ArrivedAt.Day);
         var arrived = lineages
             .Where(lineage =>
@@ -35,9 +38,18 @@ public sealed class UpdateQueries(
             found.Count,
             found.IsRestricted,
             [.. found.Corrections.Select(note => ViewOf(note, [], language))]
-        ));
+        )
+        {
+            AwaitsApproval = approvals.HasMoveIn(found.InForce.Id),
+        });
+        var toMerge = waiting.Select(update =>
+            RowOf(update.Lineage, update, language) with
+            {
+                AwaitsApproval = approvals.HasPublicationOf(update.Lineage.Draft),
+            }
+        );
         return new(
-            [.. waiting.Select(update => RowOf(update.Lineage, update, language))],
+            [.. toMerge],
             [.. cases],
             [.. arrived.OrderByDescending(row => row.Corrections).ThenBy(row => row.Procedure, StringComparer.Ordinal)],
             await ChangedRulesAsync(viewer.Today, language)
@@ -70,6 +82,7 @@ public sealed class UpdateQueries(
         )
         {
             CanUnmerge = lineage.Draft?.MergedFrom is not null,
+            AwaitsApproval = (await WaitingApprovals.ReadAsync(requests)).HasPublicationOf(lineage.Draft),
             Running = counts.Values.Sum(count => count.Open),
         };
         if (update is not { IsMerged: false })

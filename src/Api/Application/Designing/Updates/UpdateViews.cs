@@ -33,6 +33,9 @@ public sealed record UpdateView(
     /// <summary>The draft can go back to what it was before the merge.</summary>
     public bool CanUnmerge { get; init; }
 
+    /// <summary>The publication of the draft waits for a second person.</summary>
+    public bool AwaitsApproval { get; init; }
+
     /// <summary>The open cases that the viewer may know of.</summary>
     public int Running { get; init; }
 }
@@ -72,7 +75,11 @@ public sealed record UpdatesView(
 );
 
 /// <param name="Corrections">how many corrections of the law the update has</param>
-public sealed record UpdateRowView(string Procedure, string Name, string? Cause, bool IsMerged, int Corrections);
+public sealed record UpdateRowView(string Procedure, string Name, string? Cause, bool IsMerged, int Corrections)
+{
+    /// <summary>The publication of the draft waits for a second person.</summary>
+    public bool AwaitsApproval { get; init; }
+}
 
 /// <param name="Count">restricted cases are not counted</param>
 /// <param name="IsRestricted">all cases of the procedure are restricted, so there may be none</param>
@@ -82,7 +89,11 @@ public sealed record CorrectedCasesView(
     int Count,
     bool IsRestricted,
     IReadOnlyList<UpdateChangeView> Corrections
-);
+)
+{
+    /// <summary>Their move waits for a second person.</summary>
+    public bool AwaitsApproval { get; init; }
+}
 
 /// <param name="Basis">the clause on which the new value rests; null for an internal time</param>
 public sealed record RuleUpdateView(string Rule, string Before, string Now, string? Basis);

@@ -14,8 +14,8 @@ internal static class UpdateEndpoints
     /// <param name="Revision">the draft's current revision</param>
     public sealed record UnmergeRequest([Required] int? Revision);
 
-    /// <param name="Reason">why the cases stay on their versions</param>
-    public sealed record LeaveCasesRequest([Required] string? Reason);
+    /// <param name="Reason">why the cases move, or stay on their versions</param>
+    public sealed record CorrectedCasesRequest([Required] string? Reason);
 
     public static void MapUpdates(this RouteGroupBuilder designer)
     {
@@ -65,13 +65,14 @@ internal static class UpdateEndpoints
     /// <summary>A case stays if its step was removed, or if a rehearsal shows that it would get stuck.</summary>
     private static async Task<Results<Ok<CasesMovedView>, ProblemHttpResult>> MoveCases(
         string id,
+        CorrectedCasesRequest request,
         Caller caller,
         CorrectedCaseCommands cases
-    ) => caller.OkOrRefuse(await cases.MoveAsync(id, caller.Viewer, caller.Language));
+    ) => caller.OkOrRefuse(await cases.MoveAsync(id, request.Reason, caller.Viewer, caller.Language));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> LeaveCases(
         string id,
-        LeaveCasesRequest request,
+        CorrectedCasesRequest request,
         Caller caller,
         CorrectedCaseCommands cases
     ) => caller.NoContentOrRefuse(await cases.LeaveAsync(id, request.Reason, caller.Viewer));
