@@ -362,6 +362,7 @@ internal sealed partial class RouteCatalogue
                         ? "account"
                         : "correct",
                     (_, "part") => "versions",
+                    ("updates", _) => "member-discipline",
                     ("guide", "of") => "cell",
                     ("groups", "group") => "oversight",
                     ("absence" or "absences" or "calendars" or "urgings", "from" or "of" or "day") or (_, "of") =>
