@@ -12,6 +12,7 @@ import { guardSignOut } from './device/signOut';
 import { showConflicts } from './forms/conflicts';
 import { DraftForm } from './forms/draftForm';
 import { offerDefaultAnswers } from './forms/entries';
+import { offerPasskey } from './forms/passkey';
 import { guardPlainForms } from './forms/plainForms';
 import { importEarlierDrafts } from './outbox/earlierDrafts';
 import { showOutbox } from './outbox/list';
@@ -32,6 +33,7 @@ const draftForm = form && new DraftForm(form, loading);
 if (form) offerDefaultAnswers(form);
 guardPlainForms();
 guardSignOut();
+offerPasskey();
 
 void (draftForm?.ready ?? loading).then(() => {
   showCopyNote();

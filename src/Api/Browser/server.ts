@@ -5,7 +5,7 @@ export const TOKEN_FIELD = '__RequestVerificationToken';
 
 const SESSION_TIMEOUT_SECONDS = 10;
 const TRY_AGAIN_LATER = [408, 429, 502, 503, 504];
-const SIGN_IN_FIRST = ['form-expired', 'password-to-choose', 'second-factor-to-set-up'];
+const SIGN_IN_FIRST = ['form-expired', 'password-to-choose', 'second-factor-to-set-up', 'sign-in-again'];
 const MAX_KEEPALIVE_BYTES = 30_000;
 
 export interface Reply {

@@ -137,6 +137,7 @@ try
     app.MapRecords();
     app.MapEarlierRecords();
     app.MapSittings();
+    app.MapPaperEntries();
     app.MapWrittenRounds();
     app.MapFigures();
     app.MapLeading();

@@ -101,7 +101,7 @@ public static class StorageRegistration
         services.AddSingleton<ReroutingStore>();
         services.AddSingleton<StrandedWorkStore>();
         services.AddSingleton<AccountStore>();
-        services.AddSingleton<SessionStore>();
+        services.AddSingleton<SessionStore>().AddSingleton<PasskeyStore>();
         services.AddSingleton<SignInLogStore>();
         services.AddSingleton<TaskDraftStore>();
         services.AddSingleton<SheetDraftStore>();

@@ -25,6 +25,9 @@ public sealed record OwnWork(
     /// <summary>All deadlines that apply to the task. <see cref="Due"/> is the date of the binding one.</summary>
     public WorkLimits Limits { get; init; } = WorkLimits.None;
 
+    /// <summary>The key of the shared sheet on which it is a row; null if it is on none.</summary>
+    public string? Sheet { get; init; }
+
     /// <summary>True if this work is a reason to send an email.</summary>
     public bool IsNews => !Told && !ComesRound;
 }
@@ -53,6 +56,8 @@ public sealed record MorningPlan(
 /// </summary>
 public static class Morning
 {
+    private const int MaxNamedRows = 3;
+
     /// <summary>The maximum length of each list in an email. The email links to the full lists.</summary>
     public const int MostTasks = 10,
         MostUnits = 10,
@@ -73,6 +78,7 @@ public static class Morning
             .OrderBy(work => work.Due ?? DateOnly.MaxValue)
             .ThenBy(work => work.Told)
             .ToArray();
+        ImmutableArray<OwnWork> listed = [.. InLines(unrestricted).Take(MostTasks).SelectMany(rows => rows)];
         var ownLines = lines.Where(line => line.Item.Handlers.Contains(reader.Person) && !line.Item.Secret).ToArray();
         var overdueBelow = lines
             .Where(line =>
@@ -91,8 +97,8 @@ public static class Morning
                 .Any(line => line.IsNews && !line.Item.ComesRound);
         return new MorningPlan(
             hasNews,
-            [.. unrestricted.Take(MostTasks)],
-            Math.Max(0, unrestricted.Length - MostTasks),
+            listed,
+            unrestricted.Length - listed.Length,
             [.. LateUnits(overdueBelow, reader, tree, today).Take(MostUnits)],
             [.. parked.Select(line => line.Item.Case).Distinct().Take(MostParked)],
             own.Count(work => work.Restricted),
@@ -111,6 +117,19 @@ public static class Morning
             ]
         );
     }
+
+    /// <summary>Groups tasks into the lines of an email. The rows of a shared sheet are one line, unless they are few enough to name.</summary>
+    public static IEnumerable<OwnWork[]> InLines(IEnumerable<OwnWork> tasks) =>
+        tasks
+            .GroupBy(work => work.Sheet ?? $"{work.Case}-{work.Item}")
+            .SelectMany(rows =>
+                rows.Count() > MaxNamedRows
+                    ?
+                    [
+                        [.. rows],
+                    ]
+                    : rows.Chunk(1)
+            );
 
     private static IEnumerable<LateUnit> LateUnits(
         DigestLine[] lines,

@@ -109,7 +109,7 @@ public sealed record WorkItemOpened(WorkItem Item) : CaseEvent
 
 /// <summary>A step was done.</summary>
 /// <param name="On">The step's event date.</param>
-/// <param name="How">The right through which the person acted: holder, substitute, deputy, on-behalf, person, administrator.</param>
+/// <param name="How">The right through which the person acted: holder, substitute, deputy, on-behalf, person, paper, administrator.</param>
 public sealed record WorkItemCompleted(
     int WorkItem,
     string Step,
@@ -130,6 +130,12 @@ public sealed record WorkItemCompleted(
 
     /// <summary>The sitting at which the vote was taken; null: it was not taken at a sitting.</summary>
     public SittingLink? Sitting { get; init; }
+
+    /// <summary>Who did the step on paper, if <see cref="By"/> has only entered it.</summary>
+    public PaperAuthor? PaperAuthor { get; init; }
+
+    /// <summary>See <see cref="Settled.PrintsNothing"/>.</summary>
+    public bool PrintsNothing { get; init; }
 
     /// <summary>The part of the step that is due next; null: the step is done. If set, the outcome is the id of the finished part.</summary>
     public string? Next { get; init; }
@@ -185,6 +191,7 @@ public sealed record WorkItemCompleted(
             Seat = Seat,
             Sitting = Sitting,
             Handler = Handler,
+            DoneOnPaperBy = PaperAuthor?.Person,
             Outcomes = outcomes.SetItem(Outcome, outcomes.GetValueOrDefault(Outcome) + 1),
             Number = @case.Version + 1,
             OpenedOn = @case.WorkItems.GetValueOrDefault(WorkItem)?.OpenedOn,
@@ -283,7 +290,7 @@ public sealed record SheetDisputed(
     Returned Returned
 ) : CaseEvent
 {
-    /// <summary>The entered figures, if the second person has left or the first took them back. The form starts with them.</summary>
+    /// <summary>The entered figures, with which the form starts again. An older dispute has none.</summary>
     public JsonElement? Unconfirmed { get; init; }
 
     public override CaseState ApplyTo(CaseState @case)

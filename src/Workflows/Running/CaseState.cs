@@ -334,6 +334,9 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
     public ImmutableSortedDictionary<string, int> Outcomes { get; init; } =
         ImmutableSortedDictionary<string, int>.Empty;
 
+    /// <summary>Who did the step on paper, if <see cref="By"/> has only entered it.</summary>
+    public PersonId? DoneOnPaperBy { get; init; }
+
     /// <summary>The result of a vote, for the page and the history.</summary>
     public VoteRecord? Vote { get; init; }
 

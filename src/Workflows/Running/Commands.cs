@@ -88,6 +88,9 @@ public sealed record CompleteWorkItem(
     /// <summary>The sitting that has called this vote. <see cref="Data"/> is then the item's entry. Only the host sets it.</summary>
     public SittingCall? Sitting { get; init; }
 
+    /// <summary>The step was done on paper, and the actor only enters it. Only the host sets it.</summary>
+    public PaperOrigin? FromPaper { get; init; }
+
     /// <summary>The office's own words for free passages of the step's papers, by the id of the passage.</summary>
     public ImmutableSortedDictionary<string, string>? Passages { get; init; }
 

@@ -53,6 +53,7 @@ public static class Engine
             // A timer may fire late, twice, or after the step was settled by hand. The state decides; nobody cancels timers.
             TimePassed passed => run.Timers.PassTime(passed),
             AddComment comment => run.Assignment.Comment(comment),
+            ObjectToPaperEntry objection => run.PaperEntries.RecordObjection(objection),
             AskColleague ask => run.Talk.Ask(ask),
             AnswerQuestion answer => run.Talk.Answer(answer),
             CloseRequest close => run.Talk.Close(close),

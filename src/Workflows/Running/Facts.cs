@@ -71,6 +71,9 @@ public sealed record SharedMeetingFact(OrganisationId Organisation, string Body,
 {
     /// <summary>If the body did not meet on that day, its last meeting before is meant.</summary>
     public bool OrEarlier { get; init; }
+
+    /// <summary>Only a meeting that is not restricted is meant, whoever the actor is.</summary>
+    public bool IsUnrestricted { get; init; }
 }
 
 /// <summary>The details of a meeting, as they were entered in one of its cases.</summary>
@@ -316,6 +319,9 @@ public sealed class Facts(
 
     internal SharedMeeting? Meeting(OrganisationId organisation, string body, DateOnly on) =>
         (SharedMeeting?)Get(new SharedMeetingFact(organisation, body, on));
+
+    internal SharedMeeting? OpenMeeting(Steps.Seat seat, DateOnly on) =>
+        (SharedMeeting?)Get(new SharedMeetingFact(seat.Organisation, seat.Body, on) { IsUnrestricted = true });
 
     internal SharedMeeting? LastMeeting(Steps.Seat seat, DateOnly by) =>
         (SharedMeeting?)Get(new SharedMeetingFact(seat.Organisation, seat.Body, by) { OrEarlier = true });

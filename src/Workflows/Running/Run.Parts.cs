@@ -24,6 +24,10 @@ internal sealed partial class Run
     internal AutomaticCompletion AutomaticCompletion => field ??= new(this);
     internal Confirmations Confirmations => field ??= new(this);
     internal LateEntry LateEntry => field ??= new(this);
+
+    internal PaperEntries PaperEntries => field ??= new(this);
+
+    internal SameDayMeetings SameDayMeetings => field ??= new(this);
     internal BirthDates BirthDates => field ??= new(this);
     internal Offers Offers => field ??= new(this);
     internal FormObstacles Obstacles => field ??= new(this);

@@ -21,6 +21,9 @@ public sealed record Settled(string? Outcome, Text? Words = null)
     /// </summary>
     public bool TookPlace { get; init; } = true;
 
+    /// <summary>The outcome's papers are not made, such as the invitation to a meeting that is over.</summary>
+    public bool PrintsNothing { get; init; }
+
     /// <summary>Additional events, such as an issued paper or a sent invitation.</summary>
     public ImmutableArray<CaseEvent> Brings { get; init; } = [];
 

@@ -1,3 +1,4 @@
+using System.Net;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
@@ -10,7 +11,13 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
     public sealed class StrictHost : AccountsHost
     {
         protected override IReadOnlyDictionary<string, string?> Settings =>
-            new Dictionary<string, string?> { ["Access:RequireSecondFactor"] = "true", ["Access:IdleMinutes"] = "30" };
+            new Dictionary<string, string?>
+            {
+                ["Access:RequireSecondFactor"] = "true",
+                ["Access:IdleMinutes"] = "30",
+                ["Access:OwnDeviceDays"] = "0",
+                ["Access:Passkeys"] = "false",
+            };
     }
 
     [Theory]
@@ -48,6 +55,19 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
         host.AdvanceTime(TimeSpan.FromMinutes(30));
         await browser.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
         await program.GetAsync("/api/cases").JsonAsync();
+    }
+
+    [Fact]
+    public async Task The_operator_switches_own_devices_and_passkeys_off()
+    {
+        var browser = await host.SignInOnOwnDeviceAsync(host.Secretary);
+        browser.Page.ShouldNotContain("ownDevice");
+        browser.Page.ShouldNotContain("data-passkey");
+        (await browser.Client.GetAsync("/account/passkeys")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+
+        host.AdvanceTime(TimeSpan.FromMinutes(30));
+
+        await browser.Client.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
     }
 
     private async Task ShouldRequireSecondFactorAsync(string user)

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 
@@ -15,6 +16,20 @@ public class AccountsHost : AHost
     public DateTimeOffset Now => clock.GetUtcNow();
 
     public void AdvanceTime(TimeSpan time) => clock.Advance(time);
+
+    internal async Task<PortalSession> SignInOnOwnDeviceAsync(string user)
+    {
+        var browser = await PortalSession.OpenAsync(this, "/sign-in");
+        await browser.PostAsync(
+            "/sign-in",
+            browser.Page,
+            "sign-in",
+            ("userName", user),
+            ("password", "demo"),
+            ("ownDevice", "true")
+        );
+        return browser;
+    }
 
     /// <summary>An account that no other test uses. The administrator, the clerk and the second person are left for tests that name them.</summary>
     public string NextUser() =>

@@ -74,6 +74,61 @@ public abstract class SessionTests(AccountsHost host)
     }
 
     [Fact]
+    public async Task Ones_own_device_stays_signed_in_for_thirty_days_and_a_stolen_session_cannot_become_one()
+    {
+        var own = await host.SignInOnOwnDeviceAsync(user);
+        var other = await PortalSession.SignInAsync(host, user);
+        var offer = await other.GetAsync("/account/sessions");
+        host.AdvanceTime(TimeSpan.FromMinutes(10));
+        await other.PostAsync("/account/sessions", offer, "own-device");
+
+        host.AdvanceTime(TimeSpan.FromDays(29));
+        await ShouldBeSignedInAsync(own.Client);
+        await ShouldBeSignedOutAsync(other.Client);
+
+        host.AdvanceTime(TimeSpan.FromDays(1));
+        await ShouldBeSignedOutAsync(own.Client);
+    }
+
+    [Fact]
+    public async Task A_device_is_marked_as_ones_own_just_after_signing_in()
+    {
+        var browser = await PortalSession.SignInAsync(host, user);
+
+        await browser.PostAsync("/account/sessions", await browser.GetAsync("/account/sessions"), "own-device");
+
+        host.AdvanceTime(TimeSpan.FromDays(29));
+        await ShouldBeSignedInAsync(browser.Client);
+    }
+
+    [Fact]
+    public async Task Signing_out_everywhere_ends_ones_own_devices()
+    {
+        var own = await host.SignInOnOwnDeviceAsync(user);
+
+        await (await host.ApiClientAsync(user)).PostAsync("/api/account/sign-out-everywhere", null).JsonAsync();
+
+        await ShouldBeSignedOutAsync(own.Client);
+    }
+
+    [Fact]
+    public async Task Administration_on_ones_own_device_needs_a_fresh_sign_in()
+    {
+        var administrator = host.UserWith("administrator");
+        var own = await host.SignInOnOwnDeviceAsync(administrator);
+        await own.Client.GetAsync("/api/users").JsonAsync();
+
+        host.AdvanceTime(TimeSpan.FromHours(8));
+
+        await own.Client.GetAsync("/api/users").ProblemAsync(403, "sign-in-again");
+        (await own.Client.GetAsync("/administration/users")).Headers.Location!.OriginalString.ShouldStartWith(
+            "/sign-in?to="
+        );
+        await own.SignInAsync(administrator);
+        await own.Client.GetAsync("/api/users").JsonAsync();
+    }
+
+    [Fact]
     public async Task A_token_cannot_prolong_itself()
     {
         var program = await host.ApiClientAsync(user);

@@ -12,6 +12,7 @@ namespace Procedures.Api.Tests.Begin;
 public sealed class FirstDayTests
 {
     private const string Recognition = "recognition";
+    private const string Monthly = "cell-meeting";
     private const string Quarterly = "thematic-meeting";
 
     [Fact]
@@ -26,6 +27,17 @@ public sealed class FirstDayTests
         (await host.MoveToAsync("2026-12-18T06:00")).Opened.ShouldBe(1);
         // Lê Thị Mẫu 0014, whose probation ends on 16-2-2027
         (await host.CasesAsync(Recognition)).ShouldHaveSingleItem().SubjectPerson.ShouldBe(new PersonId(14));
+    }
+
+    [Fact]
+    public async Task A_meeting_that_was_planned_before_the_first_day_gets_no_case()
+    {
+        await using var host = await StartAsync();
+        await SetAsync(host, Monthly, new(2026, 12, 18), fromNextPeriod: false);
+
+        await host.MoveToAsync("2027-01-05T08:00");
+
+        (await OpenedAsync(host, Monthly)).Select(opened => opened.Period).Distinct().ShouldBe(["2027-01"]);
     }
 
     [Fact]

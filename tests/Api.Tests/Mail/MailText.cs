@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Procedures.Api.Application.Notifications;
 using Procedures.Definitions;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Mail;
 
@@ -24,8 +25,14 @@ internal static class MailText
             _ => throw new ArgumentException("It is no reminder or notice.", nameof(sent)),
         };
         return mail.Items().FirstOrDefault(item => item.Contains($"{@case.Id}") && ContainsAll(item, expected))
-            ?? mail.Items()
-                .FirstOrDefault(item => item.Contains("/notices") && (IsOwnLine(item) || IsSharedLine(item)));
+            ?? mail.Items().FirstOrDefault(item => item.Contains("/notices") && (IsOwnLine(item) || IsSharedLine(item)))
+            ?? mail.Items().FirstOrDefault(IsLineOfSheet);
+
+        // the rows of a shared sheet are one line, which links to the sheet
+        bool IsLineOfSheet(string item) =>
+            sent is Reminded reminded
+            && definition.Nodes.GetValueOrDefault(reminded.Of) is HumanStep { Together.Sheet: var sheet }
+            && ContainsAll(item, [$"/work/sheets/{sheet}.", reminded.Note?.Vi ?? ""]);
 
         // a member without a post gets no link to the case
         bool IsOwnLine(string item) => !item.Contains("Xem tất cả") && ContainsAll(item, expected);

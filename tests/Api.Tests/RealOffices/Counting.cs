@@ -38,12 +38,12 @@ internal static partial class Counting
             .Any(box => page.ValueOf(box.GetAttribute("name")!) is not ("" or "0"));
 
     /// <summary>The rest of the page has the numbers of earlier meetings.</summary>
-    private static string FormText(Screen page) => page.TextOf(".one-job > form")!;
+    private static string FormText(Screen page) => page.TextOf(".one-job > form, form.one-job")!;
 
-    private static string Voters(Screen page) => Base().Match(FormText(page)).Groups["all"].Value;
+    public static string Voters(Screen page) => Base().Match(FormText(page)).Groups["all"].Value;
 
     [GeneratedRegex(
-        @"Có mặt (?<all>\d+) người|Cần (có mặt|tán thành) ?\d+ ?/ ?(?<all>\d+)|(Được tính:?|được triệu tập|Cả) ?(?<all>\d+)"
+        @"Có mặt (?<all>\d+) người|Cần (có mặt|tán thành) ?\d+ ?/ ?(?<all>\d+)|Cần \d+/(?<all>\d+) phiếu|(Được tính:?|được triệu tập|Cả) ?(?<all>\d+)"
     )]
     private static partial Regex Base();
 

@@ -13,6 +13,9 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
     private readonly HashSet<string> answered = [];
     private readonly HashSet<(string Field, string Value)> refused = [];
 
+    /// <summary>A selector for the inputs that stay empty; null: none.</summary>
+    public string? Skips { get; init; }
+
     public async Task FillAsync()
     {
         do
@@ -49,6 +52,7 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
                 && question.Value.Length == 0
                 && question.IsRequired
                 && !IsSpare(question)
+                && (Skips is null || !question.Input.Matches(Skips))
             );
 
     /// <summary>A short list always shows one more line than is filled in.</summary>

@@ -39,7 +39,7 @@ internal sealed class Question(Screen page, IElement input)
         [
             .. from option in page.All($"input[name='{Name}']:not([type=hidden]), [name='{Name}'] option")
             let value = option.GetAttribute("value")
-            where value is { Length: > 0 }
+            where value is { Length: > 0 } && !option.HasAttribute("disabled")
             select (value, Screen.Words(IsBox ? option.ParentElement! : option)),
         ];
 

@@ -19,6 +19,8 @@ public sealed class WalkedRealOffice : WalkedOffice
     /// <summary>Returns to the morning of the first day.</summary>
     internal Task BeginAsync() => BeginWithAsync(RealOffice.CopyToAsync, RealOffice.FirstDay);
 
+    internal async Task<PersonId> PersonAsync(string name) => (await FindAsync(name)).Member!.Value;
+
     /// <summary>Finds an organisation, or a member with their cell, by the name in the office's lists.</summary>
     internal async Task<(OrganisationId Organisation, PersonId? Member)> FindAsync(string name)
     {

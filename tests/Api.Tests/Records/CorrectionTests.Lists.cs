@@ -50,7 +50,11 @@ public abstract partial class CorrectionTests
         var address = $"/api/cases/{cases[2]}/correct/cell-vote";
         var correction = Correction(new { place = "Nhà văn hóa thôn 7" });
         var preview = await host.DoAsync(SecretaryOf(RatingCell), $"{address}/preview", correction);
-        preview.Texts("follows").ShouldContain("Sửa luôn cho 2 hồ sơ khác của cùng cuộc họp.");
+        preview
+            .Texts("follows")
+            .ShouldContain(line =>
+                line.StartsWith("Sửa luôn cho 2 hồ sơ khác của cùng cuộc họp: ", StringComparison.Ordinal)
+            );
         (await FollowsOfReopeningAsync(cases[2], new { place = "Nhà văn hóa thôn 7" })).ShouldContain(line =>
             line.Contains("chỉ đổi trong hồ sơ này", StringComparison.Ordinal)
         );

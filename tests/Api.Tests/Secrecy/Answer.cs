@@ -134,7 +134,7 @@ internal sealed partial record Answer(int Status, string Text, string Normalised
 
     /// <summary>Also the code of a paper: it holds the address of its case.</summary>
     [GeneratedRegex(
-        """data:image/png;base64,[\w+/=]+|CfDJ8[\w-]+|eyJ[\w.-]+|nonce[-=]"?[\w+/=]+"?|"traceId":"[^"]*"|"next":"[^"]*"|cursor=[\w%=-]+"""
+        """data:image/png;base64,[\w+/=]+|CfDJ8[\w-]+|eyJ[\w.-]+|nonce[-=]"?[\w+/=]+"?|"(?:traceId|challenge)":"[^"]*"|"next":"[^"]*"|cursor=[\w%=-]+"""
     )]
     private static partial Regex OpaqueToken();
 

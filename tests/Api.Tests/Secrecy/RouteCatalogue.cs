@@ -74,6 +74,8 @@ internal sealed partial class RouteCatalogue
         "/cases/{id}/repair-together/{token}",
         "/cases/{id}/extend/{of}",
         "/cases/{id}/take-back/{of}",
+        // nobody is recorded as having done a step on paper
+        "/cases/{id}/objection",
         // the second page of a form; what is printed before a meeting, of which there is none
         "/work-items/{id}/pack",
         "/work-items/{id}/pack/word",

@@ -1,3 +1,4 @@
+using Procedures.Api.Tests.Storms.Acts;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -15,6 +16,7 @@ internal sealed record Act(string Name, int Weight, Func<Turn, Task> RunAsync, F
     [
         .. WorkActs.All,
         .. SittingActs.All,
+        .. FromPaperActs.All,
         .. CaseActs.All,
         .. TalkActs.All,
         .. LateWorkActs.All,

@@ -23,6 +23,9 @@ public enum AwkwardWay
 
     /// <summary>A draft is left behind at each step that ends automatically.</summary>
     DraftLeft,
+
+    /// <summary>An officer enters the first steps from paper, ten days after they happened.</summary>
+    FromPaper,
 }
 
 /// <summary>Walks a case in an awkward way. It keeps a ledger of what it enters, and holds the records against it.</summary>
@@ -61,6 +64,8 @@ internal sealed class AwkwardWalker
     {
         if (await walker.StartAsync(procedure, start) is not { } id)
             return;
+        if (way == AwkwardWay.FromPaper)
+            await EnterFromPaperAsync(id);
         await walker.ProcessAsync(id);
         var found = await office.ReadAsync(id);
         log.Step = procedure.Id;
@@ -82,6 +87,37 @@ internal sealed class AwkwardWalker
         await CheckTabsAsync(found);
         if (way == AwkwardWay.Late)
             CheckRegister(found);
+    }
+
+    /// <summary>Enters as many steps as somebody can who knows nothing of the case, and holds the register against them.</summary>
+    private async Task EnterFromPaperAsync(CaseId id)
+    {
+        var found = await office.ReadAsync(id);
+        var tree = office.Reference.Directory;
+        var officers = tree
+            .AllPosts.Select(post => post.Person)
+            .Where(person => PaperRights.MayBegin(found.State, found.Definition, tree, person, office.Today));
+        if (officers.ToArray() is not [var officer, ..] || !await office.HasAccountAsync(officer))
+            return;
+        log.Step = $"{found.State.Procedure}/from paper";
+        var form = new PaperDossier(
+            await walker.OpenAsync(officer, $"/cases/{id}/from-paper"),
+            office.Today.AddDays(-DaysLate)
+        );
+        if (!await form.FillAsFarAsPossibleAsync())
+            return;
+        ledger.Note(form.Page);
+        await form.RecordAsync();
+        AwkwardTurns++;
+
+        var entered = await office.ReadAsync(id);
+        CheckRegister(entered);
+        foreach (
+            var (step, _) in entered.State.Visits.Where(visit =>
+                visit.Value.By == officer && visit.Value.DoneOnPaperBy is null
+            )
+        )
+            log.Fault("a step from paper does not say who did it", step);
     }
 
     private async Task<bool> TakeTurnAsync(Work work)

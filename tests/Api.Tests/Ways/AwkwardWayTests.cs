@@ -13,6 +13,7 @@ public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedO
     [
         ("admission", AwkwardWay.Late),
         ("admission", AwkwardWay.Setback),
+        ("admission", AwkwardWay.FromPaper),
         ("branch-congress", AwkwardWay.Late),
         ("branch-congress", AwkwardWay.Setback),
         ("member-rating", AwkwardWay.Late),

@@ -11,6 +11,9 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
 {
     private IHtmlDocument document = null!;
 
+    /// <summary>Is told of each button that is pressed, and of each visible field that gets another value.</summary>
+    public Action<string>? OnAction { get; init; }
+
     public string Address { get; private set; } = "";
     public HttpStatusCode Status { get; private set; }
     public string Html => document.DocumentElement.OuterHtml;
@@ -47,7 +50,13 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
         return true;
     }
 
-    public async Task PressAsync(IElement button) => await ShowAsync(await PostAsync(button));
+    public async Task PressAsync(IElement button)
+    {
+        // a browser with script needs no such button
+        if (button.Closest("noscript") is null)
+            OnAction?.Invoke(Words(button));
+        await ShowAsync(await PostAsync(button));
+    }
 
     /// <summary>Chooses a file for the only list of the form, and has it read.</summary>
     public Task ReadRowsAsync(byte[] file) => UploadAsync(Find("button[value^='read-rows:']")!, file);
@@ -86,6 +95,15 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
 
     /// <summary>Types, ticks or selects. False: the page has no such input, or does not offer the value.</summary>
     public bool Type(string name, params string[] values)
+    {
+        string[] before = [.. ValuesOf(name)];
+        var isTaken = TrySet(name, values);
+        if (!ValuesOf(name).SequenceEqual(before) && Find($"[name='{name}']:not([type=hidden])") is not null)
+            OnAction?.Invoke(name);
+        return isTaken;
+    }
+
+    private bool TrySet(string name, string[] values)
     {
         var inputs = All($"[name='{name}']:not(button, [disabled], [readonly])").ToArray();
         var boxes = inputs.OfType<IHtmlInputElement>().Where(input => input.Type is "radio" or "checkbox").ToArray();

@@ -50,6 +50,9 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
     /// <summary>False: a <see cref="Newcomer"/> fills in the forms, and takes only the main path.</summary>
     public bool HasExamples { get; init; } = true;
 
+    /// <summary>Counts what the walk costs its people.</summary>
+    public Effort? Effort { get; init; }
+
     /// <summary>Is chosen where a start page offers it. Null: the running period.</summary>
     public string? Period { get; init; }
 
@@ -374,7 +377,7 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
         }
     }
 
-    private async Task<PersonId?> HolderOfAsync(Work work)
+    public async Task<PersonId?> HolderOfAsync(Work work)
     {
         foreach (var assignee in work.Item.Assignees)
         {
@@ -394,9 +397,13 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
             select holder.Person;
     }
 
-    private async Task<Screen> OpenAsync(PersonId person, string address)
+    public async Task<Screen> OpenAsync(PersonId person, string address)
     {
-        var page = new Screen(await office.BrowserOfAsync(person), shown => PageRules.OfEveryPage(shown, log));
+        var page = new Screen(await office.BrowserOfAsync(person), shown => PageRules.OfEveryPage(shown, log))
+        {
+            OnAction = Effort is null ? null : Effort.Count,
+        };
+        Effort?.Open(person, address, page);
         await page.OpenAsync(address);
         return page;
     }

@@ -161,6 +161,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/organisations/2/bodies",
             "/organisations/2/bodies/add",
             "/seats/suggestions",
+            "/organisations/cells",
             "/administration/approvers",
             "/administration/contacts?organisation=12",
             "/administration/systems",

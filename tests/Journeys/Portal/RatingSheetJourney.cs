@@ -126,7 +126,7 @@ public sealed class RatingSheetJourney(Browser browser)
 
         async Task SendAsync(string expectedText)
         {
-            await official.PressAsync("Ghi kết quả");
+            await official.SubmitAsync();
             (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
             await Assertions.Expect(page.Locator("main")).ToContainTextAsync(expectedText);
         }

@@ -224,7 +224,7 @@ public sealed class RatingYearJourney(Browser browser)
     private async Task SendAsync(string expectedText)
     {
         await Page.ShouldSuitBothWidthsAsync();
-        await TapAsync(Button("Ghi kết quả"));
+        await TapAsync(Page.Locator("button[value=send]"));
         (await Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(expectedText);
     }

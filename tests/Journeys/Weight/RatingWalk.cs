@@ -74,7 +74,7 @@ internal sealed class RatingWalk(Official official, string pictures)
 
         await Assertions.Expect(Input(ExcellentMember, "votes.excellent")).ToHaveValueAsync("12");
         await Assertions.Expect(Input(WeakMember, "votes.completed")).ToHaveValueAsync("14");
-        await Assertions.Expect(Page.Locator(".totals")).ToContainTextAsync("Đã ghi 22/22");
+        await Assertions.Expect(Page.Locator(".totals")).ToContainTextAsync("Đã nhập 22/22");
     }
 
     private async Task SubmitWithoutTellersAsync()

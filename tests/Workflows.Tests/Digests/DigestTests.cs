@@ -114,6 +114,18 @@ public sealed class DigestTests
     }
 
     [Fact]
+    public void The_rows_of_a_shared_sheet_are_one_line_of_an_email()
+    {
+        var rows = Enumerable.Range(1, 11).Select(number => Work(number) with { Sheet = "cell-papers.6" });
+
+        Morning.InLines([Work(20), .. rows, Work(21)]).Select(line => line.Length).ShouldBe([1, 11, 1]);
+        Morning.InLines(rows.Take(3)).Count().ShouldBe(3);
+
+        static OwnWork Work(int number) =>
+            new(new CaseId(new Guid(number, 0, 0, new byte[8])), 1, "self-review", Due, false, false, false);
+    }
+
+    [Fact]
     public void A_task_is_reported_again_when_it_becomes_overdue_or_its_due_date_moves()
     {
         var item = Item(1, "13-02-2026");

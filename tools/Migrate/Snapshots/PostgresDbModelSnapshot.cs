@@ -2689,6 +2689,58 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.ToTable("papers_to_freeze", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PasskeyRow", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasColumnType("text")
+                        .HasColumnName("id")
+                        .UseCollation("C");
+
+                    b.Property<long>("AddedAt")
+                        .HasColumnType("bigint")
+                        .HasColumnName("added_at");
+
+                    b.Property<long>("ChallengedAt")
+                        .HasColumnType("bigint")
+                        .HasColumnName("challenged_at");
+
+                    b.Property<string>("Device")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("device")
+                        .UseCollation("C");
+
+                    b.Property<string>("PublicKey")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("public_key")
+                        .UseCollation("C");
+
+                    b.Property<long>("SignCount")
+                        .HasColumnType("bigint")
+                        .HasColumnName("sign_count");
+
+                    b.Property<string>("Stamp")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("stamp")
+                        .UseCollation("C");
+
+                    b.Property<string>("UserName")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("user_name")
+                        .UseCollation("C");
+
+                    b.HasKey("Id")
+                        .HasName("pk_passkeys");
+
+                    b.HasIndex("UserName")
+                        .HasDatabaseName("ix_passkeys_user_name");
+
+                    b.ToTable("passkeys", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
                 {
                     b.Property<int>("Id")
@@ -3296,6 +3348,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.Property<int>("Kind")
                         .HasColumnType("integer")
                         .HasColumnName("kind");
+
+                    b.Property<bool>("OwnDevice")
+                        .HasColumnType("boolean")
+                        .HasColumnName("own_device");
 
                     b.Property<long>("SeenAt")
                         .HasColumnType("bigint")

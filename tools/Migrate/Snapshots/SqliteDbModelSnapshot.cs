@@ -2486,6 +2486,53 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("papers_to_freeze", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PasskeyRow", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long>("AddedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("added_at");
+
+                    b.Property<long>("ChallengedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("challenged_at");
+
+                    b.Property<string>("Device")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("device");
+
+                    b.Property<string>("PublicKey")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("public_key");
+
+                    b.Property<long>("SignCount")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("sign_count");
+
+                    b.Property<string>("Stamp")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("stamp");
+
+                    b.Property<string>("UserName")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_name");
+
+                    b.HasKey("Id")
+                        .HasName("pk_passkeys");
+
+                    b.HasIndex("UserName")
+                        .HasDatabaseName("ix_passkeys_user_name");
+
+                    b.ToTable("passkeys", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
                 {
                     b.Property<int>("Id")
@@ -3043,6 +3090,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.Property<int>("Kind")
                         .HasColumnType("INTEGER")
                         .HasColumnName("kind");
+
+                    b.Property<bool>("OwnDevice")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("own_device");
 
                     b.Property<long>("SeenAt")
                         .HasColumnType("INTEGER")

@@ -12,6 +12,12 @@ public sealed class AccessOptions
     /// <summary>A browser's session ends this long after the sign-in, however much it is used.</summary>
     public int SessionHours { get; set; } = 24;
 
+    /// <summary>A session on a device that its owner has marked as their own ends this long after the sign-in. 0: nobody can mark one.</summary>
+    public int OwnDeviceDays { get; set; } = 30;
+
+    /// <summary>People may add passkeys and sign in with them.</summary>
+    public bool Passkeys { get; set; } = true;
+
     /// <summary>Administrators and holders of inspection posts must have a second factor to work with a password.</summary>
     public bool RequireSecondFactor { get; set; }
 
@@ -29,6 +35,10 @@ public sealed class AccessOptions
             .Validate(
                 options => options.SessionHours is >= 1 and <= 720,
                 "Access:SessionHours: đề nghị ghi từ 1 đến 720.\nAccess:SessionHours: write 1 to 720."
+            )
+            .Validate(
+                options => options.OwnDeviceDays is >= 0 and <= 90,
+                "Access:OwnDeviceDays: đề nghị ghi từ 0 đến 90.\nAccess:OwnDeviceDays: write 0 to 90."
             )
             .ValidateOnStart();
 }

@@ -46,12 +46,17 @@ public sealed class Logins(
             current.Directory,
             clock.Today
         );
-        var byPasswordAlone = account.SecondFactor is null && session?.Kind != SessionKind.Provider;
+        var byPasswordAlone =
+            account.SecondFactor is null && session?.Kind is not (SessionKind.Provider or SessionKind.Passkey);
+        var needsProof = session is not null && sessions.NeedsProof(session);
+        if (needsProof)
+            viewer = viewer.WithoutAdministration();
         return viewer with
         {
             Now = clock.Now,
             Session = session,
-            IsUnconfirmed = account.Unconfirmed is not null,
+            IsUnconfirmed = account.Unconfirmed is not null || needsProof,
+            NeedsProof = needsProof,
             HasEmail = account.Email is not null,
             HasRecoveryAddress = account.RecoveryAddress is not null,
             LacksSecondFactor = byPasswordAlone && options.Value.RequiresSecondFactorOf(viewer),

@@ -14,7 +14,11 @@ public sealed record SessionView(
     DateTimeOffset BeganAt,
     DateTimeOffset? SeenAt,
     bool Current
-);
+)
+{
+    /// <summary>For a device that its owner has marked as their own: when the session ends.</summary>
+    public DateTimeOffset? OwnDeviceUntil { get; init; }
+}
 
 public sealed record PastSignInView(DateTimeOffset At, string Origin);
 
@@ -50,5 +54,8 @@ public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, S
             BeganAt: clock.FromReal(session.BeganAt).InVietnam,
             SeenAt: session.Kind == SessionKind.Token ? null : clock.FromReal(session.SeenAt).InVietnam,
             Current: session.Id == viewer.Session?.Id
-        );
+        )
+        {
+            OwnDeviceUntil = session.IsOwnDevice ? clock.FromReal(session.EndsAt).InVietnam : null,
+        };
 }

@@ -21,8 +21,20 @@ public sealed class Sessions(
     /// <summary>A browser's requests cause one write in this time at most.</summary>
     private static readonly TimeSpan TouchInterval = TimeSpan.FromMinutes(1);
 
+    /// <summary>A stolen session must not be able to prolong itself, so a device is marked only just after a sign-in.</summary>
+    private static readonly TimeSpan TimeToMarkDevice = TimeSpan.FromMinutes(10);
+
+    /// <summary>How long a session on one's own device lasts. 0: the operator has switched this off.</summary>
+    public int OwnDeviceDays => options.Value.OwnDeviceDays;
+
     /// <summary>Stores the session and its entry in the audit log.</summary>
-    public Task<Session> BeginAsync(Account account, SessionKind kind, SignInOrigin origin, string? idToken = null) =>
+    public Task<Session> BeginAsync(
+        Account account,
+        SessionKind kind,
+        SignInOrigin origin,
+        string? idToken = null,
+        bool isOwnDevice = false
+    ) =>
         database.RunAsync(
             async transaction =>
             {
@@ -33,6 +45,8 @@ public sealed class Sessions(
                     Stamp = account.Stamp,
                     AuditEntry = number,
                 };
+                if (isOwnDevice)
+                    session = OnOwnDevice(session);
                 await transaction.CommitAsync([
                     SessionStore.DroppingExpired(session.BeganAt),
                     store.Adding(session, idToken),
@@ -50,6 +64,24 @@ public sealed class Sessions(
         await database.WriteAsync([store.Adding(session, idToken)]);
         return session;
     }
+
+    public bool MayMarkOwnDevice(Session session) =>
+        OwnDeviceDays > 0
+        && session is { IsOwnDevice: false, Kind: not SessionKind.Token }
+        && Since(session.BeganAt) < TimeToMarkDevice;
+
+    public async Task<Session> MarkOwnDeviceAsync(Session session)
+    {
+        var marked = OnOwnDevice(session);
+        await store.MarkOwnDeviceAsync(marked);
+        return marked;
+    }
+
+    /// <summary>Whether the account has this session, and it is on the owner's own device.</summary>
+    public async Task<bool> IsOnOwnDeviceAsync(string userName, string id) =>
+        (await store.OfAccountAsync(userName)).Exists(session =>
+            session.Id == id && session.IsOwnDevice && IsAlive(session)
+        );
 
     /// <summary>Keeps one session valid after its account got a new security stamp. Its expiry does not change.</summary>
     public Task RestampAsync(Session session, Account account) => store.RestampAsync(session.Id, account.Stamp);
@@ -73,10 +105,16 @@ public sealed class Sessions(
 
     internal bool IsAlive(Session session)
     {
-        var idleTime = TimeSpan.FromMinutes(options.Value.IdleMinutes);
-        var isIdle = session.Kind != SessionKind.Token && Since(session.SeenAt) >= idleTime;
-        return !isIdle && clock.Real < session.EndsAt;
+        if (clock.Real >= session.EndsAt || (session.Kind == SessionKind.Passkey && !options.Value.Passkeys))
+            return false;
+        // the operator may have shortened the time since the sign-in, or switched it off
+        if (session.IsOwnDevice)
+            return Since(session.BeganAt) < TimeSpan.FromDays(OwnDeviceDays);
+        return session.Kind == SessionKind.Token || Since(session.SeenAt) < IdleTime;
     }
+
+    /// <summary>On one's own device, a sign-in is proof enough for restricted work and administration only as long as the idle time.</summary>
+    internal bool NeedsProof(Session session) => session.IsOwnDevice && Since(session.BeganAt) >= IdleTime;
 
     /// <summary>Resets the idle timeout, at most once a minute.</summary>
     internal async Task TouchAsync(Session session)
@@ -85,6 +123,17 @@ public sealed class Sessions(
         if (isDue && !await store.TryTouchAsync(session.Id, clock.Real))
             log.LogWarning("Could not extend a session: the database is not accepting writes.");
     }
+
+    private TimeSpan IdleTime => TimeSpan.FromMinutes(options.Value.IdleMinutes);
+
+    private Session OnOwnDevice(Session session) =>
+        OwnDeviceDays == 0
+            ? session
+            : session with
+            {
+                IsOwnDevice = true,
+                EndsAt = session.BeganAt + TimeSpan.FromDays(OwnDeviceDays),
+            };
 
     private TimeSpan Since(Instant instant) =>
         TimeSpan.FromMilliseconds(clock.Real.Milliseconds - instant.Milliseconds);

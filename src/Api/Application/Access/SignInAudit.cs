@@ -44,6 +44,14 @@ public static class SignInAudit
         new($"Dùng một mã dự phòng của tài khoản {account}", $"Used a recovery code for {account}")
     );
 
+    public static readonly AuditAct PasskeyAdded = Act(SignInActs.PasskeyAdded, account =>
+        new($"Thêm khóa truy cập cho tài khoản {account}", $"Added a passkey for {account}")
+    );
+
+    public static readonly AuditAct PasskeyRemoved = Act(SignInActs.PasskeyRemoved, account =>
+        new($"Bỏ một khóa truy cập của tài khoản {account}", $"Removed a passkey of {account}")
+    );
+
     /// <summary>"Chrome, Windows, 10.0.0.7"</summary>
     public static string DescribeOrigin(SignInOrigin origin) =>
         string.Join(", ", new[] { origin.Device, origin.Address }.Where(part => part.Length > 0));

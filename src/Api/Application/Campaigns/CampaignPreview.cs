@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -25,7 +26,15 @@ public sealed record LaunchPreviewView(
     IReadOnlyList<ReasonView> Excluded,
     PreviewListView Unattended,
     PreviewListView OpenAlready
-);
+)
+{
+    /// <summary>Every organisation that gets no case, by reason.</summary>
+    public IReadOnlyList<LeftOutView> LeftOut { get; init; } = [];
+
+    /// <summary>Nothing is in the scope, so there is nothing to launch.</summary>
+    [JsonIgnore]
+    public bool IsEmpty => Trouble is null && ToOpen + OpenAlready.Count == 0;
+}
 
 public sealed record PreviewUnitView(OrganisationReference Unit, int Count);
 
@@ -114,6 +123,22 @@ public sealed class CampaignPreview(
         };
     }
 
+    /// <summary>Returns the organisations that the last launch of a case has left out; null if the viewer sees no such launch.</summary>
+    public async Task<IReadOnlyList<LeftOutView>?> LeftOutAsync(Viewer viewer, CaseId id, Language language)
+    {
+        var found = await cases.FindAsync(viewer.ForReads(), id);
+        var launched = found?.Entries.SelectMany(entry => entry.Events).OfType<CampaignLaunched>().LastOrDefault();
+        if (launched is null || found!.Definition.Nodes.GetValueOrDefault(launched.Step)?.Campaign is not { } campaign)
+            return null;
+        return await scopes.LeftOutAsync(
+            campaign,
+            launched,
+            found.State.Organisation,
+            referenceData.Current,
+            views.Context(viewer, language)
+        );
+    }
+
     private async Task<LaunchPreviewView> CountAsync(
         Campaign campaign,
         CampaignLaunched launched,
@@ -167,7 +192,10 @@ public sealed class CampaignPreview(
             ],
             new(unattended.Count, [.. unattended.Take(MaxListed)]),
             new(alreadyOpen.Count, [.. alreadyOpen.Take(MaxListed)])
-        );
+        )
+        {
+            LeftOut = await scopes.LeftOutAsync(campaign, launched, organisation, current, context),
+        };
     }
 
     /// <summary>Returns the numbers of the open cases, by subject.</summary>

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
@@ -63,6 +64,23 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
                 if (TakesPart(subject.Organisation, opens, organisation, referenceData))
                     yield return subject;
         }
+    }
+
+    /// <summary>Returns the organisations that get no case, by reason.</summary>
+    internal async Task<IReadOnlyList<LeftOutView>> LeftOutAsync(
+        Campaign campaign,
+        CampaignLaunched launch,
+        OrganisationId launcher,
+        ReferenceData referenceData,
+        ViewContext context
+    )
+    {
+        if (!campaign.Opens.Any(opens => opens.For is OrganisationsIn))
+            return [];
+        var facts = await scopes.OrganisationsAsync(launch.On, default);
+        return new LeftOutUnits(campaign, launch, facts, referenceData, context).Below(launcher, (unit, opens) =>
+            TakesPart(unit, opens, launcher, referenceData)
+        );
     }
 
     /// <summary>

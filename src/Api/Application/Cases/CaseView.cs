@@ -201,6 +201,12 @@ public sealed record CaseActsView(
     /// <summary>The viewer may propose a repair for a fault in a restricted case. An administrator then approves it.</summary>
     [JsonIgnore]
     public bool AskRepair { get; init; }
+
+    /// <summary>The viewer may enter steps that were done on paper.</summary>
+    public bool EnterFromPaper { get; init; }
+
+    /// <summary>The viewer is recorded as having done steps on paper, and may object.</summary>
+    public bool ObjectToPaperEntry { get; init; }
 }
 
 /// <summary>An interrupt that may be raised now, with the fields that it needs besides a reason and a date.</summary>

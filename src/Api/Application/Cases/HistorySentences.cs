@@ -548,6 +548,8 @@ internal sealed class HistorySentences(
             (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, returned to “{Step(to)}”");
         if (done.How == Holder.OnBehalf)
             (vi, en) = ($"{vi} (nhập thay)", $"{en} (entered on someone's behalf)");
+        if (done.PaperAuthor is { } author)
+            (vi, en) = ($"{vi} (nhập từ giấy; {author.Name} làm)", $"{en} (entered from paper; done by {author.Name})");
         if (done.Sitting is { } sitting)
             (vi, en) = ($"{vi}, tại hội nghị {sitting.Number}", $"{en}, at sitting {sitting.Number}");
         if (done.OnSheet)

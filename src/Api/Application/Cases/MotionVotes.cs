@@ -9,8 +9,6 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Shows the motions of a meeting among the votes of its case.</summary>
 internal static class MotionVotes
 {
-    private static readonly string[] Counts = [MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion];
-
     /// <summary>Leaves out a meeting without a quorum, and a motion for which nobody entered a count.</summary>
     public static IEnumerable<VoteResultView> Of(
         WorkItemCompleted done,
@@ -23,7 +21,7 @@ internal static class MotionVotes
             yield break;
         if (done is not { Outcome: Meeting.Held, Record: { } record })
             yield break;
-        foreach (var motion in meeting.Motions.Where(motion => HasCount(done.Data, motion)))
+        foreach (var motion in meeting.MotionsIn(done.Data).Where(motion => motion.HasCount(done.Data)))
         {
             if (CountOf(record, motion) is not { } count)
                 continue;
@@ -41,13 +39,6 @@ internal static class MotionVotes
             );
         }
     }
-
-    private static bool HasCount(JsonElement form, Motion motion) =>
-        Value
-            .At(form, MeetingFields.Motions)
-            .Items.OfType<ObjectValue>()
-            .Where(row => Value.At(row.Json, MeetingFields.Motion).Print() == motion.Id)
-            .Any(row => Counts.Any(count => !Value.At(row.Json, count).IsEmpty));
 
     private static MotionCount? CountOf(JsonElement record, Motion motion)
     {

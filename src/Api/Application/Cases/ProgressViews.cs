@@ -81,7 +81,8 @@ internal static class ProgressViews
             var completion = entries.LastOrDefault(entry =>
                 entry.Events.OfType<WorkItemCompleted>().Any(done => done.Step == step)
             );
-            return completion?.Role is { } role ? context.Role(role) : completion?.PersonName;
+            var onPaper = completion?.Events.OfType<WorkItemCompleted>().Last(done => done.Step == step).PaperAuthor;
+            return (onPaper?.Role ?? completion?.Role) is { } role ? context.Role(role) : completion?.PersonName;
         }
     }
 

@@ -1,10 +1,12 @@
 using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Corrections;
 
@@ -15,53 +17,115 @@ internal sealed record MeetingFollowUp(
     IReadOnlyList<string> Words
 );
 
-/// <summary>A field at the head of a vote's sheet is one fact. Its correction also goes to the other cases on the same minutes.</summary>
+/// <summary>The place and the people of a meeting are one fact. Its correction also goes to the other cases of that meeting.</summary>
 public sealed class MeetingCorrections(
     ListedCases listed,
+    MeetingStore meetings,
     CaseStore cases,
     CaseDryRun dryRuns,
-    AffectedPapers affectedPapers
+    AffectedPapers affectedPapers,
+    ViewContexts views
 )
 {
-    private const int MostNamed = 10;
+    private const int MaxNamed = 10;
+
+    /// <summary>What the records of one meeting have in common, even if they are on no shared sheet.</summary>
+    private static readonly string[] MeetingFacts =
+    [
+        VoteSheetFields.MeetingDate,
+        VoteSheetFields.Place,
+        VoteSheetFields.Chair,
+        VoteSheetFields.MinutesTaker,
+        VoteSheetFields.MinutesKeptAt,
+        VoteSheetFields.Present,
+    ];
+
+    /// <summary>A finished step that records the same meeting.</summary>
+    private sealed record MeetingStep(CaseState State, string Step)
+    {
+        public JsonElement Form => State.Written[Step].Data;
+
+        public string Name => $"{PersonNames.Written(State.Subject.Name)} ({State.Number})";
+    }
 
     internal async Task<MeetingFollowUp> OfAsync(CorrectionProposed proposal, FoundCase found, ViewContext context)
     {
         var correction = proposal.Correction;
+        var changed = FormFields.Differing(correction.Before, correction.Data);
+        var (others, common) = await OnSameMinutesAsync(correction, found, context)
+            ?? await OnSameDayAsync(correction, found, context);
+        var changedFacts = changed.Intersect(common).ToArray();
+        var needsRecount = changed.Contains(MeetingFields.Roll) && others.Length > 0;
+        if (others.Length == 0 || (changedFacts.Length == 0 && !needsRecount))
+            return new([], []);
+        if (proposal.Reopens)
+            return new([], [OnlyInOwnCase(context)]);
+        var commands = new List<(CaseId Case, Command Command)>();
+        var following = new List<string>();
+        var skipped = new List<string>();
+        foreach (var other in others)
+        {
+            var differing = changedFacts.Intersect(FormFields.Differing(other.Form, correction.Data)).ToArray();
+            // a step with a value of its own, such as a stand-in, keeps it
+            var shared = differing.Except(FormFields.Differing(other.Form, correction.Before)).ToArray();
+            var command = new CorrectStep(other.Step, ValuesOf(shared, correction.Data), correction.Reason)
+            {
+                By = Actors.At(context.Viewer, other.State.Organisation, context),
+                IsFollowUp = true,
+            };
+            var follows =
+                shared.Length > 0 && await CanCorrectTooAsync(other.State, command, proposal, found, context.Viewer);
+            if (follows)
+            {
+                commands.Add((other.State.Id, command));
+                following.Add(other.Name);
+            }
+            if (needsRecount || differing.Length > (follows ? shared.Length : 0))
+                skipped.Add(other.Name);
+        }
+        return new(commands, [.. Describe([.. following.Distinct()], [.. skipped.Distinct()], context)]);
+    }
+
+    /// <summary>Returns the other steps on the minutes of a shared sheet, and the sheet's head. Null: there are no such minutes.</summary>
+    private async Task<(MeetingStep[] Others, IEnumerable<string> Common)?> OnSameMinutesAsync(
+        StepCorrected correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
         var minutes = CasePapers
             .Of(found.Entries, found.Definition, context)
             .Find(paper => paper.Entry == correction.Entry && ListMinutes.IsListMinutes(paper, found.Definition));
         if (minutes is null)
-            return new([], []);
-
-        var header = found.Definition.Step(correction.Step).Together?.CommonFields ?? [];
-        var changed = FormFields.Differing(correction.Before, correction.Data).Intersect(header).ToArray();
-        if (proposal.Reopens)
-            return new([], changed.Length == 0 ? [] : [OnlyInOwnCase(context)]);
-
+            return null;
         var rows = await listed.OnAsync(minutes, found.State, found.Definitions, context.Viewer, context);
-        var commands = new List<(CaseId Case, Command Command)>();
-        var skipped = new List<string>();
-        foreach (var row in rows.Where(row => row.State.Id != found.State.Id || row.Step != correction.Step))
-        {
-            var recorded = row.State.Written[row.Step].Data;
-            var differing = changed.Intersect(FormFields.Differing(recorded, correction.Data)).ToArray();
-            if (differing.Length == 0)
-                continue;
-            // a row with a value of its own, such as a stand-in, keeps it
-            var shared = differing.Except(FormFields.Differing(recorded, correction.Before)).ToArray();
-            var command = new CorrectStep(row.Step, ValuesOf(shared, correction.Data), correction.Reason)
-            {
-                By = Actors.At(context.Viewer, row.State.Organisation, context),
-            };
-            var follows =
-                shared.Length > 0 && await CanCorrectTooAsync(row.State, command, proposal, found, context.Viewer);
-            if (follows)
-                commands.Add((row.State.Id, command));
-            if (!follows || shared.Length < differing.Length)
-                skipped.Add(PersonNames.Written(row.State.Subject.Name));
-        }
-        return new(commands, [.. Describe(commands.DistinctBy(next => next.Case).Count(), skipped, context)]);
+        var others = rows.Where(row => row.State.Id != found.State.Id || row.Step != correction.Step);
+        var header = found.Definition.Step(correction.Step).Together?.CommonFields ?? [];
+        return ([.. others.Select(row => new MeetingStep(row.State, row.Step))], header);
+    }
+
+    /// <summary>Returns the steps that the same body has recorded for the same meeting. Restricted cases take no part.</summary>
+    private async Task<(MeetingStep[] Others, IEnumerable<string> Common)> OnSameDayAsync(
+        StepCorrected correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var own = found.State.Visits[correction.Step];
+        if (own.Body is not { } seat || WaitingVote.IsRestricted(found.State, found.Definition.Step(correction.Step)))
+            return ([], []);
+        var scope = context.Viewer.ForReads();
+        var states = await cases.StatesAsync(scope, [.. await meetings.CasesOfDayAsync(scope, seat, own.EventDate)]);
+        var others =
+            from state in states.Values
+            where state.Id != found.State.Id
+            from visit in state.Visits
+            where visit.Value.Body == seat && visit.Value.EventDate == own.EventDate && !visit.Value.Lapsed
+            where state.Written.ContainsKey(visit.Key) && SameMeeting.Holds(own.Data, visit.Value.Data)
+            where !WaitingVote.IsRestricted(state, views.Definition(state).Step(visit.Key))
+            orderby state.Number
+            select new MeetingStep(state, visit.Key);
+        return ([.. others], MeetingFacts);
     }
 
     /// <summary>Whether the engine accepts the correction, and none of that case's own numbered papers states the old value.</summary>
@@ -90,6 +154,9 @@ public sealed class MeetingCorrections(
         return !papersToCorrect.Exists(affected => ownPapers.Any(paper => paper.Number == affected.Paper.Number));
     }
 
+    private static string Named(string[] cases) =>
+        string.Join(", ", cases.Take(MaxNamed)) + (cases.Length > MaxNamed ? ", …" : "");
+
     private static JsonElement ValuesOf(string[] fields, JsonElement form) =>
         JsonSerializer.SerializeToElement(
             fields.ToDictionary(
@@ -105,22 +172,18 @@ public sealed class MeetingCorrections(
                 + "meeting, go back and correct just those details first."
         );
 
-    private static IEnumerable<string> Describe(int following, List<string> skipped, ViewContext context)
+    private static IEnumerable<string> Describe(string[] following, string[] skipped, ViewContext context)
     {
-        if (following > 0)
+        if (following.Length > 0)
             yield return context.Say(
-                $"Sửa luôn cho {following} hồ sơ khác của cùng cuộc họp.",
-                $"Other cases from the same meeting that will also be corrected: {following}."
+                $"Sửa luôn cho {following.Length} hồ sơ khác của cùng cuộc họp: {Named(following)}.",
+                $"Other cases from the same meeting that will also be corrected ({following.Length}): {Named(following)}."
             );
-        if (skipped.Count > 0)
-        {
-            var names = string.Join(", ", skipped.Take(MostNamed)) + (skipped.Count > MostNamed ? ", …" : "");
+        if (skipped.Length > 0)
             yield return context.Say(
-                $"Không sửa cùng lúc được cho: {names}. Nếu cần, đồng chí sửa trong từng hồ sơ đó.",
-                $"These cases cannot be corrected at the same time: {names}. If necessary, correct each one "
-                    + "separately."
+                $"Không sửa cùng lúc được cho: {Named(skipped)}. Nếu cần, đồng chí sửa trong từng hồ sơ đó.",
+                $"These cases cannot be corrected at the same time: {Named(skipped)}. If necessary, correct each one separately."
             );
-        }
         yield return context.Say(
             "Biên bản của cuộc họp sẽ ghi rõ chỗ đã sửa. Đề nghị in lại.",
             "The minutes will show what was corrected. Print them again."

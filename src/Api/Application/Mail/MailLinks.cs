@@ -55,6 +55,8 @@ public sealed class MailLinks
 
     public string OfWorkItem(CaseId @case, int item) => $"{Root}/work-items/{@case}-{item}";
 
+    public string OfSheet(string key) => $"{Root}/work/sheets/{key}";
+
     public string OfNotices => $"{Root}/notices";
 
     public string OfWork => $"{Root}/work";

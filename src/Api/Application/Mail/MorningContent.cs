@@ -65,7 +65,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
     {
         // the days of the step alone would hide a reminder of a later limit
         if (
-            mail.Tasks is [{ Limits: not { All: [{ Kind: LimitKind.Step }, _, ..] } } task]
+            mail.Tasks is [{ Sheet: null, Limits: not { All: [{ Kind: LimitKind.Step }, _, ..] } } task]
             && sections is [{ Items: [{ State.Length: > 0 } only] }]
         )
             return words.Say(

@@ -4,6 +4,8 @@ using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Deadlines;
 using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Mail;
 
@@ -42,15 +44,18 @@ internal sealed record MorningItems(
         var left = limits.Binding is { } binding ? DaysLeftText(binding, calendar) + SuffixOf(limits) : null;
         string?[] details =
         [
-            CaseAndUnit(summary),
+            task.Sheet is { } sheet ? RowsAndUnit(sheet) : CaseAndUnit(summary),
             .. limits.All.Where(limit => limit.Statutory || limit.Kind != LimitKind.Step).Select(LineOf),
             definition is null ? null : Warning(task.Step, limits, definition, calendar),
             .. task.Notes.Select(NoteLine),
         ];
         return new(
-            Lead: definition?.Nodes.GetValueOrDefault(task.Step)?.Label.In(Language) ?? task.Step,
+            Lead: NameOf(task, definition),
             Text: Joined("\n", details),
-            Button: new(Say("Mở việc", "Open"), Addresses.OfWorkItem(task.Case, task.Item)),
+            Button: new(
+                Say("Mở việc", "Open"),
+                task.Sheet is { } rows ? Addresses.OfSheet(rows.Key) : Addresses.OfWorkItem(task.Case, task.Item)
+            ),
             State: Joined(" · ", NewsOf(task), left),
             Pressing: task.Due <= Day
         );
@@ -136,6 +141,23 @@ internal sealed record MorningItems(
 
     private string DaysLeftText(TimeLimit limit, WorkingCalendar calendar) =>
         LimitWords.Left(limit.DaysLeft(Day, calendar)).In(Language);
+
+    /// <summary>The rows of a sheet may be at different steps, so a sheet with a name of its own goes by that.</summary>
+    private string NameOf(MorningTask task, Definition? definition)
+    {
+        var step = definition?.Nodes.GetValueOrDefault(task.Step);
+        return task.Sheet is not null && step is HumanStep { Together.Name: { } sheet }
+            ? $"{definition!.Name.In(Language)}: {sheet.In(Language)}"
+            : step?.Label.In(Language) ?? task.Step;
+    }
+
+    private string RowsAndUnit(MorningSheet sheet)
+    {
+        var unit = SheetKey.Read(sheet.Key) is { } key
+            ? ReferenceData.Directory.LabelOf(key.Organisation).In(Language)
+            : null;
+        return Joined(", ", Say($"{sheet.Rows} hồ sơ trên một phiếu", $"{sheet.Rows} cases on one sheet"), unit);
+    }
 
     /// <summary>A case about an organisation already has its name.</summary>
     private string CaseAndUnit(CaseSummary summary)

@@ -11,6 +11,22 @@ namespace Procedures.Api.Application.Mail;
 /// <summary>Gives each reminder and notice its place in a morning email: on the line of the reader's own task, or on a line of its own.</summary>
 internal static class MorningNotices
 {
+    /// <summary>Returns one line for the rows of a shared sheet, with the dates of the first and the news of any.</summary>
+    public static MorningTask TaskOf(OwnWork[] rows, IReadOnlyList<CaseNews> news)
+    {
+        var first = TaskOf(rows[0], news);
+        if (rows.Length == 1)
+            return first;
+        var newest = TaskOf(rows.OrderBy(row => row.Told).ThenByDescending(row => row.Returned).First(), news);
+        return first with
+        {
+            Sheet = new(rows[0].Sheet!, rows.Length),
+            News = newest.News,
+            Came = newest.Came,
+            Notes = NotesOf(news.Where(reminder => rows.Any(reminder.IsAbout))),
+        };
+    }
+
     public static MorningTask TaskOf(OwnWork work, IEnumerable<CaseNews> news)
     {
         var task = new MorningTask(work.Case, work.Item, work.Step, work.Due, News: null)

@@ -185,7 +185,7 @@ public sealed class MorningWriter(
             return null;
         return new(
             reader.Today,
-            [.. listed.Select(work => MorningNotices.TaskOf(work, news))],
+            [.. Morning.InLines(listed).Select(rows => MorningNotices.TaskOf(rows, news))],
             plan.MoreTasks,
             [.. late.Take(Morning.MostUnits).Select(UnitOf)],
             notices,

@@ -105,13 +105,18 @@ public sealed class PeriodOpenings(
         )
         {
             bool Opens(Period? period) => firstDay.Opens(organisation, period, current.Directory, now.Day);
+            // a meeting that was planned before the first day was held without the system, if at all
+            bool WasInUse(DateOnly? planned) =>
+                planned is not { } day
+                || firstDay.OpensEarlierPlans
+                || firstDay.Opens(organisation, period: null, current.Directory, day);
             if (!Opens(period: null))
                 return [];
             while (true)
             {
                 var due = Openings.Due(definition, facts, subject, organisation, now, since, hasCase);
                 if (due.Needs.IsEmpty)
-                    return [.. due.Occasions.Where(occasion => Opens(occasion.Period))];
+                    return [.. due.Occasions.Where(occasion => Opens(occasion.Period) && WasInUse(occasion.Planned))];
                 await loader.AddAsync(facts, due.Needs);
             }
         }

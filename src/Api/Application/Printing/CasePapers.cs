@@ -80,7 +80,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                     case CaseMoved moved:
                         caseOrganisation = moved.To;
                         break;
-                    case WorkItemCompleted completed:
+                    case WorkItemCompleted { PrintsNothing: false } completed:
                         formData = completed.Data;
                         AddUnnumbered(
                             entry with

@@ -79,7 +79,23 @@ public sealed class ListedCases(
                     ? StepsOn(paper, state, definition).Select(step => new ListedCase(state, definition, step))
                     : []
             );
-        return InOrder(rows, paper.Date, context);
+        return InOrder(rows.Concat(await LaterOwnRowsAsync(paper, @case, definitions, viewer)), paper.Date, context);
+    }
+
+    /// <summary>A case may have two votes on the same minutes. Those of the first vote also list the second.</summary>
+    private async Task<IEnumerable<ListedCase>> LaterOwnRowsAsync(
+        CasePaper paper,
+        CaseState @case,
+        VisibleDefinitions definitions,
+        Viewer viewer
+    )
+    {
+        var definition = definitions.Find(@case.DefinitionVersion);
+        if (definition is null || paper.Definition.Of.Length < 2 || !ListMinutes.IsListMinutes(paper, definition))
+            return [];
+        var today = (await cases.StatesAsync(viewer.ForReads(), [@case.Id])).GetValueOrDefault(@case.Id, @case);
+        var later = StepsOn(paper, today, definition).Except(StepsOn(paper, @case, definition));
+        return later.Select(step => new ListedCase(today, definition, step));
     }
 
     /// <summary>Returns the other cases that may be on the paper, or may have been on it.</summary>

@@ -51,11 +51,13 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
         Put("minutes.officials", Value.At(record, "officials").Print());
         Put("minutes.probationers", Value.At(record, "probationers").Print());
         Put("minutes.exempt", FormValue(MeetingFields.Roll).Items.OfType<ObjectValue>().Count(IsExempt));
-        if (visit.Outcome == Meeting.Held)
-            Put(
-                "minutes.motions",
-                meeting.Motions.Select(motion => OfMotion(motion, record)).OfType<object>().ToList()
-            );
+        if (visit.Outcome != Meeting.Held)
+            return;
+        var motions = meeting
+            .MotionsIn(visit.Data)
+            .ToLookup(motion => motion.IsOwn, motion => OfMotion(motion, record));
+        Put("minutes.motions", motions[false].OfType<object>().ToList());
+        Put("minutes.ownMotions", motions[true].OfType<object>().ToList());
     }
 
     /// <summary>Adds the votes of each candidate of a poll, or of each grade of a graded ballot.</summary>
@@ -114,7 +116,9 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
     }
 
     private bool IsByHands =>
-        visit.Sitting is not null && FormValue(VoteSheetFields.Form).Print() == VoteSheetFields.MemberCard;
+        visit.Sitting is not null
+        && step is not Vote { Body.IsCell: true }
+        && FormValue(VoteSheetFields.Form).Print() == VoteSheetFields.MemberCard;
 
     private void AddTally(string repeat, string nameColumn, string votesColumn, int? all)
     {
@@ -167,18 +171,9 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
             ["against"] = Value.At(counted, "against").Print(),
             ["noOpinion"] = Value.At(counted, "noOpinion").Whole is > 0 and var silent ? silent : null,
             ["adopted"] = Value.At(counted, "adopted").YesNo == true,
-            ["entered"] = HasCount(motion),
+            ["entered"] = motion.HasCount(visit.Data),
         };
     }
-
-    /// <summary>
-    /// Whether any votes were entered for the motion. Without them, the record assumes that it was unanimous.
-    /// </summary>
-    private bool HasCount(Motion motion) =>
-        FormValue(MeetingFields.Motions)
-            .Items.OfType<ObjectValue>()
-            .Where(row => Value.At(row.Json, MeetingFields.Motion).Print() == motion.Id)
-            .Any(row => Counts.Any(count => !Value.At(row.Json, count).IsEmpty));
 
     /// <summary>What the workflow asks for besides the vote's sheet, such as the name of a nominee.</summary>
     private List<Dictionary<string, object?>> Details() =>

@@ -19,7 +19,7 @@ internal static class OrganisationsRegistration
         services.AddSingleton<RegisterCommands>();
         services.AddSingleton<ProposalCommands>();
         services.AddSingleton<SeatCommands>().AddSingleton<SeatQueries>().AddSingleton<SeatSuggestions>();
-        services.AddSingleton<EarlierRecords>().AddSingleton<EarlierFiles>();
+        services.AddSingleton<EarlierRecords>().AddSingleton<EarlierFiles>().AddSingleton<CellBasics>();
         return services;
     }
 }

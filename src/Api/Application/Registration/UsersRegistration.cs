@@ -17,7 +17,11 @@ internal static class UsersRegistration
     {
         services.AddSingleton<Logins>().AddSingleton<DemoChoices>();
         AccessOptions.Register(services, configuration);
-        services.AddSingleton<Sessions>().AddSingleton<SessionQueries>().AddSingleton<SentForms>();
+        services
+            .AddSingleton<Sessions>()
+            .AddSingleton<SessionQueries>()
+            .AddSingleton<Passkeys>()
+            .AddSingleton<SentForms>();
         services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
         services
             .AddSingleton<UserQueries>()

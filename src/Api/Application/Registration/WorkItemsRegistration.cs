@@ -4,6 +4,7 @@ using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.FromPaper;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -27,6 +28,7 @@ internal static class WorkItemsRegistration
             .AddSingleton<SittingForms>()
             .AddSingleton<SittingPacks>()
             .AddSingleton<SittingCommands>()
+            .AddSingleton<PaperEntryCommands>()
             .AddSingleton<WrittenVoteCommands>()
             .AddSingleton<WorkGuards>()
             .AddSingleton<QuotaGuard>()

@@ -3,6 +3,7 @@ using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Users;
+using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Setup;
 
@@ -21,6 +22,23 @@ public sealed class AccountSteps(
         var approvers = await rule.ProvinceApproversAsync();
         string[] activeNames = [.. approvers.Where(approver => approver.IsAble).Select(approver => approver.Post.Name)];
         var isDone = activeNames.Length >= TwoPersonRule.ApproversNeeded;
+        if (
+            !isDone
+            && await WithoutPasswordAsync(approvers.Select(approver => approver.Post), activeNames.Length)
+                is { } awaited
+        )
+            return new(
+                "approvers",
+                context.Say("Hai người duyệt quyền", "The two approvers"),
+                context.Say(
+                    $"Đã cấp tài khoản; chờ {awaited} đặt mật khẩu",
+                    $"The accounts exist. Waiting for {awaited} to set a password"
+                ),
+                Done: false,
+                "/administration/approvers",
+                context.Say("Xem hai tài khoản", "View both accounts"),
+                "5"
+            );
         return new(
             "approvers",
             context.Say("Hai người duyệt quyền", "The two approvers"),
@@ -36,6 +54,19 @@ public sealed class AccountSteps(
             context.Say("Cấp tài khoản cho hai đồng chí", "Create both accounts"),
             "5"
         );
+    }
+
+    /// <summary>Names those who still have a one-time password. Null if accounts are missing too.</summary>
+    private async Task<string?> WithoutPasswordAsync(IEnumerable<Position> posts, int active)
+    {
+        var given = await accounts.OfAsync([.. posts.Select(post => post.Person)]);
+        string[] names =
+        [
+            .. given
+                .Values.Where(account => account is { Enabled: true, OneTime: true })
+                .Select(account => account.Name),
+        ];
+        return active + names.Length >= TwoPersonRule.ApproversNeeded ? string.Join(", ", names) : null;
     }
 
     internal async Task<SetupStepView> PostsAsync(ViewContext context, bool hasMembers)

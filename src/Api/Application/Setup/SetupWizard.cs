@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Papers;
@@ -33,6 +34,7 @@ public sealed class SetupWizard(
     MemberStore members,
     AccountSteps accountSteps,
     PaperBookStore books,
+    ScopeStore scopes,
     CaseStore cases,
     ViewContexts views
 )
@@ -105,6 +107,7 @@ public sealed class SetupWizard(
                 context.Say("Nhập đảng viên", "Import members"),
                 "5–20"
             ),
+            await CellsAsync(context),
             await accountSteps.ApproversAsync(context),
             await accountSteps.PostsAsync(context, hasMembers: memberCount > 0),
             new(
@@ -127,6 +130,29 @@ public sealed class SetupWizard(
 
     private static SetupStepView Completed(string id, string name, string state) =>
         new(id, name, state, Done: true, Address: null, Button: null, Minutes: null);
+
+    /// <summary>An office may begin with one commune, so the step is done once any cell has both values.</summary>
+    private async Task<SetupStepView> CellsAsync(ViewContext context)
+    {
+        var tree = context.Organisations;
+        var recorded = await scopes.OrganisationsAsync(context.Today, default);
+        var cells = tree.WithinAt(tree.Root, context.Today)
+            .Where(id => OrganisationTypes.IsCell(tree.TypeAt(id, context.Today)))
+            .ToArray();
+        var complete = cells.Count(cell =>
+            !recorded.RecordedValue(cell, "meetingDay").IsEmpty && !recorded.RecordedValue(cell, "termUntil").IsEmpty
+        );
+        var share = $"{context.Number(complete)}/{context.Number(cells.Length)}";
+        return new(
+            "cells",
+            context.Say("Ngày họp, nhiệm kỳ của chi bộ", "Meeting days and terms of cells"),
+            context.Say($"{share} chi bộ đã ghi", $"Entered for {share} cells"),
+            complete > 0,
+            "/organisations/cells",
+            context.Say("Ghi ngày họp, nhiệm kỳ", "Enter meeting days and terms"),
+            "3–15"
+        );
+    }
 
     private async Task<SetupStepView> ProceduresAsync(Viewer viewer, ViewContext context)
     {

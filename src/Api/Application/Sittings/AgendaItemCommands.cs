@@ -42,7 +42,8 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
             {
                 // a sitting that was reopened keeps what it has written
                 var wasVotedHere =
-                    states.GetValueOrDefault(item.Case)?.Visits.Values.Any(visit => visit.Sitting == link) == true;
+                    states.GetValueOrDefault(item.Case)?.Visits.Values.Any(visit => visit.Sitting?.Case == link.Case)
+                    == true;
                 return new(wasVotedHere ? item : item with { Result = ItemResult.Gone });
             }
             if (ItemRows.WayOf(item.Entry) == ItemWays.NotCalled)

@@ -22,6 +22,14 @@ internal static class ItemRows
         return rows;
     }
 
+    /// <summary>Whether completing this task changes the agenda or writes its items. Most meetings of a cell take no vote.</summary>
+    public static bool IsChangedBy(this Sitting sitting, WorkItem work, JsonElement form) =>
+        sitting.HasItemsAt(work) && (sitting.Step.IsSitting || !sitting.Items.IsEmpty || CalledIn(form).Length > 0);
+
+    /// <summary>Returns the tasks of the rows that were put to the meeting.</summary>
+    public static WorkItemKey[] CalledIn(JsonElement form) =>
+        [.. In(form).Where(row => WayOf(row.Value) != ItemWays.NotCalled).Select(row => row.Key)];
+
     /// <summary>Adds the sitting's day to an item's entry. That day determines the rules for the item.</summary>
     public static JsonElement OnDay(JsonElement? entry, DateOnly day)
     {

@@ -30,8 +30,19 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     {
         var scope = views.ReaderOf(committee).ForReads();
         var states = await cases.StatesAsync(scope, [.. await store.WaitingAsync(scope, committee)]);
-        var votes = await WithSeatsAsync(In(states.Values).Where(vote => !vote.IsRestricted));
+        var votes = await WithSeatsAsync(
+            In(states.Values).Where(vote => !vote.IsRestricted && WaitingVote.IsAt(vote.Step))
+        );
         return [.. votes.Where(vote => vote.Seat.Organisation == committee)];
+    }
+
+    /// <summary>The ordinary votes that a sitting or a meeting of this body may take.</summary>
+    internal async Task<IReadOnlyList<OpenVote>> WaitingForAsync(Sitting sitting, Seat seat)
+    {
+        var found = sitting.Step.TakesVotes
+            ? await InOwnCasesAsync(seat.Organisation)
+            : await WaitingAsync(seat.Organisation);
+        return [.. found.Where(waiting => waiting.Seat == seat).Select(waiting => waiting.Vote)];
     }
 
     internal Task<IReadOnlyDictionary<CaseId, CaseState>> CasesOfAsync(Sitting sitting, Seat seat) =>
@@ -55,6 +66,16 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
             .Where(vote => vote.IsRestricted && vote.Item.Sitting?.Case != sitting.Case.Id)
             .Where(vote => vote.Item.Assignees.Any(assignee => assignee.Person == viewer.Person));
         return [.. (await WithSeatsAsync(own)).Where(found => found.Seat == seat).Select(found => found.Vote)];
+    }
+
+    private async Task<IEnumerable<(OpenVote Vote, Seat Seat)>> InOwnCasesAsync(OrganisationId organisation)
+    {
+        var scope = views.ReaderOf(organisation).ForReads();
+        var ids = await store.WaitingInAsync(scope, organisation);
+        if (ids.Count == 0)
+            return [];
+        var states = await cases.StatesAsync(scope, [.. ids]);
+        return await WithSeatsAsync(In(states.Values).Where(vote => vote is { Step: Vote, IsRestricted: false }));
     }
 
     private IEnumerable<OpenVote> In(IEnumerable<CaseState> states) =>

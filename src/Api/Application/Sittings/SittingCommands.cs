@@ -42,18 +42,26 @@ public sealed class SittingCommands(
         "Tick the box to confirm that all voted in favour, or consider each case separately."
     );
 
+    private static readonly Refusal NoSecondPerson = Refusal.Invalid(
+        MeetingFields.SecondPerson,
+        "Buổi họp có biểu quyết hồ sơ. Đề nghị chọn người xác nhận kết quả.",
+        "The meeting voted on a case. Choose the person who will confirm the results."
+    );
+
     /// <summary>What completing a task does to the agenda.</summary>
     /// <param name="Calls">null: the agenda stays as it is</param>
     /// <param name="Writes">no confirmation is outstanding, so the items are written into their cases</param>
     private sealed record Plan(AgendaItemCommand[]? Calls = null, bool Writes = false, Refusal? Refusal = null);
 
     /// <summary>Completes work in a sitting's case, and with it its agenda or its items.</summary>
+    /// <param name="alsoWrite">runs further commands of the same act</param>
     internal async Task<CommandResult> CompleteAsync(
         Sitting sitting,
         WorkItem work,
         CompleteWorkItem command,
         ViewContext context,
-        Idempotency? idempotency
+        Idempotency? idempotency,
+        Func<RunCommand, Task>? alsoWrite = null
     )
     {
         command = command with { Version = command.Version ?? work.Version };
@@ -76,6 +84,8 @@ public sealed class SittingCommands(
 
         async Task<Refusal?> ChangeAgendaAsync(AgendaItemCommand[] guarded, RunCommand runCommand)
         {
+            if (alsoWrite is not null && plan.Refusal is null)
+                await alsoWrite(runCommand);
             if (plan.Calls is null)
                 return plan.Refusal;
             if (plan.Writes)
@@ -131,7 +141,7 @@ public sealed class SittingCommands(
             .Where(vote => wanted.Contains(vote.Key))
             .ToArray();
         var ordinary = wanted.Except(restricted.Select(vote => vote.Key)).Except(sitting.Items.Select(ItemRows.Key));
-        if (await ChooseAsync(seat, [.. ordinary]) is not { } added)
+        if (await ChooseAsync(sitting, seat, [.. ordinary]) is not { } added)
             return NotWaiting;
 
         var commands = new List<(CaseId, Command)>();
@@ -166,12 +176,14 @@ public sealed class SittingCommands(
 
         if (work.Step == sitting.Step.AgendaStep)
         {
-            var chosen = await ChooseAsync(after.SeatOn(context.Today, context.Organisations), [.. rows.Keys]);
+            var chosen = await ChooseAsync(after, after.SeatOn(context.Today, context.Organisations), [.. rows.Keys]);
             return chosen is null
                 ? new(Refusal: NotWaiting)
                 : new([.. chosen.Select(item => new AgendaItemCommand(item))]);
         }
-        var isWritten = accepted.Events.Any(@event => @event is SittingRecorded);
+        var isWritten = accepted.Events.Any(@event =>
+            @event is WorkItemCompleted { Outcome: Meeting.Held or Meeting.NoMeeting }
+        );
         if (work != sitting.Holding || !(isWritten || after.HasResults))
             return new();
         if (work.Pending is { } pending)
@@ -180,7 +192,18 @@ public sealed class SittingCommands(
                 isWritten
             );
 
-        if (rows.Keys.Except(sitting.Items.Select(ItemRows.Key)).Any())
+        var items = sitting.Items;
+        if (sitting.Step.TakesVotes)
+        {
+            var called = ItemRows.CalledIn(command.Data);
+            if (called.Length > 0 && Value.At(after.Form, MeetingFields.SecondPerson).IsEmpty)
+                return new(Refusal: NoSecondPerson);
+            if (await ChooseAsync(after, after.SeatOn(context.Today, context.Organisations), called) is not { } taken)
+                return new(Refusal: NotWaiting);
+            // a meeting that was reopened keeps the votes that it has written
+            items = [.. items.Where(item => item is { Entry: null, Result.HadQuorum: true }), .. taken];
+        }
+        else if (rows.Keys.Except(items.Select(ItemRows.Key)).Any())
             return new(Refusal: NotWaiting);
         if (
             rows.Values.Any(row => ItemRows.WayOf(row) == ItemWays.Block)
@@ -191,12 +214,7 @@ public sealed class SittingCommands(
         {
             Agenda =
             [
-                .. sitting.Items.Select(item =>
-                    item with
-                    {
-                        Entry = rows.TryGetValue(item.Key(), out var row) ? row : null,
-                    }
-                ),
+                .. items.Select(item => item with { Entry = rows.TryGetValue(item.Key(), out var row) ? row : null }),
             ],
         };
         return new(
@@ -215,13 +233,11 @@ public sealed class SittingCommands(
     }
 
     /// <summary>Returns the agenda items for these keys. Null if any of them is not an ordinary vote that waits for this body.</summary>
-    private async Task<AgendaItem[]?> ChooseAsync(Seat seat, WorkItemKey[] keys)
+    private async Task<AgendaItem[]?> ChooseAsync(Sitting sitting, Seat seat, WorkItemKey[] keys)
     {
         if (keys.Length == 0)
             return [];
-        var waiting = (await votes.WaitingAsync(seat.Organisation))
-            .Where(found => found.Seat == seat)
-            .ToDictionary(found => found.Vote.Key, found => found.Vote);
+        var waiting = (await votes.WaitingForAsync(sitting, seat)).ToDictionary(vote => vote.Key);
         return keys.All(waiting.ContainsKey) ? [.. keys.Select(key => waiting[key].ToAgendaItem())] : null;
     }
 

@@ -14,7 +14,7 @@ public sealed class SittingPacks(SittingQueries sittings, ContentQueries content
     /// <summary>The pack goes to all members, so it contains nothing restricted.</summary>
     public async Task<SittingPackView?> OfAsync(Viewer viewer, CaseId id)
     {
-        if (await sittings.AgendaAsync(viewer, id, Language.Vietnamese) is not { } agenda)
+        if (await sittings.AgendaAsync(viewer, id, Language.Vietnamese) is not { IsSitting: true } agenda)
             return null;
         var reader = views.ReaderOf(new(agenda.Case.Organisation.Id));
         if (!viewer.Sees(reader.ForReads().UnitPaths[0]))

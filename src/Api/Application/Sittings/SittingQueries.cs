@@ -29,6 +29,8 @@ public sealed class SittingQueries(
     {
         if (await FindAsync(viewer, id) is not { } sitting)
             return null;
+        if (sitting.Step.TakesVotes && (sitting.Items.IsEmpty || !sitting.HasResults))
+            return null;
         var context = views.Context(viewer, language);
         var seat = sitting.SeatOn(context.Today, context.Organisations);
         var open =
@@ -36,7 +38,9 @@ public sealed class SittingQueries(
                 ? null
                 : votes.StillOpenIn(await votes.CasesOfAsync(sitting, seat));
         var typed = sitting.HasResults && open is not null ? await EnteredValuesAsync(sitting, open, context) : [];
-        var known = await votes.RestrictedCasesAsync(viewer, seat, sitting.Day ?? context.Today);
+        var known = sitting.Step.TakesVotes
+            ? []
+            : await votes.RestrictedCasesAsync(viewer, seat, sitting.Day ?? context.Today);
 
         return new(
             CaseViews.Reference(sitting.Case, views.Definition(sitting.Case), context),
@@ -47,6 +51,7 @@ public sealed class SittingQueries(
         )
         {
             IsRecorded = sitting.IsRecorded,
+            IsSitting = sitting.Step.IsSitting,
             NeedsReason = sitting.Holding is not null,
             MayAdd =
                 sitting.TakesItems
@@ -96,6 +101,11 @@ public sealed class SittingQueries(
     internal async Task<IReadOnlyList<SittingItemView>> WaitingAsync(Sitting sitting, ViewContext context)
     {
         var tree = context.Organisations;
+        if (sitting.Step.TakesVotes)
+        {
+            var own = await votes.WaitingForAsync(sitting, sitting.SeatOn(context.Today, tree));
+            return [.. own.Select(vote => SittingItemView.Of(vote.ToAgendaItem(), context))];
+        }
         var bodiesOf = tree.Bodies.All.ToLookup(body => sitting.SeatOn(context.Today, tree, body));
         var waiting = await votes.WaitingAsync(sitting.SeatOn(context.Today, tree).Organisation);
         return

@@ -52,6 +52,10 @@ public sealed record SittingAgendaView(
     /// <summary>The results are written into the cases.</summary>
     public required bool IsRecorded { get; init; }
 
+    /// <summary>False for a meeting that has no agenda of cases, and only took the votes that waited for it.</summary>
+    [JsonIgnore]
+    public bool IsSitting { get; init; }
+
     /// <summary>The viewer may add items.</summary>
     public required bool MayAdd { get; init; }
 
@@ -72,6 +76,9 @@ public sealed record SittingFormView(string Body, JsonElement? Typed)
 
     /// <summary>While the result is typed: the items in their order.</summary>
     public IReadOnlyList<ItemFormView>? Items { get; init; }
+
+    /// <summary>While the result of a meeting without an agenda is typed: the votes that wait for it.</summary>
+    public IReadOnlyList<ItemFormView>? Votes { get; init; }
 }
 
 /// <summary>One item in the form of the result.</summary>

@@ -57,6 +57,11 @@ public sealed record Viewer(
     /// <summary>Somebody else may know the password. The viewer reads nothing restricted, and takes no part in the two-person rule.</summary>
     public bool IsUnconfirmed { get; init; }
 
+    /// <summary>
+    /// The viewer signed in on their own device too long ago. Until they sign in again, they count as unconfirmed and administer nothing.
+    /// </summary>
+    public bool NeedsProof { get; init; }
+
     public bool HasEmail { get; init; }
 
     public bool HasRecoveryAddress { get; init; }
@@ -65,7 +70,7 @@ public sealed record Viewer(
     internal Approval? Approval { get; init; }
 
     /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>
-    public bool IsApprover => Posts.Any(post => GuardedPosts.Approves(post.Role));
+    public bool IsApprover => !NeedsProof && Posts.Any(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>Creates a viewer with the posts that the person holds on a date.</summary>
     public static Viewer Of(
@@ -123,6 +128,13 @@ public sealed record Viewer(
     /// <summary>Which sanctions of a cell's members, or of an organisation, the viewer may see.</summary>
     public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
         IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Of(place, Person, directory, today);
+
+    internal Viewer WithoutAdministration() =>
+        this with
+        {
+            Administrator = false,
+            Posts = Posts.RemoveAll(post => post.Role == Roles.Administrator),
+        };
 
     public bool Sees(string path) => Posts.Any(post => path.StartsWith(post.Path, StringComparison.Ordinal));
 

@@ -1,9 +1,11 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -54,6 +56,21 @@ public sealed record BulkCompletionView(
         }
     } = [.. Rows.Select(row => new BulkLineView([row]))];
 
+    /// <summary>The viewer's sheets in this campaign, in the order of the work. Empty if there is only this one.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<PlannedSheet> Plan { get; init; } = [];
+
+    /// <summary>The rows from the top line down, each with its index in <see cref="Rows"/>. They are checked and written in this order.</summary>
+    [JsonIgnore]
+    public IEnumerable<(int Index, BulkCompletionRowView Item)> RowsInOrder
+    {
+        get
+        {
+            var indexes = Rows.Index().ToDictionary(row => row.Item.Key, row => row.Index);
+            return Lines.SelectMany(line => line.Rows).Select(row => (indexes[row.Key], Rows[indexes[row.Key]]));
+        }
+    }
+
     /// <summary>The labels of the answers that can be given for all rows with one tap.</summary>
     public IReadOnlyList<string> Same =>
         [
@@ -61,12 +78,21 @@ public sealed record BulkCompletionView(
                 .Where(line => line is { IsOpen: true, IsAlone: false })
                 .SelectMany(line =>
                     (line.Item!.Together?.Same ?? []).Where(same =>
-                        same.Set.EnumerateObject().Any(answer => HasPlace(line, answer.Name))
+                        same.Set.EnumerateObject()
+                            .Any(answer => HasPlace(line, answer.Name) || line.LacksRows(answer.Name))
                     )
                 )
                 .Select(same => same.Label)
                 .Distinct(),
         ];
+
+    /// <summary>Names a line by its subject, and also by its step if the subject has another line.</summary>
+    public string NameOf(BulkLineView line)
+    {
+        var item = line.Item!;
+        var hasOther = Steps.Count > 1 && Lines.Any(other => other.Key != line.Key && other.Key.Case == line.Key.Case);
+        return hasOther ? $"{item.Case.Subject.Name}: {item.Step.Name}" : item.Case.Subject.Name;
+    }
 
     /// <summary>Whether the line has an input for the field. Repeats and files do not fit on a sheet.</summary>
     public bool HasPlace(BulkLineView line, string field) =>
@@ -130,6 +156,22 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
     /// <summary>The work needs more input than fits on a sheet, so it is done on its own page.</summary>
     public bool IsAlone { get; init; }
 
+    /// <summary>The work waits for something that is not on this sheet, so the line starts unticked.</summary>
+    [JsonIgnore]
+    public bool MustWait { get; init; }
+
+    /// <summary>Whether the field is a list, which a sheet does not show, and one of its rows lacks a required value.</summary>
+    public bool LacksRows(string id) =>
+        Field(id)
+            is {
+                Type: FieldType.Repeat,
+                Ballot: null,
+                IsShortList: false,
+                Value: { ValueKind: JsonValueKind.Array } rows
+            } list
+        && rows.EnumerateArray()
+            .Any(row => list.Fields!.Any(column => column.Required && row.Property(column.Id) is null));
+
     public FieldView? Field(string id) => Item?.Form.Fields.FirstOrDefault(field => field.Id == id && field.Shown);
 }
 
@@ -183,7 +225,7 @@ public sealed class BulkCompletionQueries(
     )
     {
         var readingOpen = work.OnSheetAsync(viewer, sheet, language, only: items.Count > 0 ? items.ToHashSet() : null);
-        var readingParts = PartsAsync(viewer, sheet, language);
+        var readingParts = ProgressAsync(viewer, sheet, language);
         var readingCampaign = inbox.CampaignNamesAsync(sheet.Campaign is { } campaign ? [campaign] : []);
         var open = (await readingOpen).ToDictionary(item => WorkItemKey.Parse(item.Id, null));
         var gone = await DepartedRowsAsync(viewer, [.. items.Where(key => !open.ContainsKey(key))], language);
@@ -195,12 +237,22 @@ public sealed class BulkCompletionQueries(
                     .. open.OrderBy(pair => NameOrder.Of(pair.Value.Case.Subject.Name), StringComparer.Ordinal)
                         .Select(pair => new BulkCompletionRowView(pair.Key, pair.Value, null)),
                 ];
+        var procedures = ProceduresOf(rows);
         return SharedSheetLayout.Of(sheet, await WithDistinctNamesAsync(rows, viewer, language), language) with
         {
-            Parts = await readingParts,
+            Parts =
+            [
+                .. (await readingParts).Select(part => new SheetPartView(
+                    part.Sheet.ToString(),
+                    SheetPlans.NameOf(part.Sheet.Sheet, [.. procedures, .. definitions.Published]).In(language),
+                    part.All,
+                    part.Open
+                )),
+            ],
+            Plan = sheet.Campaign is null ? [] : SheetPlans.Of(sheet, procedures, viewer, language),
             Campaign = rows.Length > 0 ? (await readingCampaign).Values.FirstOrDefault() : null,
             Organisation = views.Context(viewer, language).Organisations.LabelOf(sheet.Organisation).In(language),
-            Name = NameOf(sheet, rows)?.In(language),
+            Name = NameOf(sheet, procedures)?.In(language),
         };
     }
 
@@ -233,11 +285,9 @@ public sealed class BulkCompletionQueries(
     }
 
     /// <summary>Procedures that share a sheet may name it differently, so only those of its rows count. Null if they disagree.</summary>
-    private Text? NameOf(SheetKey sheet, BulkCompletionRowView[] rows)
+    private static Text? NameOf(SheetKey sheet, Definition[] procedures)
     {
-        var procedures = rows.Select(row => row.Item?.Case.Procedure).ToHashSet();
-        var names = definitions
-            .Published.Where(definition => procedures.Contains(definition.Id))
+        var names = procedures
             .SelectMany(definition => definition.Nodes.Values.OfType<HumanStep>())
             .Where(step => step.Together?.Sheet == sheet.Sheet)
             .Select(step => step.Together!.Name)
@@ -250,34 +300,28 @@ public sealed class BulkCompletionQueries(
     /// <summary>
     /// Returns the parts of one sitting: the sheets of the same organisation in the campaign. Empty if the sheet belongs to no sitting.
     /// </summary>
-    private async Task<IReadOnlyList<SheetPartView>> PartsAsync(Viewer viewer, SheetKey sheet, Language language)
+    private async Task<IReadOnlyList<SheetProgress>> ProgressAsync(Viewer viewer, SheetKey sheet, Language language)
     {
         if (sheet is not { Campaign: { } campaign, On: null })
             return [];
         var context = views.Context(viewer, language);
         var names = definitions
-            .Published.SelectMany(definition => definition.Nodes.Values.OfType<HumanStep>())
-            .Where(step => step.Together is not null)
-            .GroupBy(step => step.Together!.Sheet)
-            .ToDictionary(
-                steps => sheet with { Sheet = steps.Key },
-                steps =>
-                    steps.Select(step => step.Together!.Name).FirstOrDefault(name => name is not null)
-                    ?? steps.First().Label
-            );
-        var parts = await sheets.ProgressAsync(
-            campaign,
-            context.Organisations.PathAt(sheet.Organisation, context.Today),
-            names.Keys
-        );
+            .Published.SelectMany(SheetPlans.StepsOnSheets)
+            .Select(step => step.Together!.Sheet)
+            .Distinct();
+        var path = context.Organisations.PathAt(sheet.Organisation, context.Today);
+        return await sheets.ProgressAsync(campaign, path, [.. names.Select(name => sheet with { Sheet = name })]);
+    }
+
+    /// <summary>Returns the procedures of the rows, the most frequent first.</summary>
+    private Definition[] ProceduresOf(BulkCompletionRowView[] rows)
+    {
+        var counts = rows.CountBy(row => row.Item?.Case.Procedure ?? "").ToDictionary();
         return
         [
-            .. parts.Select(part => new SheetPartView(
-                part.Sheet.ToString(),
-                context.Say(names[part.Sheet]),
-                part.All,
-                part.Open
-            )),
+            .. definitions
+                .Published.Where(definition => counts.ContainsKey(definition.Id))
+                .OrderByDescending(definition => counts[definition.Id]),
         ];
     }
 

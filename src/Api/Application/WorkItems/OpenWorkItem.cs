@@ -88,6 +88,10 @@ internal sealed class OpenWorkItem(
             Sheet = SheetView.Of(@case, offer, context),
             InWriting = item.InWriting is { } round ? WrittenRoundView.Of(round, Viewer) : null,
             MayAskInWriting = MayAskInWriting(),
+            MayEnterFromPaper =
+                @case.Visits.IsEmpty
+                && step.Opens
+                && PaperRights.MayBegin(@case, definition, context.Organisations, Viewer, context.Today),
             FindsOutcome = offer.FindsOutcome,
             StandsAlone = step.StandsAlone && (offer.Part?.Act is null || IsCount),
             Decides = step.Decides,
@@ -98,7 +102,8 @@ internal sealed class OpenWorkItem(
             Issues = step.Issues is not null,
             OwnPapers = [.. OwnPapers()],
             EventDate = step.EventDate,
-            MayWarn = step.Checks.Any(check => check.Warns),
+            // the day of a count may be out of order; a list has too many rows to try each
+            MayWarn = step.Checks.Any(check => check.Warns) || step is { IsConfirmed: true, Together.List: false },
             IsRestricted = Projection.ClassOf(item.Step, @case.Class, definition).IsNeedToKnow(),
             DevicePermit = DevicePermit.OfStep(step, offer, @case, definition),
             DraftIsStale = draft is not null && draft.ItemVersion != item.Version,
@@ -109,7 +114,7 @@ internal sealed class OpenWorkItem(
         };
     }
 
-    private bool IsCount => step.IsConfirmed && step.Field(VoteSheetFields.SecondPerson) is not null;
+    private bool IsCount => step.IsConfirmed && step.Field(VoteSheetFields.SecondPerson) is { Required: true };
 
     private DateOnly? AutomaticCompletionDate() =>
         @case

@@ -47,7 +47,7 @@ internal static class SharedSheetLayout
     public static BulkCompletionView Of(SheetKey sheet, IReadOnlyList<BulkCompletionRowView> rows, Language language)
     {
         rows = [.. rows.Select(row => WithPostponement(row, sheet))];
-        rows = [.. WithoutCommonSuffix(rows).Select(WithConditionalFields)];
+        rows = [.. WithoutCommonSuffix(rows).Select(WithConditionalFields).Select(WithDayInHeader)];
         var sorted = rows.OrderBy(row => row.Item?.Together?.Order ?? "", StringComparer.Ordinal).ToArray();
         var open = sorted.Where(row => row.IsOpen).Select(row => row.Item!).ToArray();
         var editable = open.Where(item => !NeedsOwnPage(item)).ToArray();
@@ -61,9 +61,11 @@ internal static class SharedSheetLayout
             .DistinctBy(field => field.Id)
             .ToArray();
         var columns = columnIds.SelectMany(id => fields.Where(field => field.Id == id));
-        var header = fields.Where(field => layout!.Header.Contains(field.Id));
+        var headerIds = editable.SelectMany(item => item.Together?.Header ?? []).ToHashSet();
+        var header = fields.Where(field => headerIds.Contains(field.Id));
         // a list shows the answer for all rows above the rows
-        var listFields = fields.Where(field => isList && IsOtherInput(field, layout!, columnIds));
+        var listFields = fields.Except(header).Where(field => isList && IsOtherInput(field, layout!, columnIds));
+        var casesHere = open.Select(item => item.Case.Id).ToHashSet();
         var lines = sorted.GroupBy(row => row.Item?.Together?.Group ?? row.Key.ToString());
         return new BulkCompletionView(
             Steps: [.. open.Select(item => item.Step.Name).Distinct()],
@@ -76,15 +78,38 @@ internal static class SharedSheetLayout
         )
         {
             Sheet = sheet,
-            Lines = [.. lines.Select(group => Line([.. group]))],
+            Lines =
+            [
+                .. lines
+                    .Select(group => Line([.. group]))
+                    .Select(line => line with { MustWait = Waits(line, casesHere) }),
+            ],
         };
     }
+
+    /// <summary>An obstacle that other rows of this sheet remove does not count.</summary>
+    private static bool Waits(BulkLineView line, HashSet<string> casesHere) =>
+        line is { IsOpen: true, Rows.Count: 1 }
+        && line.Item!.Obstacles.Any(obstacle =>
+            obstacle.First.IsEmpty || !obstacle.First.All(id => casesHere.Contains(id.ToString()))
+        );
 
     private static BulkCompletionRowView WithPostponement(BulkCompletionRowView row, SheetKey sheet)
     {
         if (row.Item?.Together is not { PutOff: { } date } layout || layout.Key == sheet.ToString())
             return row;
         return row with { PutOff = date };
+    }
+
+    /// <summary>A step's day starts as today. Folded below each row, it would be recorded unseen.</summary>
+    private static BulkCompletionRowView WithDayInHeader(BulkCompletionRowView row)
+    {
+        if (
+            row.Item is not { EventDate: { } day, Together: { List: false } layout } item
+            || layout.Header.Concat(ColumnsOf(item)).Contains(day)
+        )
+            return row;
+        return row with { Item = item with { Together = layout with { Header = [.. layout.Header, day] } } };
     }
 
     private static BulkCompletionRowView WithConditionalFields(BulkCompletionRowView row)

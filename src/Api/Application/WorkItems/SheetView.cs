@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -17,6 +18,10 @@ public sealed record SheetView(
     string? Result
 )
 {
+    /// <summary>For a graded ballot: the result without its arithmetic.</summary>
+    [JsonIgnore]
+    public string? Verdict { get; init; }
+
     internal static SheetView? Of(CaseState @case, Offer offer, ViewContext context)
     {
         if (offer.Sheet is null && offer.Part is null)
@@ -58,7 +63,10 @@ public sealed record SheetView(
                 )),
             ],
             offer.Sheet?.Result?.In(context.Language)
-        );
+        )
+        {
+            Verdict = offer.Sheet?.Verdict?.In(context.Language),
+        };
     }
 }
 

@@ -20,7 +20,8 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
     ];
 
     /// <param name="form">the draft, or what the form starts with</param>
-    internal async Task<SittingFormView> OfAsync(
+    /// <returns>null for a meeting without an agenda that has no votes to show</returns>
+    internal async Task<SittingFormView?> OfAsync(
         Sitting sitting,
         WorkItem work,
         JsonElement form,
@@ -29,6 +30,15 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
     )
     {
         var view = new SittingFormView(sitting.Step.Body.Kind, FieldViews.At(form, SittingFields.Items));
+        if (sitting.Step.TakesVotes)
+        {
+            if (work != sitting.Holding)
+                return null;
+            if (work.Pending is not null)
+                return sitting.Items.IsEmpty ? null : view;
+            var waiting = await WaitingVotesAsync(sitting, form, by, context);
+            return waiting.Count == 0 ? null : view with { Votes = waiting };
+        }
         if (work.Step == sitting.Step.AgendaStep)
         {
             var chosen = view.Typed is null ? sitting.Case.Agenda?.Select(ItemRows.Key) : ItemRows.In(form).Keys;
@@ -56,6 +66,29 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                 .Select(item => item with { Position = positions.GetValueOrDefault(item.Id) })
                 .OrderBy(item => item.Position ?? int.MaxValue),
         ];
+    }
+
+    /// <summary>Returns the votes that a meeting without an agenda may take, each with its counts. Nobody enters their own case.</summary>
+    private async Task<List<ItemFormView>> WaitingVotesAsync(
+        Sitting meeting,
+        JsonElement form,
+        Actor by,
+        ViewContext context
+    )
+    {
+        var day = Value.At(form, MeetingFields.MeetingDate).Day ?? context.Today;
+        var waiting = await votes.WaitingForAsync(meeting, meeting.SeatOn(context.Today, context.Organisations));
+        var typed = ItemRows.In(form);
+        var items = new List<ItemFormView>();
+        foreach (var vote in waiting.Where(vote => vote.Case.Subject.Person != by.Person))
+        {
+            var returned = meeting.Items.FirstOrDefault(item => item.Key() == vote.Key)?.Entry;
+            var entry = typed.TryGetValue(vote.Key, out var row) ? row : returned;
+            var line = SittingItemView.Of(vote.ToAgendaItem(), context) with { Position = items.Count + 1 };
+            var item = new ItemFormView(line, ItemRows.WayOf(entry));
+            items.Add(await WithCountsAsync(item, vote, ItemRows.OnDay(entry, day), by, context));
+        }
+        return items;
     }
 
     private async Task<List<ItemFormView>> ItemsAsync(Sitting sitting, JsonElement form, Actor by, ViewContext context)
@@ -140,18 +173,19 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                     $"Needs {needs.Needed} of {needs.Base.Size}"
                 )
                 : work.Trouble,
-            Fields =
-            [
-                .. own.Select(field =>
-                    field.Id == VoteSheetFields.Form
-                        ? WithVotingMethods(field, context)
-                        : field with
-                        {
-                            Value = field.Value ?? FieldViews.At(offer.Prefill, field.Id),
-                        }
-                ),
-            ],
+            Fields = [.. own.Select(AsAsked)],
         };
+
+        FieldView AsAsked(FieldView field)
+        {
+            // a count says that a cell has voted, so it is never filled in beforehand
+            var isOfCell = !WaitingVote.IsAt(vote.Step);
+            if (isOfCell && field.Id is VoteSheetFields.For or VoteSheetFields.Against)
+                return field;
+            if (!isOfCell && field.Id == VoteSheetFields.Form)
+                return WithVotingMethods(field, context);
+            return field with { Value = field.Value ?? FieldViews.At(offer.Prefill, field.Id) };
+        }
     }
 
     private static FieldView WithVotingMethods(FieldView field, ViewContext context)

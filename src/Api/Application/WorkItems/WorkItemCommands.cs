@@ -85,6 +85,15 @@ public sealed class WorkItemCommands(
             foreach (var (companion, refusal) in companions.Zip(ofGuards.Skip(1)))
                 refusals[companion.Index] = refusal;
             var passed = companions.FindAll(companion => refusals[companion.Index] is null);
+            if (SittingChangedBy(first, command) is { } sitting)
+                return await sittings.CompleteAsync(
+                    sitting,
+                    first.Item,
+                    command,
+                    context,
+                    idempotency,
+                    WritePassedAsync
+                );
             var (written, answers) = await runner.RunUnlessFirstRefusedAsync(
                 key.Case,
                 command,
@@ -94,6 +103,12 @@ public sealed class WorkItemCommands(
             foreach (var (companion, answer) in passed.Zip(answers))
                 refusals[companion.Index] = CaseCommands.Result(answer).Refusal;
             return CaseCommands.Result(written);
+
+            async Task WritePassedAsync(RunCommand runCommand)
+            {
+                foreach (var (index, @case, companion) in passed)
+                    refusals[index] = CaseCommands.Result(await runCommand(@case.Id, companion)).Refusal;
+            }
         }
     }
 
@@ -286,6 +301,12 @@ public sealed class WorkItemCommands(
         return ofStored is not null && refusal.Errors.Keys.All(ofStored.Errors.ContainsKey) ? null : refusal;
     }
 
+    private Sitting? SittingChangedBy(FoundWorkItem open, CompleteWorkItem completion) =>
+        Sitting.Of(open.State, views.Definition(open.State)) is { } sitting
+        && sitting.IsChangedBy(open.Item, completion.Data)
+            ? sitting
+            : null;
+
     private static Refusal SavedElsewhere(Instant at) =>
         new(
             Refusal.StaleVersion.Code,
@@ -306,11 +327,7 @@ public sealed class WorkItemCommands(
             var toRun = command(Actors.For(viewer, open.State, open.Item, context));
             if (toRun is CompleteWorkItem sent)
                 toRun = SavedPassages.AddTo(sent, open);
-            if (
-                toRun is CompleteWorkItem completion
-                && Sitting.Of(open.State, views.Definition(open.State)) is { } sitting
-                && sitting.HasItemsAt(open.Item)
-            )
+            if (toRun is CompleteWorkItem completion && SittingChangedBy(open, completion) is { } sitting)
                 return await sittings.CompleteAsync(sitting, open.Item, completion, context, idempotency);
             return await guards.WriteAsync([(open.State, toRun)], context, async refusals =>
                 refusals is [{ } refusal]

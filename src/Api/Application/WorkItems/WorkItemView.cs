@@ -30,6 +30,10 @@ public sealed record WorkItemView
 
     /// <summary>The viewer would enter it on behalf of the post.</summary>
     public required bool OnBehalf { get; init; }
+
+    /// <summary>The case is new, and the viewer may enter its steps from paper instead.</summary>
+    [JsonIgnore]
+    public bool MayEnterFromPaper { get; init; }
     public required IReadOnlyList<AssigneeView> Assignees { get; init; }
     public required AssigneeView? ClaimedBy { get; init; }
 
@@ -127,6 +131,13 @@ public sealed record WorkItemView
 
     /// <summary>The work on those sheets. Each line may be recorded together with the meeting.</summary>
     public IReadOnlyList<AgendaLineView> Lines { get; init; } = [];
+
+    /// <summary>The lines that are recorded on pages of their own. The meeting's form has the counts of its waiting votes.</summary>
+    [JsonIgnore]
+    public IEnumerable<AgendaLineView> LinesApart =>
+        Lines
+            .Where(line => line.IsAlone)
+            .ExceptBy(Sitting?.Votes?.Select(vote => $"{vote.Item.Id}") ?? [], line => line.Id);
 
     /// <summary>Some typed values may cause a warning.</summary>
     public bool MayWarn { get; init; }

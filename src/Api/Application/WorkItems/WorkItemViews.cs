@@ -114,6 +114,7 @@ public static class WorkItemViews
                 : null,
             Sheet = first.Sheet is { } beside ? beside with { Result = null } : null,
             Together = row,
+            Obstacles = [],
             DevicePermit = @case.Class.IsNeedToKnow() ? null : first.DevicePermit,
             Draft = null,
             DraftVersion = null,

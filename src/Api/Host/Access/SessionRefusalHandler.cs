@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Policy;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Running;
@@ -26,6 +27,12 @@ internal sealed class SessionRefusalHandler : IAuthorizationMiddlewareResultHand
         "Your post requires two-step verification. Sign in with a browser to set it up."
     );
 
+    private static readonly Refusal ProofRequired = new(
+        "sign-in-again",
+        "Việc này cần đăng nhập lại. Trên máy riêng, hệ thống chỉ nhớ đăng nhập cho việc thường.",
+        "Sign in again to do this. Your own device stays signed in only for ordinary work."
+    );
+
     public async Task HandleAsync(
         RequestDelegate next,
         HttpContext http,
@@ -42,6 +49,12 @@ internal sealed class SessionRefusalHandler : IAuthorizationMiddlewareResultHand
             await RedirectOrRefuseAsync(http, "/account/password", NewPasswordRequired);
         else if (viewer is { LacksSecondFactor: true })
             await RedirectOrRefuseAsync(http, "/account/second-factor", SecondFactorRequired);
+        else if (viewer is { NeedsProof: true })
+            await RedirectOrRefuseAsync(
+                http,
+                Addresses.With("/sign-in", ("to", http.Request.Path + http.Request.QueryString)),
+                ProofRequired
+            );
         else
             await DefaultHandler.HandleAsync(next, http, policy, authorizeResult);
     }

@@ -146,7 +146,9 @@ internal sealed class DemoActor(
         var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
         foreach (var field in step.Fields)
         {
-            var mayStayEmpty = !step.IsConfirmed || field.Type is FieldType.Text or FieldType.LongText;
+            var mayStayEmpty =
+                step is { IsConfirmed: false } or Meeting { TakesVotes: true }
+                || field.Type is FieldType.Text or FieldType.LongText;
             var isNeeded = field.Required || field.Example is not null || (isDetour && field.RequiredWhen is not null);
             if (field.ReadOnly || (mayStayEmpty && !isNeeded))
                 data.Remove(field.Id);

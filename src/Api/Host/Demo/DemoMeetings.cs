@@ -34,7 +34,7 @@ internal sealed class DemoMeetings(
             Console.WriteLine($"  Sinh hoạt chi bộ / cell meetings {day:MM/yyyy}");
             clock.Backdate(Instant.StartOf(day) + DemoPast.Evening);
             var definition = referenceData.Current.Definitions.Latest(Procedure)!;
-            await openings.RunAsync(definition, new FirstDay(day), clock.Now, cancel);
+            await openings.RunAsync(definition, new FirstDay(day) { OpensEarlierPlans = true }, clock.Now, cancel);
             var running = await cases.RunningAsync(Procedure, $"{day:yyyy-MM}");
             foreach (var block in running.Chunk(BlockSize))
                 await RecordAsync(block, day, cancel);

@@ -16,10 +16,44 @@ public sealed class BrowserSessions(Sessions sessions)
     /// <param name="idToken">of a sign-in at the identity provider</param>
     public async Task SignInAsync(HttpContext http, Account account, string? idToken = null)
     {
-        await EndAsync(http);
         var kind = idToken is null ? SessionKind.Password : SessionKind.Provider;
-        var session = await sessions.BeginAsync(account, kind, http.Origin(), idToken);
-        await WriteCookieAsync(http, account, session);
+        var staysOwnDevice = await OwnerOfDeviceAsync(http) == account.UserName;
+        await BeginAsync(http, account, kind, staysOwnDevice, idToken);
+    }
+
+    /// <summary>As <see cref="SignInAsync"/>, for a form that asks whether the device is one's own.</summary>
+    public async Task BeginAsync(
+        HttpContext http,
+        Account account,
+        SessionKind kind,
+        bool isOwnDevice,
+        string? idToken = null
+    )
+    {
+        await EndAsync(http);
+        await WriteCookieAsync(
+            http,
+            account,
+            await sessions.BeginAsync(account, kind, http.Origin(), idToken, isOwnDevice)
+        );
+    }
+
+    /// <summary>Returns the user name of whoever is signed in here and has marked the device as their own; null if nobody has.</summary>
+    public async Task<string?> OwnerOfDeviceAsync(HttpContext http)
+    {
+        var user = (await http.AuthenticateAsync(Scheme)).Principal;
+        if (
+            user?.FindFirstValue(AccountClaims.Account) is not { } userName
+            || user.FindFirstValue(AccountClaims.Session) is not { } session
+        )
+            return null;
+        return await sessions.IsOnOwnDeviceAsync(userName, session) ? userName : null;
+    }
+
+    public async Task MarkOwnDeviceAsync(HttpContext http, Viewer viewer)
+    {
+        if (viewer.Session is { } session && sessions.MayMarkOwnDevice(session))
+            await http.SignInAsync(Scheme, http.User, LifetimeOf(await sessions.MarkOwnDeviceAsync(session)));
     }
 
     /// <summary>Keeps this browser signed in after an act that has ended all sessions. Its earlier cookie is no longer valid.</summary>
@@ -54,7 +88,10 @@ public sealed class BrowserSessions(Sessions sessions)
         var oneTime = account.OneTime && session.Kind != SessionKind.Provider;
         var claims = AccountClaims.Of(account.UserName, account.Name, account.Stamp, oneTime, session.Id);
         var identity = new ClaimsIdentity(claims, Scheme, AccountClaims.Name, roleType: null);
-        var lifetime = new AuthenticationProperties { ExpiresUtc = session.EndsAt.InVietnam };
-        return http.SignInAsync(Scheme, new ClaimsPrincipal(identity), lifetime);
+        return http.SignInAsync(Scheme, new ClaimsPrincipal(identity), LifetimeOf(session));
     }
+
+    /// <summary>Only the cookie of one's own device survives closing the browser.</summary>
+    private static AuthenticationProperties LifetimeOf(Session session) =>
+        new() { ExpiresUtc = session.EndsAt.InVietnam, IsPersistent = session.IsOwnDevice };
 }

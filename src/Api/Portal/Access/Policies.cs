@@ -51,6 +51,9 @@ public sealed record KnownViewer(bool Administrator, bool AllowsUnfinishedAccoun
 
 public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : AuthorizationHandler<KnownViewer>
 {
+    /// <summary>Officials who are no administrators also give posts and approve requests here.</summary>
+    private static readonly string[] AdministrationPaths = ["/administration", "/approvals", "/api/approvals"];
+
     protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, KnownViewer requirement)
     {
         if (
@@ -67,7 +70,15 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
             && (!requirement.Administrator || viewer.Administrator)
             && (!requirement.KeepsRules || viewer.MayEditRules())
             && (!requirement.ClosesCases || viewer.MayCloseInBulk())
+            && !(viewer.NeedsProof && IsAdministration(requirement, http))
         )
             context.Succeed(requirement);
     }
+
+    private static bool IsAdministration(KnownViewer requirement, HttpContext http) =>
+        requirement.KeepsRules
+        || requirement.ClosesCases
+        || AdministrationPaths.Any(path =>
+            http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
+        );
 }

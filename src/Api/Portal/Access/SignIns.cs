@@ -100,6 +100,13 @@ public sealed class SignIns(
         return result.Refusal == WrongPassword ? new(null, WrongOwnPassword) : result;
     }
 
+    /// <summary>Checks the password of a user who is already signed in, and the code if the account has a second factor.</summary>
+    public async Task<SignInResult> ConfirmOwnerAsync(HttpContext http, Viewer viewer, string password, string? code)
+    {
+        var result = await ConfirmPasswordAsync(http, viewer, password);
+        return result.Account is { } account ? await CheckCodeAsync(http, account, code) : result;
+    }
+
     /// <summary>Counts a wrong old password before a change of the password, so that a stolen session cannot guess it.</summary>
     /// <returns>the refusal once there were too many</returns>
     public async Task<Refusal?> LimitGuessesAsync(HttpContext http, Viewer viewer, string oldPassword)

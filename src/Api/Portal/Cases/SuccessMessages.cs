@@ -17,6 +17,14 @@ internal static class SuccessMessages
             ),
             "draft" => new("Đã lưu nháp. Chưa gửi đi đâu cả.", "Draft saved. Nothing has been submitted."),
             "restored" => new("Đã lấy lại nội dung đồng chí gõ trước đó.", "Your earlier entries have been restored."),
+            "from-paper" => new(
+                "Đã ghi các bước vào hồ sơ. Những người đã làm được báo tin.",
+                "The steps have been recorded, and those who did them are notified."
+            ),
+            "objection" => new(
+                "Đã ghi ý kiến phản đối vào hồ sơ, và báo cho người nhập cùng cấp trên.",
+                "Your objection is on record. The person who made the entry and the level above are notified."
+            ),
             "agenda" => new("Đã thêm vào chương trình.", "Added to the agenda."),
             "asked" => new("Đã gửi câu hỏi đến từng đồng chí.", "The question has been sent to each member."),
             "answered" => new("Đã ghi ý kiến.", "Answer recorded."),

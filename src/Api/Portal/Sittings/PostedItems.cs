@@ -10,11 +10,15 @@ namespace Procedures.Api.Portal.Sittings;
 /// <summary>Reads the items from the forms of a sitting, into the shape that the API takes.</summary>
 internal static class PostedItems
 {
+    private static readonly string[] Counts = [VoteSheetFields.For, VoteSheetFields.Against, VoteSheetFields.NoOpinion];
+
     public static string TicksOf(string body) => $"agenda.{body}";
 
     public static string OrderOf(string body, object item) => $"order.{body}.{item}";
 
     public static string PathOf(SittingItemView item) => FieldPath.Row(SittingFields.Items, item.Position!.Value - 1);
+
+    public static string KeyAt(string path) => FieldPath.Name(FieldPath.Under(path, SittingFields.Item));
 
     public static string WayOf(SittingItemView item) => FieldPath.Under(PathOf(item), ItemWays.Field);
 
@@ -26,6 +30,12 @@ internal static class PostedItems
                 fields,
                 SittingFields.Items,
                 Ticked(Value.TextAt(fields, SittingFields.Body) ?? sitting.Body, form)
+            );
+        if (sitting?.Votes is { } votes)
+            return FormEdits.Put(
+                fields,
+                SittingFields.Items,
+                new JsonArray([.. votes.Select(vote => VoteOf(vote, form))])
             );
         if (sitting?.Items is not { } items)
             return fields;
@@ -40,12 +50,17 @@ internal static class PostedItems
     }
 
     /// <summary>The items whose counts would be refused, each at its place in the form.</summary>
-    public static FormErrors ErrorsOf(IEnumerable<SittingItemView> tried, Language language) =>
-        tried
-            .Where(item => item is { Fate: ItemResult.Open, Note: not null })
-            .Aggregate(FormErrors.None, (errors, item) =>
-                errors.With(PathOf(item), $"{new Text("Mục", "Item").In(language)} {item.Position}: {item.Note}")
-            );
+    public static FormErrors ErrorsOf(IEnumerable<SittingItemView> tried, SittingFormView sitting, Language language)
+    {
+        var errors = FormErrors.None;
+        foreach (var item in tried.Where(item => item is { Fate: ItemResult.Open, Note: not null }))
+        {
+            var vote = sitting.Votes?.FirstOrDefault(vote => vote.Item.Id == item.Id)?.Item;
+            var name = vote?.Name ?? $"{new Text("Mục", "Item").In(language)} {item.Position}";
+            errors = errors.With(PathOf(vote ?? item), $"{name}: {item.Note}");
+        }
+        return errors;
+    }
 
     /// <summary>
     /// Of two items with the same number, the one further down the page comes first. So an item moves to the number that is typed.
@@ -58,6 +73,22 @@ internal static class PostedItems
                 .ThenByDescending(tick => tick.Index)
                 .Select(tick => new JsonObject { [SittingFields.Item] = tick.Item }),
         ]);
+
+    /// <summary>Reads a waiting vote by its key, because other votes may have come or gone since the page was shown.</summary>
+    private static JsonNode VoteOf(ItemFormView vote, IFormCollection form)
+    {
+        var key = vote.Item.Id.ToString();
+        var shownAt = Enumerable
+            .Range(0, AgendaItem.Most)
+            .Select(row => FieldPath.Row(SittingFields.Items, row))
+            .FirstOrDefault(path => form[KeyAt(path)] == key);
+        var entry = shownAt is null
+            ? []
+            : JsonNode.Parse(PostedForm.ReadAt(vote.Fields, form, shownAt).GetRawText())!.AsObject();
+        entry[SittingFields.Item] = key;
+        entry[ItemWays.Field] = Counts.Any(entry.ContainsKey) ? ItemWays.Own : ItemWays.NotCalled;
+        return entry;
+    }
 
     /// <summary>An item that the page did not show was added meanwhile. It asks for its own count, so it is not overlooked.</summary>
     private static JsonNode EntryOf(ItemFormView item, IFormCollection form)

@@ -11,6 +11,9 @@ public enum SessionKind
 
     /// <summary>A program got a bearer token.</summary>
     Token = 2,
+
+    /// <summary>A browser signed in with a passkey.</summary>
+    Passkey = 3,
 }
 
 /// <summary>Where a sign-in comes from.</summary>
@@ -41,4 +44,7 @@ public sealed record Session
 
     /// <summary>The number of its sign-in in the audit log.</summary>
     public int AuditEntry { get; init; }
+
+    /// <summary>The owner has marked the device as their own. The session then outlasts the idle time, but only for ordinary work.</summary>
+    public bool IsOwnDevice { get; init; }
 }

@@ -10,7 +10,7 @@ public sealed record ProviderSession(string Id, string UserName, string IdToken)
 public sealed class SessionStore(IDatabase database)
 {
     private const string Columns =
-        "id, user_name, stamp, kind, began_at, seen_at, ends_at, device, address, audit_entry";
+        "id, user_name, stamp, kind, began_at, seen_at, ends_at, device, address, audit_entry, own_device";
 
     private const string FromProvider = "select id, user_name, id_token from sessions where id_token is not null";
 
@@ -28,10 +28,16 @@ public sealed class SessionStore(IDatabase database)
         "select id_token from sessions where id = $1:text and id_token is not null"
     );
     private static readonly Statement Add = new(
-        $"insert into sessions ({Columns}, id_token) values ($1:text, $2:text, $3:text, $4:int, $5:long, $6:long, $7:long, $8:text, $9:text, $10:int, $11:text)"
+        $"""
+        insert into sessions ({Columns}, id_token)
+        values ($1:text, $2:text, $3:text, $4:int, $5:long, $6:long, $7:long, $8:text, $9:text, $10:int, $11:flag, $12:text)
+        """
     );
     private static readonly Statement PutSeen = new("update sessions set seen_at = $2:long where id = $1:text");
     private static readonly Statement PutStamp = new("update sessions set stamp = $2:text where id = $1:text");
+    private static readonly Statement PutOwnDevice = new(
+        "update sessions set own_device = $2:flag, ends_at = $3:long where id = $1:text"
+    );
     private static readonly Statement Drop = new("delete from sessions where id = $1:text and user_name = $2:text");
     private static readonly Statement DropExpired = new("delete from sessions where ends_at <= $1:long");
 
@@ -67,6 +73,9 @@ public sealed class SessionStore(IDatabase database)
         }
     }
 
+    public Task MarkOwnDeviceAsync(Session session) =>
+        database.WriteAsync([PutOwnDevice.With(session.Id, session.IsOwnDevice, session.EndsAt)]);
+
     public Task RestampAsync(string id, string stamp) => database.WriteAsync([PutStamp.With(id, stamp)]);
 
     /// <returns>false when the account has no such session</returns>
@@ -89,6 +98,7 @@ public sealed class SessionStore(IDatabase database)
             session.Origin.Device,
             session.Origin.Address,
             session.AuditEntry,
+            session.IsOwnDevice,
             database.Cipher.Encrypt(idToken)
         );
 
@@ -107,5 +117,6 @@ public sealed class SessionStore(IDatabase database)
             EndsAt = row.Instant(6),
             Origin = new(row.Text(7), row.Text(8)),
             AuditEntry = row.Int(9),
+            IsOwnDevice = row.Flag(10),
         };
 }

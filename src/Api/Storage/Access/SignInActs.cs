@@ -13,6 +13,8 @@ public static class SignInActs
     public const string FactorSet = "second-factor-set";
     public const string FactorRemoved = "second-factor-removed";
     public const string RecoveryCodeUsed = "recovery-code-used";
+    public const string PasskeyAdded = "passkey-added";
+    public const string PasskeyRemoved = "passkey-removed";
 
     internal static readonly string[] All =
     [
@@ -23,6 +25,8 @@ public static class SignInActs
         FactorSet,
         FactorRemoved,
         RecoveryCodeUsed,
+        PasskeyAdded,
+        PasskeyRemoved,
     ];
 
     /// <summary>For <c>act not in (…)</c>.</summary>

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
@@ -44,6 +45,9 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     /// <summary>What the same commit has changed already.</summary>
     public UnwrittenChanges? Unwritten { get; init; }
 
+    /// <summary>In a dry run of several commands: the states that the earlier ones would leave.</summary>
+    public IReadOnlyDictionary<CaseId, CaseState>? TriedCases { get; init; }
+
     /// <summary>Adds the facts that other steps have already loaded, so the engine need not restart for each of them.</summary>
     public Facts WithSharedFacts(Facts facts)
     {
@@ -81,10 +85,25 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             else
             {
                 var value = batch is not null && batch.TryGetValue(key, out var fact) ? fact : await LoadAsync(key);
-                facts.Add(key, value);
+                facts.Add(key, WithTriedCases(value));
                 PageFacts.Cache(key, value);
             }
         }
+    }
+
+    private object? WithTriedCases(object? fact)
+    {
+        if (TriedCases is not { Count: > 0 } tried || fact is not ImmutableArray<RelatedCase> related)
+            return fact;
+        return related.Select(AsTried).ToImmutableArray();
+
+        RelatedCase AsTried(RelatedCase other) =>
+            other.Case is { } stored && tried.TryGetValue(stored.Id, out var state)
+                ? other with
+                {
+                    Case = state,
+                }
+                : other;
     }
 
     public async Task<object?> LoadAsync(FactKey key)
@@ -187,6 +206,8 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     /// <summary>Returns the most recently entered meeting that the reader may know of.</summary>
     private async Task<SharedMeeting?> MeetingAsync(SharedMeetingFact fact)
     {
+        if (fact.IsUnrestricted)
+            return await UnrestrictedMeetingAsync(fact);
         if (Viewer is not { } viewer)
             return null;
         SharedMeeting? found = null;
@@ -210,6 +231,18 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             ),
         ]);
         return found;
+    }
+
+    private async Task<SharedMeeting?> UnrestrictedMeetingAsync(SharedMeetingFact fact)
+    {
+        var meetings = await read.ListAsync(
+            StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, default(PersonId), Case, fact.On),
+            row =>
+                ((Confidentiality)row.Int(2)).IsNeedToKnow()
+                    ? null
+                    : new SharedMeeting(row.Text(1), JsonElement.Parse(row.DecryptedText(0)))
+        );
+        return meetings.FirstOrDefault(meeting => meeting is not null);
     }
 
     private async Task<ImmutableArray<EarlierCase>> EarlierAsync(EarlierCasesFact fact)

@@ -15,6 +15,8 @@ internal static class PageFacts
             Cached.Put(key, value);
     }
 
+    public static Dictionary<FactKey, object?> Copy() => Cached.All.ToDictionary();
+
     public static Facts AddTo(Facts facts)
     {
         foreach (var (key, value) in Cached.All)

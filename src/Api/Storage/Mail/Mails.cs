@@ -141,7 +141,13 @@ public sealed record MorningTask(
 
     /// <summary>The office's own sentences from this morning's reminders about it.</summary>
     public IReadOnlyList<Text> Notes { get; init; } = [];
+
+    /// <summary>The shared sheet whose rows this line stands for. Null for a single task.</summary>
+    public MorningSheet? Sheet { get; init; }
 }
+
+/// <param name="Key">the sheet's key in URLs</param>
+public sealed record MorningSheet(string Key, int Rows);
 
 /// <summary>Why an email mentions a task.</summary>
 [System.Text.Json.Serialization.JsonConverter(typeof(System.Text.Json.Serialization.JsonStringEnumConverter<WorkNews>))]

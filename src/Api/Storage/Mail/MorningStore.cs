@@ -50,7 +50,7 @@ public sealed class MorningStore(
     private static readonly Statement ReadOwn = new(
         $"""
         select {ListedColumns}, w.returned, w.class, case when {WasMailed} then 1 else 0 end,
-            case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end
+            case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end, w.sheet_group
         {Work} and a.person = $1:int order by w.opened_at
         """
     );
@@ -172,6 +172,7 @@ public sealed class MorningStore(
         )
         {
             ComesRound = row.Int(10) == 1,
+            Sheet = row.TextOrNull(11),
         };
 
     /// <summary>Returns the reminders and notices that wait for a morning email, with their source data.</summary>

@@ -55,6 +55,19 @@ public sealed class MeetingStore(IDatabase database)
         ];
     }
 
+    /// <summary>Returns the cases in which a body has recorded a meeting or a vote of that day. Restricted ones are left out.</summary>
+    public async Task<IReadOnlyList<CaseId>> CasesOfDayAsync(ReadScope scope, Seat seat, DateOnly day)
+    {
+        await using var db = database.Open();
+        var recorded = await (
+            from meeting in db.Meetings
+            where meeting.Organisation == seat.Organisation && meeting.Body == seat.Body && meeting.Day == day
+            join row in db.CasesVisibleTo(scope).NotMistaken() on meeting.CaseId equals row.Id
+            select new { meeting.CaseId, meeting.Class }
+        ).ToListAsync();
+        return [.. recorded.Where(row => !row.Class.IsNeedToKnow()).Select(row => row.CaseId).Distinct()];
+    }
+
     private static PeriodMeeting Read(OrganisationId cell, string period, string outcome, JsonElement sheet) =>
         new(
             cell,

@@ -9,6 +9,9 @@ public sealed record FirstDay(DateOnly Day)
     /// <summary>A period that has begun before <see cref="Day"/> gets no case.</summary>
     public bool FromNextPeriod { get; init; }
 
+    /// <summary>A case opens even if it was planned for a day before <see cref="Day"/>. A demo's office has been at work before.</summary>
+    public bool OpensEarlierPlans { get; init; }
+
     /// <summary>Only these organisations and those below them take part. Empty: the whole province does.</summary>
     public IReadOnlyList<OrganisationId> Pilots { get; init; } = [];
 

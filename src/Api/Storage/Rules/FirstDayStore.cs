@@ -43,7 +43,7 @@ public sealed class FirstDayStore(IDatabase database, ReferenceDataCache referen
     /// <param name="date">null: they no longer open cases automatically</param>
     public async Task SetAsync(IEnumerable<string> procedures, DateOnly? date, CancellationToken cancel = default)
     {
-        var firstDay = date is null ? null : new FirstDay(date.Value);
+        var firstDay = date is null ? null : new FirstDay(date.Value) { OpensEarlierPlans = true };
         var calls = procedures.SelectMany(procedure => Setting(procedure, firstDay));
         await database.WriteAsync([.. calls, ReferenceDataCache.Invalidating()], cancel);
         await referenceData.RefreshAsync(cancel);

@@ -58,6 +58,15 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return ((Offered)await EvaluateAsync(current, @case.Id, by, Evaluate, cancel)).Offer;
     }
 
+    /// <summary>Returns the steps that an entry from paper covers, each with its form and its errors.</summary>
+    public async Task<PaperPlan> PaperPlanAsync(CaseState @case, Actor by, PaperEntry entry)
+    {
+        var current = await referenceData.RefreshAsync(default);
+        var definition = VersionOf(@case, current);
+        OfferResult Evaluate(Facts facts) => PaperPlan.Look(@case, definition, facts, by, entry, clock.Now);
+        return (PaperPlan)await EvaluateAsync(current, @case.Id, by, Evaluate, default);
+    }
+
     /// <summary>Completes a partly filled form with examples.</summary>
     public async Task<JsonElement> FillByExampleAsync(
         CaseState @case,
@@ -228,7 +237,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         CancellationToken cancel = default
     ) => [.. (await TryManyAsync(commands, cancel)).Select(decision => (decision as Refused)?.Refusal)];
 
-    /// <summary>What each of these commands would do now.</summary>
+    /// <summary>What each of these commands would do now, after those before it.</summary>
     public async Task<IReadOnlyList<Decision>> TryManyAsync(
         IReadOnlyList<(CaseState Case, Command Command)> commands,
         CancellationToken cancel = default
@@ -236,15 +245,33 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     {
         var current = await referenceData.RefreshAsync(cancel);
         var now = clock.Now;
-        var knownFacts = new Dictionary<FactKey, object?>();
+        var knownFacts = PageFacts.Copy();
         var decisions = new List<Decision>(commands.Count);
+        var tried = new Dictionary<CaseId, CaseState>();
         foreach (var (@case, command) in commands)
         {
             var definition = EngineCalls.DefinitionFor(command, @case, current.Definitions);
-            var loader = new FactLoader(database.Reader(cancel), now) { Case = @case.Id, SharedFacts = knownFacts };
+            var loader = new FactLoader(database.Reader(cancel), now)
+            {
+                Case = @case.Id,
+                SharedFacts = knownFacts,
+                TriedCases = tried,
+            };
             var facts = loader.WithSharedFacts(current.Facts());
-            decisions.Add(await EngineCalls.DecideAsync(@case, definition, facts, command, current, loader));
+            var decision = await EngineCalls.DecideAsync(
+                tried.GetValueOrDefault(@case.Id, @case),
+                definition,
+                facts,
+                command,
+                current,
+                loader
+            );
+            decisions.Add(decision);
+            if (decision is Accepted accepted)
+                tried[@case.Id] = accepted.State;
         }
+        foreach (var (key, value) in knownFacts)
+            PageFacts.Cache(key, value);
         return decisions;
     }
 

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Sittings;
 
@@ -33,6 +34,29 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
             .. await alone.Select(item => item.CaseId).ToListAsync(),
             .. await onSheets.Select(item => item.CaseId).ToListAsync(),
         ];
+    }
+
+    /// <summary>The organisation's own running cases that have an open vote for or against.</summary>
+    public async Task<IReadOnlyList<CaseId>> WaitingInAsync(ReadScope scope, OrganisationId organisation)
+    {
+        await using var db = database.Open();
+        var open = await (
+            from row in db.CasesVisibleTo(scope)
+            where row.Organisation == organisation && row.Status == CaseStatus.Running
+            join item in db.WorkItems on row.Id equals item.CaseId
+            where item.State == WorkItemRow.Open
+            select new
+            {
+                row.Id,
+                row.DefinitionVersion,
+                item.Step,
+            }
+        ).ToListAsync();
+        var definitions = referenceData.Current.Definitions;
+        var votes = open.Where(work =>
+            definitions.Find(work.DefinitionVersion)?.Nodes.GetValueOrDefault(work.Step) is Vote
+        );
+        return [.. votes.Select(work => work.Id).Distinct()];
     }
 
     /// <summary>Cases whose secrets the viewer knows, and which have open work or were voted on by the committee on that day.</summary>

@@ -113,6 +113,8 @@ public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
         return version is { } before ? new Draft(data, before + 1, now) : await FindAsync(@case, item, person, cancel);
     }
 
+    public static Call Dropping(CaseId @case, int item, PersonId person) => Drop.With(@case, item, person);
+
     public Task DropAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) =>
         database.WriteAsync([Drop.With(@case, item, person)], cancel);
 }

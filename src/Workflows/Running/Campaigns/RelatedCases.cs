@@ -23,10 +23,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             Campaigns.Related.Open => Value.Of(cases.Count(@case => @case.IsOpen)),
             Campaigns.Related.Names => Value.Of([.. cases.Select(@case => Value.Of(@case.Name))]),
             Campaigns.Related.Without => Value.Of(CountNotReached(related, cases, query[1])),
-            Campaigns.Related.On => cases.Select(@case => DoneOn(@case, query[1])).ToArray() is { Length: > 0 } days
-            && days.All(day => day is not null)
-                ? Value.Of(days.Max())
-                : Value.Empty,
+            Campaigns.Related.On => LastDayOf(cases, query[1]),
             Campaigns.Related.Said => cases
                 .Select(@case => ValueIn(@case, query[1], string.Join('.', query[2..])))
                 .LastOrDefault(value => !value.IsEmpty)
@@ -86,6 +83,15 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             ? visit
             : null;
 
+    /// <summary>Returns the day by which all cases had done a step. A case that ended without the step is not waited for.</summary>
+    private Value LastDayOf(RelatedCase[] cases, string step)
+    {
+        var days = cases.Select(@case => (@case.IsOpen, Day: DoneOn(@case, step))).ToArray();
+        return days.Any(done => done is { IsOpen: true, Day: null })
+            ? Value.Empty
+            : Value.Of(days.Max(done => done.Day));
+    }
+
     private DateOnly? DoneOn(RelatedCase related, string step) =>
         EnteredOn(related, step) ?? CompletedVisit(related, step)?.EventDate;
 
@@ -129,7 +135,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
                 && !(
                     CampaignOf(relatedCase)?.Milestones.FirstOrDefault(candidate => candidate.Id == milestone)?.Reached
                     ?? []
-                ).Any(step => EnteredOn(relatedCase, step.Split('.')[0]) is not null)
+                ).Any(step => (EnteredOn(relatedCase, step.Split('.')[0]) ?? DoneOn(relatedCase, step)) is not null)
             );
     }
 

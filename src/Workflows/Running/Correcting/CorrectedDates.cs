@@ -24,6 +24,7 @@ internal sealed class CorrectedDates(Run run) : RunPart(run)
     /// <summary>Elections and the items of a sitting take their day and their voters from their meeting.</summary>
     private bool SharesDateWithOtherSteps(HumanStep step) =>
         step is Election or Meeting { IsSitting: true }
+        || (step is Meeting && State.Agenda is { IsEmpty: false })
         || (step is Meeting && Definition.Nodes.Values.OfType<Election>().Any());
 
     private static bool HasStartedLimit(CaseEntry entry, DateOnly oldDate) =>

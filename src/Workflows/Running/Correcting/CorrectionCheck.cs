@@ -32,7 +32,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var done = sent.Done;
         var (data, settled, changedIds) = Read(sent, typed);
         var item = Facts.StateBefore(entry.Number).WorkItems[done.WorkItem];
-        var currentStep = new StepContext(Run, Definition.Step(done.Step), item).Step;
+        var currentStep = new StepContext(Run, StepOf(done), item).Step;
         RefuseUnless(
             settled is { Next: null }
                 && settled.Outcome == done.Outcome
@@ -139,9 +139,12 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             entry.At
         );
 
+    private HumanStep StepOf(WorkItemCompleted done) =>
+        done.PaperAuthor is null ? Definition.Step(done.Step) : PaperForms.Of(Definition.Step(done.Step), Definition);
+
     private (JsonElement Data, Settled? Settled, Errors Errors) ReadAgain(WorkItemCompleted done, JsonElement typed)
     {
-        var step = Definition.Step(done.Step);
+        var step = StepOf(done);
         var outcome = step.Outcome(done.Outcome)!;
         var context = new StepContext(Run, step, State.WorkItems[done.WorkItem])
         {

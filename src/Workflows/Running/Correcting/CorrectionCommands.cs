@@ -21,6 +21,9 @@ public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) 
     /// </summary>
     public bool NeedsConsent { get; init; }
 
+    /// <summary>It follows the correction of another case of the same meeting, and must not replace a proposal that waits here.</summary>
+    public bool IsFollowUp { get; init; }
+
     /// <summary>For a dry run only: the form is read and checked, but its effects on later steps are not.</summary>
     public bool IsPreview { get; init; }
 

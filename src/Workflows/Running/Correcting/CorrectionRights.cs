@@ -83,9 +83,15 @@ public sealed class CorrectionRights(
         return new(entry, done, data) { Entered = EntryOfSheet(done, entry) };
     }
 
-    /// <summary>Whether the person has sent the step, holds the post of its author, or is an officer above.</summary>
+    /// <summary>Whether the person has sent the step or done it on paper, holds the post of its author, or is an officer above.</summary>
     public bool AnswersFor(SentForm sent) =>
-        person != @case.Subject.Person && (IsAuthor(sent) || HoldsPostOfAuthor(sent) || IsOfficerAbove(sent.Done.Step));
+        person != @case.Subject.Person
+        && (
+            IsAuthor(sent)
+            || sent.Done.PaperAuthor?.Person == person
+            || HoldsPostOfAuthor(sent)
+            || IsOfficerAbove(sent.Done.Step)
+        );
 
     public Refusal? RefusalToCorrect(string step)
     {

@@ -28,6 +28,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var rights = Rights;
         if (rights.RefusalToCorrect(correct.Step) is { } refusal)
             return Decision.Refuse(refusal);
+        var hasProposal = rights.Waiting.Any(waiting => waiting.Proposal.Correction.Step == correct.Step);
+        RefuseUnless(!(correct.IsFollowUp && hasProposal), Refusal.StaleVersion);
         var sent = rights.SentAt(correct.Step)!;
         var typed = FormFields.Over(sent.Data, correct.Data);
         if (correct.IsPreview)
@@ -48,7 +50,9 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var (correction, effects) = Run.CorrectionCheck.Examine(sent, typed, correct.Reason!.Trim());
 
         var isAuthorInTime = rights.IsAuthor(sent) && Today <= LastDayOfAuthor(sent);
-        var concernsOthers = !effects.All(IsAboutApplicant) || Definition.Step(correct.Step).IsConfirmed;
+        var wasConfirmed =
+            Definition.Step(correct.Step).IsConfirmed && !Value.At(sent.Data, Confirmations.SecondPerson).IsEmpty;
+        var concernsOthers = !effects.All(IsAboutApplicant) || wasConfirmed;
         var concerned = PeopleOf(effects);
         var needsNoApproval = rights.IsOfficerAbove(correct.Step) && !concerned.Contains(By.Person!.Value);
         return needsNoApproval || (isAuthorInTime && !concernsOthers && !correct.NeedsConsent)

@@ -68,10 +68,10 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
             || Run.Rights.MayActOnBehalf(Definition.Step(item.Step))
         ) || Run.Routing.Assignees(sitting.Step.Who).Any(assignee => assignee.Person == By.Person);
 
-    /// <summary>Requires and returns the reason for adding an item; null if nobody is invited yet, so that no reason is needed.</summary>
+    /// <summary>Requires and returns the reason for adding an item; null if no agenda was sent, so that no reason is needed.</summary>
     private static string? ReasonToAdd(Sitting sitting, string? reason)
     {
-        if (sitting.Holding is null)
+        if (sitting.Holding is null || sitting.Step.TakesVotes)
             return null;
         RequireReason(reason);
         return reason.TrimOrNull();

@@ -15,7 +15,8 @@ public sealed record Sitting(CaseState Case, Meeting Step)
 
     /// <summary>Returns the case as a sitting; null if its procedure has no such meeting.</summary>
     public static Sitting? Of(CaseState @case, Definition definition) =>
-        definition.Nodes.Values.OfType<Meeting>().FirstOrDefault(step => step.IsSitting) is { } meeting
+        definition.Nodes.Values.OfType<Meeting>().FirstOrDefault(step => step.IsSitting || step.TakesVotes)
+            is { } meeting
             ? new(@case, meeting)
             : null;
 
@@ -33,7 +34,8 @@ public sealed record Sitting(CaseState Case, Meeting Step)
 
     /// <summary>The agenda was sent, and items may still be added to it.</summary>
     public bool TakesItems =>
-        !Case.IsClosed
+        Step.IsSitting
+        && !Case.IsClosed
         && !HasResults
         && Case.Visits.ContainsKey(Step.AgendaStep!)
         && Case.WorkItems.Values.All(item => item.Step != Step.AgendaStep);
@@ -49,7 +51,7 @@ public sealed record Sitting(CaseState Case, Meeting Step)
         ?? Value.At(Form, MeetingFields.MeetingDate).Day
         ?? Value.At(Form, MeetingFields.PlannedOn).Day;
 
-    internal JsonElement AgendaForm => Case.Visits.GetValueOrDefault(Step.AgendaStep!)?.Data ?? CaseJson.Empty;
+    internal JsonElement AgendaForm => Case.Visits.GetValueOrDefault(Step.AgendaStep ?? "")?.Data ?? CaseJson.Empty;
 
     /// <summary>Whether the agenda's items are chosen or recorded in this work item.</summary>
     public bool HasItemsAt(WorkItem work) => work.Step == Step.AgendaStep || work == Holding;

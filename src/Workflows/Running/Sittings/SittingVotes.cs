@@ -38,7 +38,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>The body for which the vote was opened; null: the step is no vote of a committee.</summary>
+    /// <summary>The body for which the vote was opened; null: no meeting can take this step.</summary>
     internal Seat? SeatOfVote(WorkItem item)
     {
         var step = Definition.Step(item.Step);

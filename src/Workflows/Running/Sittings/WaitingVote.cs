@@ -12,9 +12,12 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     /// <summary>Whether a committee, and not a cell, may vote at a step.</summary>
     public static bool IsAt(Node step) => step is HumanStep { Voters.IsCell: false };
 
-    /// <summary>A sitting's own form has no room for the names of a poll, so a poll joins only as a restricted item.</summary>
+    /// <summary>
+    /// A sitting's own form has no room for the names of a poll, so a poll joins only as a restricted item. A cell's meeting takes only
+    /// ordinary votes for or against.
+    /// </summary>
     public static bool MayJoin(CaseState @case, HumanStep step) =>
-        IsAt(step) && (step.FitsSittingForm || IsRestricted(@case, step));
+        IsAt(step) ? step.FitsSittingForm || IsRestricted(@case, step) : step is Vote && !IsRestricted(@case, step);
 
     /// <summary>Whether the vote or its outcome is restricted.</summary>
     public static bool IsRestricted(CaseState @case, HumanStep step) =>

@@ -13,6 +13,8 @@ internal sealed class Completion(Run run) : RunPart(run)
         var step = Definition.Step(item.Step);
         if (done.Sitting is { } call)
             return Run.SittingVotes.VoteAtSitting(item, step, done, call);
+        if (done.FromPaper is { } origin)
+            return Run.PaperEntries.Enter(item, done, origin);
         var how = Run.Rights.RequireRightTo(item, step);
 
         return item.Pending is { } pending
@@ -34,6 +36,7 @@ internal sealed class Completion(Run run) : RunPart(run)
             Chosen = FormChecks.ChosenIn(step, done.Outcome),
             Given = step.Issues is { Rows: null } ? done.Given : null,
         };
+        var typed = done.Data;
         var unnumbered = done.IsFromPage ? Run.LateEntry.PapersWithoutNumber(context) : [];
         context = context with { Typed = step.Fill(context) };
         if (context.Chosen is { DidNotHappen: true })
@@ -41,6 +44,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         var currentStep = context.Step with { Fields = step.CurrentFields(context) };
         if (done.IsFromPage)
             currentStep = Run.LateEntry.WithDayRequired(currentStep);
+        currentStep = SameDayMeetings.WithAnswer(currentStep, done.Data);
         done = done with { Data = Run.Scores.WithDefaultGrades(currentStep, context.Typed) };
         context = context with { Typed = done.Data };
         var data = Run.FormChecks.ReadForm(currentStep, context.Chosen, done, step.DayOfEvent(context), out var errors);
@@ -64,6 +68,8 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (isFormValid && settled is not null)
             (data, settled) = Run.Scores.WithComputedPoints(currentStep, data, settled);
         RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
+        if ((done.IsFromPage || done.FromPaper is not null) && isFormValid && settled is not null)
+            Run.SameDayMeetings.RequireAnswer(context, settled, errors);
         var outcome = settled is null ? context.Chosen : OutcomeOf(context, settled);
         if (outcome is not null && settled is not { TookPlace: false })
         {
@@ -83,14 +89,20 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Involvement.CheckInvolved(currentStep, data, errors);
         done = done with { Passages = TypedPassages.Read(done.Passages, errors) };
         var second = step.IsConfirmed ? Run.Confirmations.CheckSecondPerson(step, data, errors) : null;
-        data = Run.Confirmations.WithPaperConfirmation(step, data, mustAnswer: done.IsFromPage, errors);
+        if (done.FromPaper is { } origin)
+            Run.PaperEntries.Check(context, typed, origin, errors);
+        else
+            data = Run.Confirmations.WithPaperConfirmation(step, data, mustAnswer: done.IsFromPage, errors);
         // without members no chair can be chosen and no count is right, so the refusal begins with that cause
         if (!errors.IsEmpty && EmptyBody.At(context) is { } empty)
             throw new RefusedException(errors.ToRefusal() with { Sentence = empty.Sentence });
         RefuseOn(errors);
-        if (second is { } person && Facts.HasAccount(person))
+        if (second is { } person && Facts.HasAccount(person) && done.FromPaper is null)
             return Run.Confirmations.AskToConfirm(item, done with { Data = data }, person, settled!);
-        Write(item, context, settled!, done, data, how);
+        var author = Run.PaperEntries.AuthorOf(item, done.FromPaper, context.On);
+        Write(item, context, settled!, done, data, how, author);
+        if (author is not null)
+            Run.PaperEntries.Notify(done.FromPaper!, author);
         return Accept(
             new Answer(OutcomeOf(context, settled!).Id, settled!.Words)
             {
@@ -128,7 +140,8 @@ internal sealed class Completion(Run run) : RunPart(run)
         Settled settled,
         CompleteWorkItem done,
         JsonElement data,
-        string how
+        string how,
+        PaperAuthor? paperAuthor = null
     )
     {
         var step = context.Step;
@@ -177,6 +190,8 @@ internal sealed class Completion(Run run) : RunPart(run)
                 OnSheet = done.OnSheet && item.Together is not null,
                 Sitting = Run.SittingVotes.SittingOfVote(item, done, on),
                 Passages = done.Passages,
+                PaperAuthor = paperAuthor,
+                PrintsNothing = settled.PrintsNothing,
             }
         );
         Run.Names.NameCase(step);

@@ -141,7 +141,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
-    /// <summary>Nobody has disputed the figures, so the form starts with them again.</summary>
+    /// <summary>Returns the form, with its figures, to those who entered it.</summary>
     private void SendBack(WorkItem item, string byName, string reason)
     {
         var sheet = item.Pending!;
@@ -169,6 +169,9 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                         pending.First,
                         new Returned(step.Id, By.Name, done.Comment!, Now)
                     )
+                    {
+                        Unconfirmed = JsonElement.Parse(pending.Data),
+                    }
                 );
                 Run.Rerouting.UpdateAssignees(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
                 return Accept(new Answer("dispute", null));

@@ -7,9 +7,12 @@ namespace Procedures.Running;
 /// <summary>Builds the <see cref="Running.Offer"/> of a task: what its form shows and asks for.</summary>
 internal sealed class Offers(Run run) : RunPart(run)
 {
-    internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false)
+    internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false) =>
+        Offer(item, typed, Definition.Step(item.Step), isLike);
+
+    /// <param name="step">the task's step, as its form is asked</param>
+    internal Offer Offer(WorkItem item, JsonElement? typed, HumanStep step, bool isLike = false)
     {
-        var step = Definition.Step(item.Step);
         var isConfirmation = item.Pending is not null;
         var context = new StepContext(Run, step, item);
         context = context with { Typed = JsonSerializer.SerializeToElement(DefaultValues(context.Step)) };
@@ -29,6 +32,8 @@ internal sealed class Offers(Run run) : RunPart(run)
             currentStep = FormObstacles.WithLateReason(currentStep);
         var values = Values(currentStep, context.Typed);
         var sheet = step.Offer(context);
+        if (typed is not null && !isConfirmation)
+            currentStep = Run.SameDayMeetings.WithQuestionIfNeeded(currentStep, context, sheet);
         var emptyBody = isConfirmation ? null : EmptyBody.At(context);
         var scores = StepContext.Try(() => Run.Scores.OfferScores(currentStep, context.Typed), out var scoresError);
         var outOfOrder = StepContext.Try(() => step.Issues?.OutOfOrder(context).FirstOrDefault(), out _);

@@ -15,6 +15,9 @@ public sealed record OfferedSheet
     /// <summary>The result so far, with its arithmetic; null: nothing can be said yet.</summary>
     public Text? Result { get; init; }
 
+    /// <summary>For a graded ballot: the result without its arithmetic.</summary>
+    public Text? Verdict { get; init; }
+
     /// <summary>Why no result can be computed from the form, and what to do. The form stays visible, so that the date can be corrected.</summary>
     public Text? Trouble { get; init; }
 

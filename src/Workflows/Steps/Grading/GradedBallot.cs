@@ -391,7 +391,10 @@ internal sealed class GradedBallot
                 errors.Add(duty, error);
         foreach (var (index, row) in Value.At(context.Typed, GradedFields.Tellers).Items.OfType<ObjectValue>().Index())
             if (GradedFields.PersonIn(row.Json, GradedFields.Member) == concerned)
-                errors.Add($"{GradedFields.Tellers}[{index}].{GradedFields.Member}", error);
+                errors.Add(
+                    $"{GradedFields.Tellers}[{index}].{GradedFields.Member}",
+                    new($"{error.Vi} Đề nghị ghi thêm người kiểm phiếu thứ hai.", $"{error.En} Add a second teller.")
+                );
     }
 
     /// <summary>A grade that is only proposed may need more votes of its own than the others.</summary>

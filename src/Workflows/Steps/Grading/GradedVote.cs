@@ -286,15 +286,22 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             || !Value.At(context.Typed, GradedFields.ListFor).IsEmpty
             || !Value.At(context.Typed, VoteSheetFields.For).IsEmpty;
         var proposed = Proposed is { } path ? context.Values.At(path).Print() : null;
+        var settled = isCounted ? StepContext.Try(() => Settle(context, context.Typed, new Errors([])), out _) : null;
         return offered with
         {
             Ballot = offered.Ballot! with { Proposed = proposed },
             Quota = StepContext.Try(() => QuotaOf(context), out error),
             Trouble = error,
-            Result = isCounted
-                ? StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out _)
-                : null,
+            Result = settled?.Words,
+            Verdict = settled is null ? null : VerdictOf(settled, offered.Ballot!),
         };
+    }
+
+    private Text? VerdictOf(Settled settled, OfferedBallot ballot)
+    {
+        var grade = Value.TextAt(settled.Record ?? CaseJson.Empty, GradedFields.Grade);
+        return ballot.Grades.FirstOrDefault(offered => offered.Id == grade)?.Short
+            ?? Outcome(settled.Outcome ?? "")?.Label;
     }
 
     internal override OfferedQuota? QuotaOf(StepContext context) =>

@@ -51,6 +51,13 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public Convening? Convening { get; init; }
     public ImmutableArray<Motion> Motions { get; init; } = [];
 
+    /// <summary>The rule for the share that a motion in the meeting's own words needs; null: the meeting takes no such motions.</summary>
+    public string? OwnMotions { get; init; }
+
+    /// <summary>Returns the workflow's motions, followed by those that the form words itself.</summary>
+    public ImmutableArray<Motion> MotionsIn(JsonElement form) =>
+        OwnMotions is { } threshold ? [.. Motions, .. Motion.OwnIn(form, threshold)] : Motions;
+
     /// <summary>The name of the shared sheet whose open tasks form the agenda.</summary>
     public string? Lines { get; init; }
     public bool Confirmed { get; init; }
@@ -62,11 +69,20 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     public bool IsSitting => AgendaStep is not null;
 
+    /// <summary>
+    /// The result form also takes the votes that wait for this body in the organisation's other cases. It needs a second person only if
+    /// one of them is entered.
+    /// </summary>
+    public bool TakesVotes { get; init; }
+
+    /// <summary>A meeting that invites by itself needs nobody's invitation, so it can also be recorded when none was sent.</summary>
+    internal bool MayBeUninvited => Convening?.ByItself is not null && !IsSitting;
+
     internal override ImmutableArray<string> Uncorrectable =>
         IsSitting
             ?
             [
-                .. SittingFields.OfAllItems,
+                .. SittingFields.OfAllItems.Except([MeetingFields.Place, MeetingFields.MinutesKeptAt]),
                 .. SittingFields.Added.Select(added => added.Id),
                 MeetingFields.Roll,
                 MeetingFields.Rest,
@@ -82,7 +98,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     internal bool IsOfDelegates(StepContext context) =>
         Rows is not null && context.StoredValues.At("terms.ofDelegates").YesNo == true;
 
-    public override bool IsConfirmed => Confirmed;
+    public override bool IsConfirmed => Confirmed || TakesVotes;
     public override bool StandsAlone => true;
     public override string? Agenda => Lines;
     public override Text? Act => new("Gửi kết quả", "Submit results");
@@ -97,7 +113,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                         {
                             Fields = IsSitting
                                 ? SittingFields.Adapt(MeetingFields.OfConvening)
-                                : MeetingFields.OfConvening,
+                                : MeetingFields.OfInviting(this),
                             Due = Convening.Due,
                             Act = new("Triệu tập", "Convene"),
                         },
@@ -150,6 +166,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             .. Use.Term("convening.planned", Convening?.Planned),
             .. Use.Term("convening.due", Convening?.Due),
             .. Use.Step("agendaStep", AgendaStep),
+            .. Use.Rule<ThresholdRule>("ownMotions", OwnMotions),
             .. Use.Rule<DurationRule>("convening.notice", Convening?.Notice),
             .. Use.Rule<DurationRule>("convening.byItself", Convening?.ByItself),
             .. Motions.SelectMany(motion =>
@@ -199,7 +216,12 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         if (context.Chosen is { } chosen && (IsConvened(context) || chosen.Id == NotHeld))
             return CallOff(context, data, chosen, errors);
         var settled = IsConvened(context) ? Count(context, data, errors) : Invite(context, data, errors);
-        return IsSitting && settled is not null ? SittingForm.WithAgenda(settled, this, context, data) : settled;
+        if (settled is null)
+            return null;
+        if (IsSitting)
+            return SittingForm.WithAgenda(settled, this, context, data);
+        var hasTakenVotes = TakesVotes && IsConvened(context) && context.Case.Agenda is { IsEmpty: false };
+        return hasTakenVotes ? SittingForm.WithItems(settled, context) : settled;
     }
 
     internal override void ApplyShortForm(JsonObject example, JsonObject shortForm)
@@ -246,9 +268,17 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         }
         if (context.By.Person is null && day <= context.Today)
-            return Settled.Then(Hold);
+            return Settled.Then(Hold) with { PrintsNothing = true };
         if (IsOutOfPeriod(context, data, MeetingFields.PlannedOn, new("Ngày họp", "The meeting date"), errors))
             return null;
+        if (day < context.Today && MayBeUninvited)
+        {
+            var words = new Text(
+                $"Đã họp ngày {day.Print()}; không gửi giấy mời",
+                $"Met on {day.Print()}; no invitation was sent"
+            );
+            return Settled.Then(Hold, words) with { PrintsNothing = true };
+        }
         if (Convening!.Notice is { } notice && context.Before(day, notice) < context.Today)
         {
             var rule = context.Rule(notice).Duration.Duration;
@@ -323,17 +353,17 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
-    /// <summary>Returns the attendance sentence, followed by what went wrong: a short meeting, and each rejected motion.</summary>
+    /// <summary>Returns the attendance sentence, followed by a short length, each rejected motion and each of the meeting's own.</summary>
     internal Text WithNotes(StepContext context, JsonElement data, MeetingRoll roll, MeetingCount count)
     {
         var words = WithLengthNote(context, data, count.Words);
-        foreach (var motion in count.IsValid ? Motions : [])
+        foreach (var motion in count.IsValid ? MotionsIn(data) : [])
         {
             var votes = MeetingForm.CountMotion(this, context, motion, data, roll, count.Summoned);
-            if (votes is not { AddsUp: true, IsAdopted: false })
+            if (votes is not { AddsUp: true } || (votes.IsAdopted && !motion.IsOwn))
                 continue;
-            var rejection = votes.Result(motion.Label);
-            words = new($"{words.Vi} {rejection.Vi}", $"{words.En} {rejection.En}");
+            var result = votes.Result(motion.Label);
+            words = new($"{words.Vi} {result.Vi}", $"{words.En} {result.En}");
         }
         return words;
     }
@@ -372,14 +402,14 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var count = MeetingForm.Count(this, context, summoned, roll, quorum?.Threshold);
         if (IsSitting)
             count = SittingForm.Counted(count, context);
-        var motions = Motions
+        var motions = MotionsIn(data)
             .Select(motion =>
                 (Motion: motion, Count: MeetingForm.CountMotion(this, context, motion, data, roll, summoned))
             )
             .Where(entry => entry.Count is not null)
             .ToArray();
         foreach (var (motion, counted) in motions.Where(motion => count.IsValid && !motion.Count!.AddsUp))
-            errors.Add(MeetingForm.PathOf(data, motion), counted!.Refusal(motion.Label));
+            errors.Add(motion.PathIn(data), counted!.Refusal(motion.Label));
         if (!errors.IsEmpty)
             return null;
         return new Settled(
@@ -406,15 +436,6 @@ public sealed record Convening(Term Planned, string? Notice, string? ByItself)
 {
     /// <summary>The day by which the invitation goes out. The step's own deadline then begins after it.</summary>
     public Term? Due { get; init; }
-}
-
-/// <summary>Something a meeting decides by member card.</summary>
-/// <param name="Threshold">rule of the share that it needs</param>
-/// <param name="Required">true: the motion must be put; false: it is put only if somebody types its counts</param>
-/// <param name="When">it is put only while this holds; null: always</param>
-public sealed record Motion(string Id, Text Label, string Threshold, bool Required, Condition? When = null)
-{
-    internal bool IsPut(StepContext context) => When?.Holds(context.Values) != false;
 }
 
 internal static class MeetingKind
@@ -542,6 +563,14 @@ internal static class MeetingKind
                 )
             ),
             StepInput.Text(
+                "OwnMotions",
+                InputEditor.Rule,
+                "Tỷ lệ cần đạt của nội dung tự nêu",
+                "Threshold for own motions",
+                "Mã quy định; có mục này thì cuộc họp tự nêu được nội dung để biểu quyết",
+                "A rule id; lets the meeting word motions of its own"
+            ),
+            StepInput.Text(
                 "Lines",
                 InputEditor.Text,
                 "Mã phiếu chung của buổi họp",
@@ -556,6 +585,13 @@ internal static class MeetingKind
                 "Agenda step",
                 "Hội nghị biểu quyết các hồ sơ được chọn ở bước đó",
                 "The meeting votes on the cases selected in that step"
+            ),
+            StepInput.YesNo(
+                "TakesVotes",
+                "Biểu quyết luôn các hồ sơ đang chờ",
+                "Take waiting votes",
+                "Ghi số phiếu của các hồ sơ đang chờ tập thể này ngay trên kết quả buổi họp",
+                "The results form also records the votes that wait for this body in other cases"
             ),
             StepInput.YesNo(
                 "Confirmed",
@@ -608,7 +644,9 @@ internal static class MeetingKind
                         Due = convening["due"].Term,
                     }
                     : null,
-                Motions = [.. activity["motions"].Input.Items.Select(Motion)],
+                Motions = [.. activity["motions"].Input.Items.Select(ReadMotion)],
+                OwnMotions = activity["ownMotions"].Input.Text,
+                TakesVotes = activity["takesVotes"].Input.Flag && agendaStep is null && rows is null,
                 Lines = activity["lines"].Input.Text,
                 // every vote needs a second person
                 Confirmed = activity["confirmed"].Input.Flag || agendaStep is not null,
@@ -618,7 +656,7 @@ internal static class MeetingKind
         );
     }
 
-    private static Motion Motion(Source source)
+    private static Motion ReadMotion(Source source)
     {
         var id = source["id"].RequiredText("id");
         return new Motion(

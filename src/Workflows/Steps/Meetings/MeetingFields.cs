@@ -20,6 +20,7 @@ public static class MeetingFields
         Roll = "roll",
         Rest = "rest",
         Motions = "motions",
+        OwnMotions = "ownMotions",
         Lines = "lines",
         Length = "length",
         Combined = "combined",
@@ -38,6 +39,7 @@ public static class MeetingFields
 
     /// <summary>Columns of the motions.</summary>
     public const string Motion = "motion",
+        Wording = "wording",
         For = VoteSheetFields.For,
         Against = VoteSheetFields.Against,
         NoOpinion = VoteSheetFields.NoOpinion;
@@ -45,6 +47,8 @@ public static class MeetingFields
     /// <summary>Columns of the agenda items (<see cref="Lines"/>).</summary>
     public const string Item = "item",
         Done = "done";
+
+    private const int MaxOwnMotions = 20;
 
     internal static readonly ImmutableArray<Field> OfConvening =
     [
@@ -70,6 +74,17 @@ public static class MeetingFields
             ),
         },
     ];
+
+    internal static ImmutableArray<Field> OfInviting(Meeting meeting)
+    {
+        if (!meeting.MayBeUninvited)
+            return OfConvening;
+        var help = new Text(
+            "Họp rồi thì ghi ngày đã họp; sẽ không gửi giấy mời.",
+            "If it has taken place, enter that day. No invitation is sent then."
+        );
+        return OfConvening.SetItem(0, OfConvening[0] with { NotBefore = [], Help = help });
+    }
 
     internal static ImmutableArray<Field> OfHolding(Meeting meeting)
     {
@@ -143,6 +158,7 @@ public static class MeetingFields
                             ],
                         },
                     ],
+            .. meeting.OwnMotions is null ? [] : (Field[])[OwnMotionsField],
             .. meeting is { Convening: null, Lines: null }
                 ? []
                 : (Field[])
@@ -160,7 +176,17 @@ public static class MeetingFields
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
             new(Photos, FieldType.File, new("Ảnh buổi họp, biên bản", "Photos of the meeting or its minutes")),
-            .. meeting.Confirmed ? (Field[])[VoteSheetFields.SecondPersonField(members), PaperConfirmation.Field] : [],
+            .. meeting.IsConfirmed
+                ? (Field[])
+                    [
+                        VoteSheetFields.SecondPersonField(members) with
+                        {
+                            Required = meeting.Confirmed,
+                        },
+                        PaperConfirmation.Field,
+                    ]
+                : [],
+            .. meeting.TakesVotes ? (Field[])[SittingFields.StandInField(members)] : [],
             new(NewDate, FieldType.Date, new("Ngày họp mới", "New date"))
             {
                 Future = true,
@@ -203,8 +229,24 @@ public static class MeetingFields
             .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
             .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))),
             .. MeetingPack.PathsOf(meeting),
-            .. meeting.IsSitting ? (RecordPath[])[SittingFields.Agenda] : [],
+            .. meeting.IsSitting || meeting.TakesVotes ? (RecordPath[])[SittingFields.Agenda] : [],
         ];
+
+    private static readonly Field OwnMotionsField = new(
+        OwnMotions,
+        FieldType.Repeat,
+        new("Biểu quyết nội dung khác", "Other motions")
+    )
+    {
+        MaxItems = MaxOwnMotions,
+        Fields =
+        [
+            new(Wording, FieldType.Text, new("Nội dung đưa ra biểu quyết", "Motion")) { Required = true },
+            Field.RequiredCount(For, "Tán thành", "For"),
+            Field.Count(Against, "Không tán thành", "Against"),
+            Field.Count(NoOpinion, "Không có ý kiến", "Abstentions"),
+        ],
+    };
 
     private static readonly ImmutableArray<FieldOption> Reasons =
     [

@@ -24,7 +24,7 @@ internal static class MeetingForm
                 && context.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
             )
                 prefill[field.Id] = usual.ToJson();
-        if (meeting.PlannedDate(context) is { } day && day >= context.Today)
+        if (meeting.PlannedDate(context) is { } day && (day >= context.Today || context.By.Person is null))
             prefill[MeetingFields.PlannedOn] = Value.Of(day).ToJson();
         return prefill;
     }
@@ -185,6 +185,8 @@ internal static class MeetingForm
             ]),
             [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Unopposed(meeting, context),
             [MeetingFields.Lines] = null,
+            [MeetingFields.OwnMotions] = null,
+            [GradedFields.StandIn] = null,
             [MeetingFields.SecondPerson] = meeting.Confirmed
                 ? Members(meeting, context)
                     .Where(member => member.Person != context.By.Person && RollStates.KnownOf(member) is null)
@@ -381,10 +383,7 @@ internal static class MeetingForm
         VoteBase summoned
     )
     {
-        var typed = Rows(data, MeetingFields.Motions, MeetingFields.Motion)
-            .Where(row => row.Key == motion.Id)
-            .Select(row => (JsonElement?)row.Row)
-            .FirstOrDefault();
+        var typed = motion.RowIn(data);
         if (typed is null && !(motion.Required && motion.IsPut(context)))
             return null;
         var threshold = context.Rule(motion.Threshold).Threshold;
@@ -399,10 +398,6 @@ internal static class MeetingForm
 
         int? Number(string field) => typed is { } row && Value.At(row, field).Number is { } number ? (int)number : null;
     }
-
-    /// <summary>Returns the form path of a motion's counts.</summary>
-    public static string PathOf(JsonElement data, Motion motion) =>
-        $"{MeetingFields.Motions}[{Rows(data, MeetingFields.Motions, MeetingFields.Motion).Where(row => row.Key == motion.Id).Select(row => row.Number).FirstOrDefault()}].{MeetingFields.For}";
 
     /// <summary>Returns the rows of a repeat that have a key, each with its index.</summary>
     private static IEnumerable<(string Key, JsonElement Row, int Number)> Rows(

@@ -83,7 +83,7 @@ internal static class MeetingOffer
             ],
             // the items of a sitting have their own quorums
             Result =
-                errors.IsEmpty && context.Case.Agenda is not { IsEmpty: false }
+                errors.IsEmpty && (meeting.TakesVotes || context.Case.Agenda is not { IsEmpty: false })
                     ? meeting.WithNotes(context, context.Typed, roll, count)
                     : null,
         };

@@ -79,6 +79,16 @@ internal static class MinutesPaths
         new("minutes.byCommittee", RecordPath.YesNo, new("Khi cấp ủy bầu", "If elected by a committee")),
     ];
 
+    private static readonly ImmutableArray<RecordPath> MotionColumns =
+    [
+        new("name", RecordPath.Text, new("Nội dung", "Motion")),
+        new("for", RecordPath.Number, new("Tán thành", "For")),
+        new("against", RecordPath.Number, new("Không tán thành", "Against")),
+        new("noOpinion", RecordPath.Number, new("Không có ý kiến", "Abstentions")),
+        new("adopted", RecordPath.YesNo, new("Được thông qua", "Adopted")),
+        new("entered", RecordPath.YesNo, new("Khi có người ghi số phiếu", "If votes were entered")),
+    ];
+
     public static readonly ImmutableArray<RecordPath> OfMeeting =
     [
         new("minutes.month", RecordPath.Text, new("Tháng của cuộc họp", "Month of the meeting")),
@@ -90,15 +100,11 @@ internal static class MinutesPaths
         new("minutes.exempt", RecordPath.Number, new("Số được miễn, không dự", "Number exempt and not present")),
         new("minutes.motions", RecordPath.Rows, new("Kết quả biểu quyết bằng thẻ", "Results of the motions"))
         {
-            Columns =
-            [
-                new("name", RecordPath.Text, new("Nội dung", "Motion")),
-                new("for", RecordPath.Number, new("Tán thành", "For")),
-                new("against", RecordPath.Number, new("Không tán thành", "Against")),
-                new("noOpinion", RecordPath.Number, new("Không có ý kiến", "Abstentions")),
-                new("adopted", RecordPath.YesNo, new("Được thông qua", "Adopted")),
-                new("entered", RecordPath.YesNo, new("Khi có người ghi số phiếu", "If votes were entered")),
-            ],
+            Columns = MotionColumns,
+        },
+        new("minutes.ownMotions", RecordPath.Rows, new("Nội dung do cuộc họp tự nêu", "The meeting's own motions"))
+        {
+            Columns = MotionColumns,
         },
     ];
 

@@ -39,6 +39,15 @@ public static class PaperConfirmation
         Example = new LiteralTerm(JsonSerializer.SerializeToElement(OnPaper)),
     };
 
+    /// <summary>The field as an entry from paper asks for it, whether or not the second person has an account.</summary>
+    internal static readonly Field OfPaper = Field with
+    {
+        Required = true,
+        Help = null,
+        ShownWhen = null,
+        Options = Field.Options.RemoveAll(option => option.Id == ByOther),
+    };
+
     /// <summary>The field as a form asks for it.</summary>
     internal static readonly Field Asked = Field with
     {

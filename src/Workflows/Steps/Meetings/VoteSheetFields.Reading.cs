@@ -20,6 +20,19 @@ public static partial class VoteSheetFields
             Number(data, NoOpinion)
         );
 
+    /// <summary>Fills in the counts of a vote that were left empty: no ballot was missing or invalid, and nobody abstained.</summary>
+    internal static JsonElement WithUsualCounts(JsonElement data, HumanStep step)
+    {
+        if (step is not Vote)
+            return data;
+        var sheet = JsonNode.Parse(data.GetRawText())!.AsObject();
+        sheet[NoOpinion] ??= 0;
+        sheet[Issued] ??= sheet[Present]?.DeepClone();
+        sheet[Collected] ??= sheet[Issued]?.DeepClone();
+        sheet[Valid] ??= sheet[Collected]?.DeepClone();
+        return JsonSerializer.SerializeToElement(sheet);
+    }
+
     private static VoteForm FormOf(JsonElement data) =>
         Value.TextAt(data, Form) switch
         {

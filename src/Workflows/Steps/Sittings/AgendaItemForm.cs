@@ -58,7 +58,8 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
             form[Form] = MemberCard;
             form[For] = form[Present]!.DeepClone();
         }
-        if (context.Step.UsualForm is { } usual)
+        // a cell has no usual form of voting, so its form is asked
+        if (context.Step is { UsualForm: { } usual, Voters.IsCell: false })
             form[Form] ??= usual;
         if (form[Form]?.ToString() == WrittenOpinion)
             errors.Add(

@@ -79,13 +79,7 @@ public static class SittingFields
                 },
             ],
         },
-        Field.Member(GradedFields.StandIn, "Người thay", "Stand-in", Members) with
-        {
-            Help = new(
-                "Thay người chủ trì, thư ký hoặc người xác nhận ở mục mà đồng chí đó ra ngoài",
-                "Covers for the chair, minute-taker or confirmer while they are out of the room"
-            ),
-        },
+        StandInField(Members),
         new(GradedFields.Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers"))
         {
             Help = new("Cần khi bỏ phiếu nhiều mức, như xếp loại", "Required for a graded ballot"),
@@ -100,6 +94,15 @@ public static class SittingFields
             )
         ),
     ];
+
+    internal static Field StandInField(string? optionsFrom) =>
+        Field.Member(GradedFields.StandIn, "Người thay", "Stand-in", optionsFrom) with
+        {
+            Help = new(
+                "Thay người chủ trì, thư ký hoặc người xác nhận ở mục mà đồng chí đó ra ngoài",
+                "Covers for the chair, minute-taker or confirmer while they are out of the room"
+            ),
+        };
 
     /// <summary>A meeting's fields as a sitting asks them.</summary>
     internal static ImmutableArray<Field> Adapt(ImmutableArray<Field> ofMeeting) =>

@@ -76,6 +76,17 @@ internal static class SittingForm
     /// <summary>Adds the items to what the invitation or the result records, and names the case by body and day.</summary>
     public static Settled WithAgenda(Settled settled, Meeting meeting, StepContext context, JsonElement data)
     {
+        var body = context.Facts.Organisations.Bodies.NameOf(context.Seat(meeting.Body).Body);
+        var day = Value.At(data, settled.Next is null ? MeetingFields.MeetingDate : MeetingFields.PlannedOn).Print();
+        var title = $"{body} họp ngày {day}";
+        if (title != context.Case.Title)
+            settled = settled with { Brings = settled.Brings.Add(new CaseNamed(title)) };
+        return WithItems(settled, context);
+    }
+
+    /// <summary>Adds the items to what the invitation or the result records.</summary>
+    public static Settled WithItems(Settled settled, StepContext context)
+    {
         var isResult = settled.Next is null;
         var record = JsonNode.Parse((settled.Record ?? CaseJson.Empty).GetRawText())!.AsObject();
         record[SittingFields.Items] = new JsonArray([
@@ -92,15 +103,7 @@ internal static class SittingForm
                     }
             ),
         ]);
-
-        var body = context.Facts.Organisations.Bodies.NameOf(context.Seat(meeting.Body).Body);
-        var day = Value.At(data, isResult ? MeetingFields.MeetingDate : MeetingFields.PlannedOn).Print();
-        var title = $"{body} họp ngày {day}";
-        var events = settled.Brings;
-        if (title != context.Case.Title)
-            events = events.Add(new CaseNamed(title));
-        if (isResult)
-            events = events.Add(new SittingRecorded());
+        var events = isResult ? settled.Brings.Add(new SittingRecorded()) : settled.Brings;
         return settled with { Record = Settled.Recorded(record), Brings = events };
     }
 }

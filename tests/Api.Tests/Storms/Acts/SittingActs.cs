@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -28,6 +29,10 @@ internal static class SittingActs
             IsAsked
         ),
         new("stop-asking", 1, StopAsync, IsAsked),
+        new("meet-and-vote", 20, MeetAndVoteAsync, WorkActs.HasWork)
+        {
+            AtStep = step => step is Meeting { TakesVotes: true },
+        },
         new("open-sitting", 3, turn => OpeningActs.OpenAsync(turn, "committee-sitting")),
         new("add-to-agenda", 8, AddItemsAsync, @case => @case is { Procedure: "committee-sitting", IsClosed: false }),
     ];
@@ -74,6 +79,54 @@ internal static class SittingActs
         var waiting = await turn.GetAsync(turn.Handler, $"{turn.CasePath}/agenda/waiting");
         var items = waiting.Rows().Concat(waiting.Rows("restricted")).Select(vote => vote.Text("id")).Take(3).ToArray();
         return await turn.PostAsync(turn.Handler, $"{turn.CasePath}/agenda", new { items, reason = Turn.Reason });
+    }
+
+    /// <summary>A cell's meeting votes on a motion of its own, and on the cases that wait for the cell.</summary>
+    private static async Task MeetAndVoteAsync(Turn turn)
+    {
+        if (
+            turn.Item() is not { } item
+            || await StepForm.OpenAsync(turn, item, turn.Staff.HolderOf(item)) is not { } form
+        )
+            return;
+        if (form.Fields.Any(field => field.Text("id") == MeetingFields.OwnMotions))
+        {
+            var voters = form
+                .View.GetProperty("sheet")
+                .Items("numbers")
+                .FirstOrDefault(number => number.Text("id") == "summoned");
+            var all = voters.ValueKind == JsonValueKind.Object ? voters.GetProperty("value").GetInt32() : 0;
+            var against = turn.Dice.OneOf(0, 1, all);
+            var votes =
+                from other in turn.Desk.Cases.Open
+                where other.Organisation == turn.Case.Organisation && other.Circle is null
+                from work in other.WorkItems.Values
+                where
+                    work.Pending is null
+                    && turn.About(other.Id).Definition.Step(work.Step) is Vote { Body.IsCell: true }
+                select new
+                {
+                    item = turn.About(other.Id).KeyOf(work),
+                    way = ItemWays.Own,
+                    form = "member-card",
+                    @for = all - against,
+                    against,
+                };
+            form.Data[SittingFields.Items] = JsonSerializer.SerializeToNode(votes);
+            form.Data[MeetingFields.OwnMotions] = JsonSerializer.SerializeToNode(
+                new[]
+                {
+                    new
+                    {
+                        wording = Turn.Reason,
+                        @for = against,
+                        against = all - against,
+                    },
+                }
+            );
+            form.Data[MeetingFields.SecondPerson] = turn.Staff.Nearest(turn.Case.Organisation, Roles.CellDeputy).Value;
+        }
+        await turn.PostAsync(form.Holder, $"{form.Path}/complete", form.Body);
     }
 
     private static bool IsAsked(CaseState @case) => @case.WorkItems.Values.Any(item => item.InWriting is not null);

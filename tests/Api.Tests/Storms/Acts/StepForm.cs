@@ -161,6 +161,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
     {
         if (
             Sitting.Of(turn.Case, turn.Definition) is not { } sitting
+            || sitting.Step.TakesVotes
             || !sitting.HasItemsAt(item)
             || item.Pending is not null
         )

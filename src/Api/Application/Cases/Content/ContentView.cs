@@ -59,6 +59,9 @@ public sealed record ContentRoundView(
     /// <summary>The day on which it was typed.</summary>
     public DateOnly EnteredOn { get; init; }
 
+    /// <summary>The post and name of whoever did it on paper, if <see cref="By"/> has only entered it.</summary>
+    public string? DoneOnPaperBy { get; init; }
+
     /// <summary>Nobody gave the step a date, although the case was entered after the fact.</summary>
     [JsonIgnore]
     public bool IsDayOfEntry { get; init; }

@@ -227,6 +227,7 @@ internal sealed class ContentViews(
         )
         {
             EnteredOn = submission.Author.At.Day,
+            DoneOnPaperBy = submission.PaperAuthor is { } author ? $"{context.Role(author.Role)} {author.Name}" : null,
             IsDayOfEntry = IsDayOfEntry(submission),
         };
 

@@ -28,6 +28,9 @@ internal sealed record StepSubmission(
     public string? From { get; init; }
     public bool OnBehalf { get; init; }
 
+    /// <summary>Who did the step on paper, if <see cref="Author"/> has only entered it.</summary>
+    public PaperAuthor? PaperAuthor { get; init; }
+
     /// <summary>The entry of whoever filled in the form. It differs from <see cref="Entry"/> if a second person confirmed the form.</summary>
     public CaseEntry Author { get; init; } = Entry;
 
@@ -122,12 +125,13 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                             ),
                             Author = author,
                             Commenter = ownComment is null ? entry : author,
-                            IsAtSitting = done.Sitting is not null,
+                            IsAtSitting = done is { Sitting: not null, Body.Body: not Bodies.CellMeeting },
                             Outcome = done.Outcome,
                             Comment = done.Comment,
                             ReturnTo = done.ReturnTo,
                             From = done.From,
                             OnBehalf = done.How == Holder.OnBehalf,
+                            PaperAuthor = done.PaperAuthor,
                             Vote = done.Vote,
                             Record = done.Record,
                             Explanation = done.Explanation,
@@ -146,6 +150,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                             Data = corrected.Data,
                             Comment = $"{LabelOf(corrected).In(language)}: {corrected.Reason}",
                             OnBehalf = false,
+                            PaperAuthor = null,
                             Corrects = corrected.Entry,
                             Vote = corrected.Vote,
                             Explanation = corrected.Vote is { } vote ? new(vote.Vi, vote.En) : corrected.Words,

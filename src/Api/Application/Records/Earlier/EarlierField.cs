@@ -22,6 +22,9 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
 
     public ImmutableArray<FieldOption> Options { get; init; } = [];
 
+    /// <summary>The largest value of a count.</summary>
+    public int Max { get; init; } = LargestCount;
+
     public bool IsDay => Type is EarlierFieldType.Day or EarlierFieldType.PastDay;
 
     /// <summary>What to enter, for a message about a value that is missing or wrong.</summary>
@@ -32,10 +35,7 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
                 $"ghi không quá {LongestWords} ký tự",
                 $"enter up to {LongestWords} characters"
             ),
-            EarlierFieldType.Count => new(
-                $"ghi một số từ 1 đến {LargestCount}",
-                $"enter a number from 1 to {LargestCount}"
-            ),
+            EarlierFieldType.Count => new($"ghi một số từ 1 đến {Max}", $"enter a number from 1 to {Max}"),
             EarlierFieldType.Year => new(
                 "ghi năm đủ bốn chữ số, không sau năm nay",
                 "enter a four-digit year that is not in the future"
@@ -56,7 +56,7 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
         Type switch
         {
             EarlierFieldType.Words => JsonValue.Create(text.Length <= LongestWords ? text : null),
-            EarlierFieldType.Count => JsonValue.Create(NumberIn(text, 1, LargestCount)),
+            EarlierFieldType.Count => JsonValue.Create(NumberIn(text, 1, Max)),
             EarlierFieldType.Year => JsonValue.Create(NumberIn(text, EarliestYear, today.Year)),
             EarlierFieldType.PastDay => JsonValue.Create(DayIn(text, today)),
             EarlierFieldType.Day => JsonValue.Create(DayIn(text, DateOnly.MaxValue)),

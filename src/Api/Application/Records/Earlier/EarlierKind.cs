@@ -89,7 +89,7 @@ public sealed record EarlierKind(
         return string.Join("; ", parts);
     }
 
-    private static string ValueOf(RegisterRecord record, string id) =>
+    internal static string ValueOf(RegisterRecord record, string id) =>
         id switch
         {
             From => record.From.Print(),

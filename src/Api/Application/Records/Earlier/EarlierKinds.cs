@@ -18,7 +18,7 @@ internal static class EarlierKinds
         new(EarlierKind.DecisionDate, new("Ngày quyết định", "Decision date"), PastDay, IsRequired: false),
     ];
 
-    private static readonly EarlierKind Congress = new(
+    public static readonly EarlierKind Congress = new(
         "congress",
         new("Đại hội, nhiệm kỳ", "Congress and term"),
         RecordKinds.Congress,
@@ -29,6 +29,17 @@ internal static class EarlierKinds
             new("seats", new("Số cấp ủy viên", "Number of seats"), Count, IsRequired: false),
         ],
         Keys: [EarlierKind.From]
+    )
+    {
+        OfOrganisations = true,
+    };
+
+    public static readonly EarlierKind MeetingDay = new(
+        "meeting-day",
+        new("Ngày họp thường kỳ", "Regular meeting day"),
+        RecordKinds.Profile,
+        [new("meetingDay", new("Ngày họp hằng tháng", "Monthly meeting day"), Count) { Max = 31 }],
+        Keys: []
     )
     {
         OfOrganisations = true,
@@ -118,6 +129,7 @@ internal static class EarlierKinds
         return
         [
             Congress,
+            MeetingDay,
             rating,
             rating with
             {

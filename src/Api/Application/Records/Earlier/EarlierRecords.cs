@@ -43,13 +43,22 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
     {
         if (rows.Length is 0 or > MostRows)
             return WrongCount;
-        return await WriteAsync(by, kind, rows.Select(row => row.Subject), plan =>
-            rows.Select(plan.Enter).OfType<Refusal>().FirstOrDefault()
-        );
+        return await EnterAsync(by, [(kind, rows)]);
     }
 
+    /// <summary>Stores the rows of several kinds, all or none.</summary>
+    internal Task<Refusal?> EnterAsync(Viewer by, (EarlierKind Kind, EarlierRow[] Rows)[] lists) =>
+        WriteAsync(
+            by,
+            [
+                .. lists.Select(list => new Edit(list.Kind, list.Rows.Select(row => row.Subject), plan =>
+                    list.Rows.Select(plan.Enter).OfType<Refusal>().FirstOrDefault()
+                )),
+            ]
+        );
+
     public Task<Refusal?> RemoveAsync(Viewer by, EarlierKind kind, int subject, long id) =>
-        WriteAsync(by, kind, [subject], plan => plan.Remove(subject, id));
+        WriteAsync(by, [new(kind, [subject], plan => plan.Remove(subject, id))]);
 
     internal Task<EarlierPlan> PlanAsync(Viewer viewer, EarlierKind kind, IEnumerable<int> subjects) =>
         EarlierPlan.LoadAsync(
@@ -60,34 +69,37 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
             referenceData.Current.Directory
         );
 
-    private Task<Refusal?> WriteAsync(
-        Viewer by,
-        EarlierKind kind,
-        IEnumerable<int> subjects,
-        Func<EarlierPlan, Refusal?> decide
-    ) =>
+    private sealed record Edit(EarlierKind Kind, IEnumerable<int> Subjects, Func<EarlierPlan, Refusal?> Decide);
+
+    private Task<Refusal?> WriteAsync(Viewer by, Edit[] edits) =>
         database.RunAsync(
             async transaction =>
             {
                 // waits for other edits of the register, so that two officers cannot enter the same record twice
                 await AuditLog.LockAsync(transaction);
-                var plan = await EarlierPlan.LoadAsync(
-                    transaction.ReadAsync,
-                    kind,
-                    subjects,
-                    by,
-                    referenceData.Current.Directory
-                );
-                var refusal = decide(plan);
-                if (refusal is null && plan.Changes.Count > 0)
+                var changes = new List<(EarlierChange Change, EarlierKind Kind)>();
+                foreach (var (kind, subjects, decide) in edits)
                 {
-                    var logged = plan.Changes.Select(change => AuditEntryOf(change, kind));
+                    var plan = await EarlierPlan.LoadAsync(
+                        transaction.ReadAsync,
+                        kind,
+                        subjects,
+                        by,
+                        referenceData.Current.Directory
+                    );
+                    if (decide(plan) is { } refusal)
+                        return refusal;
+                    changes.AddRange(plan.Changes.Select(change => (change, kind)));
+                }
+                if (changes.Count > 0)
+                {
+                    var logged = changes.Select(entry => AuditEntryOf(entry.Change, entry.Kind));
                     await transaction.CommitAsync([
-                        .. plan.Changes.Select(change => Adding(change, kind)),
+                        .. changes.Select(entry => Adding(entry.Change, entry.Kind)),
                         .. await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, [.. logged]),
                     ]);
                 }
-                return refusal;
+                return null;
             },
             alone: true
         );

@@ -30,13 +30,15 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         foreach (
             var list in papers
                 .Where(row => row.Paper.Definition.List)
-                .GroupBy(row => (row.Paper.Definition, row.Paper.Issuer))
+                .GroupBy(row => (row.Paper.Definition.Code, row.Paper.Issuer))
         )
         {
             var first = list.FirstOrDefault(row => !row.Step.IsSketch, list.First());
             var listedCases = list.Select(row => ListedCase.Of(row.Step.Case, row.Paper));
             var listed = ListedCases.InOrder(listedCases, first.Paper.Date, context);
-            previewed.Add(await previews.PrintAsync(first.Step, first.Paper, context, listed));
+            var paper = await previews.PrintAsync(first.Step, first.Paper, context, listed);
+            // a row that is still wrong lacks its computed values, and nobody should type those
+            previewed.Add(list.Any(row => row.Step.IsSketch) ? paper with { Blanks = [] } : paper);
         }
         foreach (var row in papers.Where(row => !row.Paper.Definition.List))
             previewed.Add(await PrintAsync(row, IsShared, context));
@@ -69,11 +71,8 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         var previewed = rows.Take(MostRows).ToArray();
         await cases.ReadAheadAsync(context.Viewer.ForReads(), [.. previewed.Select(row => row.Key)]);
         var papers = new List<PaperOfRow>();
-        foreach (var (key, request) in previewed)
-        {
-            if (await previews.TryRowAsync(key, request, context) is { } step)
-                papers.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
-        }
+        foreach (var (key, step) in await previews.TryRowsAsync(previewed, context))
+            papers.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
         var ofOneCase = papers.Where(row => !row.Paper.Definition.List);
         await printer.ReadAheadAsync([.. ofOneCase.Select(row => (row.Paper, row.Step.Case))], context.Now);
         return papers;

@@ -90,18 +90,39 @@ public sealed class StepPreviews(
         return new(await PrintAsync(sent, context), Refusal: null);
     }
 
-    /// <summary>Tries one row of a sheet. The sheet counts its quota over all rows, so that is not checked here.</summary>
-    /// <returns>null if the work is no longer open</returns>
-    internal async Task<TriedStep?> TryRowAsync(WorkItemKey key, CompleteRequest request, ViewContext context)
+    /// <summary>
+    /// Tries the rows of a sheet, each after those above it, and skips those that are no longer open. The sheet counts its quota over
+    /// all rows, so that is not checked here.
+    /// </summary>
+    internal async Task<List<(WorkItemKey Key, TriedStep Step)>> TryRowsAsync(
+        IEnumerable<(WorkItemKey Key, CompleteRequest Request)> requests,
+        ViewContext context
+    )
     {
-        if (await cases.WorkItemAsync(context.Viewer.ForReads(), key.Case, key.Item) is not { } open)
-            return null;
-        var decision = await dryRuns.TryAsync(
-            open.State,
-            CompleteRequests.ToCommandWithPassages(open, request, context)
-        );
-        var sent = decision is Accepted accepted ? await AsSentAsync(open, accepted, context) : null;
-        return sent ?? await SketchAsync(open, request, context);
+        var rows = new List<(WorkItemKey Key, CompleteRequest Request, FoundWorkItem Open)>();
+        foreach (var (key, request) in requests)
+        {
+            if (await cases.WorkItemAsync(context.Viewer.ForReads(), key.Case, key.Item) is { } open)
+                rows.Add((key, request, open));
+        }
+        var decisions = await dryRuns.TryManyAsync([
+            .. rows.Select(row =>
+                (row.Open.State, CompleteRequests.ToCommandWithPassages(row.Open, row.Request, context))
+            ),
+        ]);
+        var sentEvents = await EventsAsync(decisions);
+
+        var tried = new List<(WorkItemKey, TriedStep)>();
+        foreach (var ((key, request, open), events) in rows.Zip(sentEvents))
+            tried.Add(
+                (
+                    key,
+                    events is { } sent
+                        ? After(open.Case, open.Item, sent, isSketch: false, context)
+                        : await SketchAsync(open, request, context)
+                )
+            );
+        return tried;
     }
 
     /// <param name="rows">the cases that a list would have; null: those that are on it already</param>
@@ -129,7 +150,7 @@ public sealed class StepPreviews(
     }
 
     private async Task<TriedStep?> AsSentAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
-        await EventsAsync(accepted) is { } events
+        await EventsAsync([accepted]) is [{ } events]
             ? After(open.Case, open.Item, events, isSketch: false, context)
             : null;
 
@@ -210,18 +231,32 @@ public sealed class StepPreviews(
         );
 
     /// <summary>Minutes that wait for a second person are shown as they will be once confirmed.</summary>
-    private async Task<ImmutableArray<CaseEvent>?> EventsAsync(Accepted accepted)
+    /// <returns>the events of each decision; null if it or its confirmation is refused</returns>
+    private async Task<ImmutableArray<CaseEvent>?[]> EventsAsync(IReadOnlyList<Decision> decisions)
     {
-        if (accepted.Answer.ConfirmWorkItem is not { } item)
-            return accepted.Events;
-        var second = accepted.State.WorkItems[item].Assignees[0];
-        var confirmation = CompleteRequests.ToCommand(
-            new WorkItemKey(accepted.State.Id, item),
+        var events = decisions.Select(decision => (decision as Accepted)?.Events).ToArray();
+        var waiting = decisions
+            .Select((decision, index) => (Index: index, Sent: decision as Accepted))
+            .Where(row => row.Sent?.Answer.ConfirmWorkItem is not null)
+            .ToArray();
+        if (waiting.Length == 0)
+            return events;
+        var confirmations = await dryRuns.TryManyAsync([
+            .. waiting.Select(row => (row.Sent!.State, ConfirmationOf(row.Sent))),
+        ]);
+        foreach (var ((index, sent), confirmation) in waiting.Zip(confirmations))
+            events[index] = confirmation is Accepted confirmed ? sent!.Events.AddRange(confirmed.Events) : null;
+        return events;
+    }
+
+    private static Command ConfirmationOf(Accepted sent)
+    {
+        var item = sent.Answer.ConfirmWorkItem!.Value;
+        var second = sent.State.WorkItems[item].Assignees[0];
+        return CompleteRequests.ToCommand(
+            new WorkItemKey(sent.State.Id, item),
             new CompleteRequest("confirm", Data: null, Dossier: null, Comment: null, ReturnTo: null, Version: null),
             new Actor(second.Person, second.Name, second.Role, second.Organisation)
         );
-        return await dryRuns.TryAsync(accepted.State, confirmation) is Accepted confirmed
-            ? [.. accepted.Events, .. confirmed.Events]
-            : null;
     }
 }

@@ -58,7 +58,7 @@ internal sealed class Uploads(FileCommands files)
         )
         {
             var path = file.Name["upload.".Length..];
-            if (!fields.Any(field => field.Id == FieldPath.Parts(path).FirstOrDefault() as string))
+            if (!fields.Any(field => path == field.Id || path.StartsWith($"{field.Id}[", StringComparison.Ordinal)))
                 continue;
             var (stored, refusal) = await SaveAsync(file, viewer);
             if (refusal is not null)

@@ -55,6 +55,7 @@ public static class Problems
         ["person-concerned"] = StatusCodes.Status403Forbidden,
         ["password-to-choose"] = StatusCodes.Status403Forbidden,
         ["second-factor-to-set-up"] = StatusCodes.Status403Forbidden,
+        ["sign-in-again"] = StatusCodes.Status403Forbidden,
         ["not-found"] = StatusCodes.Status404NotFound,
         ["method-not-allowed"] = StatusCodes.Status405MethodNotAllowed,
         ["account-exists"] = StatusCodes.Status409Conflict,

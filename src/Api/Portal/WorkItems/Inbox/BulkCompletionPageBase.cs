@@ -231,7 +231,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             return [];
         var lines = Sheet
             .Lines.Where(line =>
-                line is { IsOpen: true, IsAlone: false, Item.MayWarn: true } && typed?.IsIncluded(line) != false
+                line is { IsOpen: true, IsAlone: false, Item.MayWarn: true } && SheetForm.IsTicked(line, typed)
             )
             .Select(line => (line.Key, Row: line.Rows.First(row => row.IsOpen), Line: line))
             .ToArray();
@@ -274,7 +274,12 @@ public abstract class BulkCompletionPageBase : PortalPage
     }
 
     private Task<SheetQuota?> CountQuotaAsync(BulkCompletionView filled) =>
-        Queries.QuotaAsync(Viewer, filled, row => Typed?.IsCompleted(filled.LineOf(row)) != false, Language);
+        Queries.QuotaAsync(
+            Viewer,
+            filled,
+            row => Typed?.IsCompleted(filled.LineOf(row)) ?? !filled.LineOf(row).MustWait,
+            Language
+        );
 
     /// <summary>Rows that were sent and still wait.</summary>
     private int[] UnrecordedRows() =>
@@ -282,8 +287,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             ?
             [
                 .. Sheet!
-                    .Rows.Index()
-                    .Where(row => row.Item.IsOpen && Typed?.IsIncluded(Sheet.LineOf(row.Item)) == true)
+                    .RowsInOrder.Where(row => row.Item.IsOpen && Typed?.IsIncluded(Sheet.LineOf(row.Item)) == true)
                     .Select(row => row.Index)
                     .Take(MostRowsWithErrors),
             ]
@@ -303,7 +307,10 @@ public abstract class BulkCompletionPageBase : PortalPage
         var refusals = new Dictionary<int, Refusal>();
         if (Sheet!.Sheet is { } sheet && typed is not null)
         {
-            var rowRequests = rows.Select(index =>
+            var rowRequests = Sheet
+                .RowsInOrder.Select(row => row.Index)
+                .Intersect(rows)
+                .Select(index =>
                     (At: index, Request: typed.Request(Sheet.LineOf(Sheet.Rows[index]), Sheet.Rows[index]))
                 )
                 .Where(pair => pair.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[pair.At]).IsAlone)
@@ -403,8 +410,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         }
         var rows = Sheet
-            .Rows.Index()
-            .Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item))
+            .RowsInOrder.Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item))
             .ToArray();
         if (await ErrorsOfSheetAsync(typed) is { Any: true } sheetErrors)
         {
@@ -493,6 +499,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     {
         var points = UsualRows.Points(Sheet!, typed).ToArray();
         typed = typed.With(points.Select(row => (SheetForm.Path(row.Line, row.Column.Id), row.Points)));
+        typed = typed.With([.. UsualRows.Choices(Sheet!, typed)]);
         if (
             act is ["same", var index]
             && int.TryParse(index, CultureInfo.InvariantCulture, out var number)
@@ -562,13 +569,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         (int Index, BulkCompletionRowView Item)[] rows
     )
     {
-        // write the rows in the order of the lines, from the top
-        var places = Sheet!
-            .Lines.SelectMany(line => line.Rows)
-            .Select((row, index) => (row.Key, index))
-            .ToDictionary(entry => entry.Key, entry => entry.index);
-        rows = [.. rows.OrderBy(row => places[row.Item.Key])];
-        SheetRowRequest[] requests = [.. rows.Select(row => typed.Request(Sheet.LineOf(row.Item), row.Item))];
+        SheetRowRequest[] requests = [.. rows.Select(row => typed.Request(Sheet!.LineOf(row.Item), row.Item))];
         var unrecorded = new List<int>();
         foreach (
             var ((row, request), refusal) in rows.Zip(requests)

@@ -16,6 +16,9 @@ namespace Procedures.Api.Portal.WorkItems.Inbox;
 /// </summary>
 public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 {
+    /// <summary>The input of a line that names the answer for all rows from which its lists are filled.</summary>
+    public const string ListAnswer = "listAnswer";
+
     /// <summary>The names of the inputs into which somebody types begin like this.</summary>
     private static readonly string[] TextPrefixes =
     [
@@ -93,7 +96,11 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public bool IsIncluded(BulkLineView line) =>
         line.IsAlone
             ? IsPutOff(line)
-            : !form.ContainsKey(Name("version", line.Key)) || form.ContainsKey(Name("take", line.Key));
+            : form.ContainsKey(Name("take", line.Key))
+                || !(line.MustWait || form.ContainsKey(Name("version", line.Key)));
+
+    /// <param name="typed">null: nothing was typed yet</param>
+    public static bool IsTicked(BulkLineView line, SheetForm? typed) => typed?.IsIncluded(line) ?? !line.MustWait;
 
     /// <summary>The keys of the ticked rows that no longer wait for this user.</summary>
     public IEnumerable<string> MissedRows()
@@ -129,7 +136,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     {
         var item = row.Item!;
         bool IsAsked(FieldView field) => item.Form.Fields.Any(same => same.Id == field.Id);
-        var own = PostedForm.ReadAt(sheet.Own.Concat(line.More).Where(IsAsked), form, line.Key.ToString());
+        var own = PostedForm.ReadAt(InputsOf(line).Where(IsAsked), form, line.Key.ToString());
         var ticks =
             Of("papers", line) == "true"
                 ? row.Papers.ToDictionary(paper => paper.Code, _ => new DossierTickRequest("checked"))
@@ -151,6 +158,9 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 field is { ReadOnly: false, Value: not null } && !shownFields.Contains(field.Id)
             )
             .ToDictionary(field => field.Id, field => field.Value);
+        var preset = item.Together?.Same.FirstOrDefault(same => same.Label == Of(ListAnswer, line));
+        foreach (var list in hiddenValues.Keys.Where(line.LacksRows).ToArray())
+            hiddenValues[list] = preset?.Set.Property(list) ?? hiddenValues[list];
         var shared = new CompleteManyRequest(
             null,
             null,
@@ -197,6 +207,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         {
             if (line.Item!.Together?.Same.FirstOrDefault(preset => preset.Label == same) is not { } answers)
                 continue;
+            if (answers.Set.EnumerateObject().Any(answer => line.LacksRows(answer.Name)))
+                typed[Name(ListAnswer, line.Key)] = same;
             foreach (var answer in answers.Set.EnumerateObject())
                 if (sheet.HasPlace(line, answer.Name) && line.Field(answer.Name) is { } field)
                     foreach (var (path, words) in InputsOf(field, Path(line, field.Id), answer.Value))
@@ -242,12 +254,16 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         };
     }
 
+    /// <summary>Steps that share a column may ask for it differently, such as points in total or by criteria.</summary>
+    private IEnumerable<FieldView> InputsOf(BulkLineView line) =>
+        sheet.Own.Select(column => line.Field(column.Id) is { Scores: not null } own ? own : column).Concat(line.More);
+
     private BulkLineView Filled(BulkLineView line)
     {
         // a line that was not there when it was typed keeps its own values
         if (!line.IsOpen || !form.ContainsKey(Name("version", line.Key)))
             return line;
-        var typed = PostedForm.ReadAt(sheet.Own.Concat(line.More), form, line.Key.ToString());
+        var typed = PostedForm.ReadAt(InputsOf(line), form, line.Key.ToString());
         FieldView Fill(FieldView field) =>
             sheet.Own.Concat(line.More).Any(own => own.Id == field.Id) && !IsLeftOut(line, field.Id)
                 ? field with

@@ -32,7 +32,9 @@ internal static class SheetPreview
 
     /// <summary>Whoever confirms a count cannot change its papers.</summary>
     private static IEnumerable<BulkCompletionRowView> PrintingRows(BulkCompletionView sheet) =>
-        sheet.Rows.Where(row => row is { IsOpen: true, Item: { Prints: true, ToConfirm: null } });
+        sheet
+            .RowsInOrder.Select(row => row.Item)
+            .Where(row => row is { IsOpen: true, Item: { Prints: true, ToConfirm: null } });
 
     private static CompleteRequest Untouched(WorkItemView item) =>
         CompleteRequest.WithInitialValues(item.Form) with

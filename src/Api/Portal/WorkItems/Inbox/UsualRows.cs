@@ -25,6 +25,21 @@ internal static class UsualRows
         PointColumns(sheet)
             .Where(column => OpenLines(sheet).Count(line => line.Field(column.Id) is { Value: null }) > 1);
 
+    /// <summary>The required choices below the rows that several rows still lack. They are asked once, above the rows.</summary>
+    public static IEnumerable<FieldView> EmptyChoices(BulkCompletionView sheet) =>
+        from choice in RequiredChoices(sheet)
+        where choice.Field.Value is null
+        group choice.Field by choice.Field.Id into lacking
+        where lacking.Count() > 1
+        select lacking.First();
+
+    /// <summary>The inputs that give each empty choice the answer for all rows.</summary>
+    public static IEnumerable<(string Path, string Answer)> Choices(BulkCompletionView sheet, SheetForm typed) =>
+        from choice in RequiredChoices(sheet)
+        let answer = typed.ForAll(choice.Field)
+        where answer is not null && typed.ValueOf(choice.Line, choice.Field.Id) is null
+        select (SheetForm.Path(choice.Line, choice.Field.Id), answer);
+
     /// <summary>The grade that usually gets all votes of a row; null if the row has no ballot, or no grade was proposed.</summary>
     public static BallotGradeView? GradeOf(BulkLineView line) =>
         line is { IsOpen: true, IsAlone: false } ? line.Field(GradedFields.Votes)?.Ballot?.Usual : null;
@@ -97,6 +112,12 @@ internal static class UsualRows
         var away = line.Field(VoteSheetFields.AlsoPresent)?.Fields?[0].Options?.Count ?? 0;
         return line.Field(GradedFields.Votes)?.Ballot?.Base + away;
     }
+
+    private static IEnumerable<(BulkLineView Line, FieldView Field)> RequiredChoices(BulkCompletionView sheet) =>
+        from line in OpenLines(sheet)
+        from field in line.More
+        where field is { Required: true, Type: FieldType.Choice, Options.Count: > 0 }
+        select (line, field);
 
     private static IEnumerable<FieldView> PointColumns(BulkCompletionView sheet) =>
         sheet.Own.Where(column => column is { Required: true, ReadOnly: false, Scores.By: "total" });

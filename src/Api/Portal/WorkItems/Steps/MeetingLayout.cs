@@ -14,7 +14,18 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 
     public IEnumerable<FieldView> Added => Plain.Where(IsAdded);
 
-    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead);
+    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead).Except(OfVotes);
+
+    /// <summary>The fields that a meeting needs only when it takes the votes of other cases.</summary>
+    public IReadOnlyList<FieldView> OfVotes =>
+        Fields.Any(input => input is { Id: MeetingFields.SecondPerson, Required: false })
+            ?
+            [
+                .. Fields.Where(input =>
+                    input.Id is MeetingFields.SecondPerson or PaperConfirmation.Id or GradedFields.StandIn
+                ),
+            ]
+            : [];
 
     public IEnumerable<FieldView> Folded => Plain.Where(IsFolded);
 
@@ -30,7 +41,9 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
     private IEnumerable<FieldView> Plain =>
         Fields.Where(input =>
             input is { Shown: true, OnlyWith: null }
-            && input.Id is not (MeetingFields.Roll or MeetingFields.Rest or MeetingFields.Motions)
+            && input.Id
+                is not (MeetingFields.Roll or MeetingFields.Rest or MeetingFields.Motions or MeetingFields.OwnMotions)
+            && !OfVotes.Contains(input)
             && !IsOfHead(input)
             && input != Quick
             && !IsTicked(input)
@@ -40,6 +53,9 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         Plain.FirstOrDefault(input => input is { Type: FieldType.LongText, Id: not MeetingFields.Dissent });
 
     public FieldView? Motions => Fields.FirstOrDefault(input => input is { Id: MeetingFields.Motions, Shown: true });
+
+    public FieldView? OwnMotions =>
+        Fields.FirstOrDefault(input => input is { Id: MeetingFields.OwnMotions, Shown: true });
 
     /// <summary>The page shows what the minutes print, and every answer that is prefilled.</summary>
     private bool IsOfHead(FieldView field) =>

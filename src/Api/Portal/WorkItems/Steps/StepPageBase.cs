@@ -356,10 +356,12 @@ public abstract class StepPageBase : PortalPage
         )
             foreach (var (path, sentence) in await Agenda.ValidateLinesAsync(Viewer, meeting, meetingData, Language))
                 errors = errors.With(path, T(sentence));
-        if (!errors.Any && View?.Sitting is { Items: not null } or { Waiting: not null })
+        if (!errors.Any && View?.Sitting is { Items: not null } or { Waiting: not null } or { Votes: not null })
         {
             var (items, refused) = await Sittings.TryAsync(Viewer, Key, request, Language);
-            errors = refused is null ? PostedItems.ErrorsOf(items, Language) : FormErrors.Of(refused, Language);
+            errors = refused is null
+                ? PostedItems.ErrorsOf(items, View.Sitting, Language)
+                : FormErrors.Of(refused, Language);
         }
         return errors.Any ? errors.InOrderOf(View!.Form.Fields) : null;
     }

@@ -25,6 +25,9 @@ internal sealed class SessionRow
     /// <summary>The number of the sign-in in the audit log.</summary>
     public int AuditEntry { get; init; }
 
+    /// <summary>The owner has marked the device as their own, so the session lasts longer.</summary>
+    public bool OwnDevice { get; init; }
+
     /// <summary>The identity provider wants it back when the user signs out. It is too long for a cookie.</summary>
     public string? IdToken { get; init; }
 

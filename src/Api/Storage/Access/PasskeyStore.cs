@@ -1,0 +1,73 @@
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Access;
+
+/// <summary>The public half of a key with which a device signs its owner in. All times are real times.</summary>
+/// <param name="Id">the id that the device has given it, in base64url</param>
+/// <param name="Stamp">the account's stamp when it was added. Whatever ends all sessions of the account also ends the passkey</param>
+/// <param name="PublicKey">in base64url</param>
+/// <param name="Device">the browser and system on which it was added</param>
+public sealed record Passkey(
+    string Id,
+    string UserName,
+    string Stamp,
+    string PublicKey,
+    long SignCount,
+    string Device,
+    Instant AddedAt
+)
+{
+    /// <summary>When the last challenge that it answered was made. No earlier challenge is accepted, so an answer works once.</summary>
+    public required Instant ChallengedAt { get; init; }
+}
+
+public sealed class PasskeyStore(IDatabase database)
+{
+    private const string Columns = "id, user_name, stamp, public_key, sign_count, device, added_at, challenged_at";
+    private const string IsCurrent = "stamp = (select a.stamp from accounts a where a.user_name = passkeys.user_name)";
+
+    private static readonly Statement ById = new($"select {Columns} from passkeys where id = $1:text and {IsCurrent}");
+    private static readonly Statement ByAccount = new(
+        $"select {Columns} from passkeys where user_name = $1:text and {IsCurrent} order by added_at"
+    );
+    private static readonly Statement Add = new(
+        $"insert into passkeys ({Columns}) values ($1:text, $2:text, $3:text, $4:text, $5:long, $6:text, $7:long, $8:long)"
+    );
+    private static readonly Statement PutUse = new(
+        "update passkeys set sign_count = $2:long, challenged_at = $3:long where id = $1:text and challenged_at < $3"
+    );
+    private static readonly Statement Drop = new("delete from passkeys where id = $1:text and user_name = $2:text");
+    private static readonly Statement DropEnded = new($"delete from passkeys where not ({IsCurrent})");
+
+    /// <summary>Returns null also for a passkey that has ended.</summary>
+    public async Task<Passkey?> FindAsync(string id) =>
+        (await database.ListAsync(ById.With(id), Read)).SingleOrDefault();
+
+    public Task<List<Passkey>> OfAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
+
+    /// <returns>false if the passkey has already answered this challenge or a later one</returns>
+    public async Task<bool> TryUseAsync(string id, long signCount, Instant challengedAt) =>
+        await database.TryWriteAsync(PutUse.With(id, signCount, challengedAt));
+
+    public static Call Adding(Passkey key) =>
+        Add.With(
+            key.Id,
+            key.UserName,
+            key.Stamp,
+            key.PublicKey,
+            key.SignCount,
+            key.Device,
+            key.AddedAt,
+            key.ChallengedAt
+        );
+
+    public static Call Dropping(Passkey key) => Drop.With(key.Id, key.UserName);
+
+    public static Call DroppingEnded() => DropEnded.With();
+
+    private static Passkey Read(Row row) =>
+        new(row.Text(0), row.Text(1), row.Text(2), row.Text(3), row.Long(4), row.Text(5), row.Instant(6))
+        {
+            ChallengedAt = row.Instant(7),
+        };
+}

@@ -1,0 +1,67 @@
+using Procedures.Checks;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Changes the form of a step for an entry from paper: it asks for the day, guesses nothing, and spares the paper's own text.</summary>
+internal static class PaperForms
+{
+    private static readonly Field Day = new(
+        StepDay.FieldId,
+        FieldType.Date,
+        new("Ngày thực hiện", "Date of this step")
+    );
+
+    public static HumanStep Of(HumanStep step, Definition definition)
+    {
+        var hasDay = step.EventDate is not null || step.Issues is { Rows: not null, DateField: not null };
+        if (!hasDay)
+            step = step with { Fields = [.. step.Fields.Where(field => field.Id != Day.Id), Day], EventDate = Day.Id };
+        var read = NamesReadIn(definition);
+        return step with { Fields = [.. step.Fields.Select(AsAsked)] };
+
+        Field AsAsked(Field field)
+        {
+            field = WithoutGuess(field, step.Issues?.NumberField);
+            if (field.Id == step.EventDate)
+                return field with { Required = !field.ReadOnly };
+            return IsOnlyWording(field) ? field with { Required = false, RequiredWhen = null } : field;
+        }
+
+        // the first form says whom the case is about, and a paper has a number
+        bool IsOnlyWording(Field field) =>
+            field.Type is FieldType.Text or FieldType.LongText
+            && !step.Opens
+            && field.Id != step.Issues?.NumberField
+            && !read.Contains(field.Id);
+    }
+
+    /// <summary>Today's date and the book's next number say nothing about an older paper.</summary>
+    private static Field WithoutGuess(Field field, string? numberField)
+    {
+        var isOfToday =
+            field.Prefill?.References.Any(reference => reference.Name is "today" or "register.nextNumber") == true;
+        return field with
+        {
+            Prefill = isOfToday && !field.ReadOnly ? null : field.Prefill,
+            Help = field.Id == numberField ? new("Như ghi trên bản giấy.", "As on the paper.") : field.Help,
+            Fields = [.. field.Fields.Select(column => WithoutGuess(column, numberField))],
+        };
+    }
+
+    /// <summary>Returns every part of every path that a condition, a term or an effect reads. A prefill decides nothing.</summary>
+    private static HashSet<string> NamesReadIn(Definition definition)
+    {
+        var mentions = definition.Nodes.Values.SelectMany(Mentions.Of).Concat(Mentions.OfSpans(definition));
+        var references = mentions
+            .Where(mention => !mention.Path.EndsWith(".prefill", StringComparison.Ordinal))
+            .SelectMany(mention => mention.References)
+            .Concat(definition.Terms.Values.SelectMany(term => term.References));
+        var paths = references
+            .Where(reference => !reference.IsRule)
+            .Select(reference => reference.Name)
+            .Append(definition.Title ?? "");
+        return [.. paths.SelectMany(path => path.Split('.'))];
+    }
+}

@@ -1,0 +1,48 @@
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Steps;
+
+/// <summary>Something a meeting decides by member card.</summary>
+/// <param name="Threshold">rule of the share that it needs</param>
+/// <param name="Required">true: the motion must be put; false: it is put only if somebody types its counts</param>
+/// <param name="When">it is put only while this holds; null: always</param>
+public sealed record Motion(string Id, Text Label, string Threshold, bool Required, Condition? When = null)
+{
+    private static readonly string[] Counts = [MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion];
+
+    /// <summary>The meeting has worded the motion itself. The workflow does not name it.</summary>
+    public bool IsOwn => OwnRow is not null;
+
+    private int? OwnRow { get; init; }
+
+    /// <summary>Whether the meeting's form has any votes for the motion. Without them, the record assumes that it was unanimous.</summary>
+    public bool HasCount(JsonElement form) =>
+        RowIn(form) is { } row && Counts.Any(count => !Value.At(row, count).IsEmpty);
+
+    /// <summary>Reads the motions that a meeting has worded itself. A row without words is no motion.</summary>
+    internal static IEnumerable<Motion> OwnIn(JsonElement form, string threshold) =>
+        from row in form.ItemsOf(MeetingFields.OwnMotions).Index()
+        let words = Value.At(row.Item, MeetingFields.Wording).Print().TrimEnd('.', ' ')
+        where words.Length > 0
+        select new Motion($"own-{row.Index + 1}", new(words), threshold, Required: false) { OwnRow = row.Index };
+
+    internal bool IsPut(StepContext context) => When?.Holds(context.Values) != false;
+
+    /// <summary>Returns the row of the form that holds the motion's counts; null if there is none.</summary>
+    internal JsonElement? RowIn(JsonElement form) =>
+        IndexIn(form) is { } index ? form.ItemsOf(Repeat).ElementAt(index) : null;
+
+    /// <summary>Returns the form path at which an error of the counts is shown.</summary>
+    internal string PathIn(JsonElement form) => $"{Repeat}[{IndexIn(form) ?? 0}].{MeetingFields.For}";
+
+    private string Repeat => IsOwn ? MeetingFields.OwnMotions : MeetingFields.Motions;
+
+    private int? IndexIn(JsonElement form)
+    {
+        if (OwnRow is { } own)
+            return own;
+        var ids = form.ItemsOf(Repeat).Select(row => Value.At(row, MeetingFields.Motion).Print()).ToList();
+        return ids.Contains(Id) ? ids.IndexOf(Id) : null;
+    }
+}
