@@ -47,12 +47,14 @@ internal sealed class CellRating(WalkedRealOffice office, OfficeTasks tasks)
     };
 
     /// <returns>the cases of the cell and its members</returns>
-    public async Task<List<FoundCase>> RunAsync()
+    /// <param name="beforeSheet">is shown the first row of each sheet, before the sheet gets its usual answers</param>
+    public async Task<List<FoundCase>> RunAsync(Func<Work, Task>? beforeSheet = null)
     {
         var cases = await LaunchAsync();
         for (var sheets = 0; await NextRowAsync(cases) is { } row; sheets++)
         {
             sheets.ShouldBeLessThan(MaxSheets, row.Form);
+            await (beforeSheet?.Invoke(row) ?? Task.CompletedTask);
             var isConfirmation = row.Item.Pending is not null;
             await DoSheetAsync(
                 row,

@@ -97,7 +97,17 @@ public sealed class OneMeetingTests(WalkedRealOffice office) : IClassFixture<Wal
     {
         await office.BeginAsync();
 
-        var cases = await new CellRating(office, tasks).RunAsync();
+        var hasReturned = false;
+
+        var cases = await new CellRating(office, tasks).RunAsync(async row =>
+        {
+            if (row.Item.Together!.Sheet != "cell-sitting" || hasReturned)
+                return;
+            var sheet = $"/work/sheets/{row.Item.Together.Key}";
+            hasReturned = row.Item.Pending is not null;
+            await (hasReturned ? ReturnOneRowAsync(sheet) : ShouldWarnOfEarlierDayAsync(sheet));
+        });
+        hasReturned.ShouldBeTrue();
 
         cases.Count.ShouldBe(13);
         var ofCell = cases.Single(found => found.State.Subject.Person is null);
@@ -112,6 +122,35 @@ public sealed class OneMeetingTests(WalkedRealOffice office) : IClassFixture<Wal
                 .QuerySelectorAll("table.landscape tbody tr")
                 .Length.ShouldBe(14, minutes.Html);
         }
+    }
+
+    private async Task ShouldWarnOfEarlierDayAsync(string sheet)
+    {
+        var page = await tasks.OpenAsync(OfficeTasks.Secretary, sheet);
+        page.Type("f.meetingDate", PageDates.Write(office.Today.AddDays(-1)));
+        await page.ActAsync("draft");
+        Screen.Words(page.Main).ShouldContain("ở trước ngày của bước");
+        page.Type("f.meetingDate", "");
+        await page.ActAsync("draft");
+    }
+
+    /// <summary>The second person reads a table and returns one row. The secretary finds its votes and the reason, and sends it again.</summary>
+    private async Task ReturnOneRowAsync(string sheet)
+    {
+        var table = await tasks.OpenAsync(OfficeTasks.Deputy, sheet);
+        var rows = table.All(".entered-ballots tbody tr").ToArray();
+        rows.Length.ShouldBe(14);
+        var key = rows[3].Id!["f-row-".Length..];
+        table.Type($"outcome.{key}", "dispute").ShouldBeTrue();
+        table.Type($"comment.{key}", "Biên bản ghi khác");
+        await table.ActAsync("send");
+        table.Errors.ShouldBeNull();
+
+        var returned = await tasks.OpenAsync(OfficeTasks.Secretary, sheet);
+        returned.TextOf("#rows").ShouldNotBeNull().ShouldContain("trả lại: Biên bản ghi khác");
+        returned.Filled().ShouldContain(input => input.Key.EndsWith(".votes.good") && input.Value == "11");
+        await returned.ActAsync("send");
+        returned.Errors.ShouldBeNull();
     }
 
     [Fact, Trait("part", "secrecy")]

@@ -116,6 +116,8 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
 
     private static async Task ShouldBeAccessibleAndFitAsync(IPage page)
     {
+        // the fixed button covers whatever is scrolled under it
+        await page.EvaluateAsync("window.scrollTo(0, document.body.scrollHeight)");
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();
     }

@@ -40,7 +40,7 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         var voteUrl = page.Url;
         await official.PressAsync("Điền mẫu");
         await official.UnfoldAsync();
-        await FillCountsAsync(page, present: 18, issued: 18, collected: 18, valid: 17, yes: 14, no: 4);
+        await FillCountsAsync(page, present: 20, issued: 18, collected: 18, valid: 17, yes: 14, no: 4);
         await page.Locator("main button[value=send]").ClickAsync();
         await Assertions.Expect(page.Locator(".errors")).ToBeVisibleAsync();
         await Assertions.Expect(page.Locator("[name='f.for']")).ToHaveValueAsync("14");

@@ -105,9 +105,12 @@ public sealed class Passkeys(
     {
         if ((await store.OfAccountAsync(account.UserName)).Count >= MaxPerAccount)
             return TooMany;
-        if (await VerifiedAsync(challenge, VerifyAsync) is not { } created)
+        if (!IsFresh(challenge) || await OrNullAsync(VerifyAsync) is not { } created)
             return NotAccepted;
         var id = Base64Url.EncodeToString(created.Id);
+        if (await store.FindAsync(id) is not null)
+            return NotAccepted;
+
         var publicKey = Base64Url.EncodeToString(created.PublicKey);
         var key = new Passkey(
             id,
@@ -141,42 +144,40 @@ public sealed class Passkeys(
                     {
                         AttestationResponse = response,
                         OriginalOptions = asked,
-                        IsCredentialIdUniqueToUserCallback = async (key, _) =>
-                            await store.FindAsync(Base64Url.EncodeToString(key.CredentialId)) is null,
+                        IsCredentialIdUniqueToUserCallback = (_, _) => Task.FromResult(true),
                     }
                 );
         }
     }
 
     /// <summary>Returns the account whose passkey has answered the challenge; null for any other answer.</summary>
-    public Task<Account?> SignInAsync(Uri site, PasskeyChallenge challenge, string answer)
+    public async Task<Account?> SignInAsync(Uri site, PasskeyChallenge challenge, string answer)
     {
-        return VerifiedAsync(challenge, VerifyAsync);
+        var response = await OrNullAsync(() =>
+            Task.FromResult(JsonSerializer.Deserialize<AuthenticatorAssertionRawResponse>(answer))
+        );
+        if (!IsFresh(challenge) || response?.RawId is null)
+            return null;
+        if (await store.FindAsync(Base64Url.EncodeToString(response.RawId)) is not { } key)
+            return null;
+        if (await accounts.FindAsync(key.UserName) is not { Enabled: true, OneTime: false } account)
+            return null;
 
-        async Task<Account?> VerifyAsync()
+        var assertion = new MakeAssertionParams
         {
-            var response = JsonSerializer.Deserialize<AuthenticatorAssertionRawResponse>(answer);
-            if (
-                response?.RawId is null
-                || await store.FindAsync(Base64Url.EncodeToString(response.RawId)) is not { } key
-            )
-                return null;
-            if (await accounts.FindAsync(key.UserName) is not { Enabled: true, OneTime: false } account)
-                return null;
-            var verified = await LibraryFor(site)
-                .MakeAssertionAsync(
-                    new()
-                    {
-                        AssertionResponse = response,
-                        OriginalOptions = AssertionOptions.FromJson(challenge.Options),
-                        StoredPublicKey = Base64Url.DecodeFromChars(key.PublicKey),
-                        StoredSignatureCounter = (uint)key.SignCount,
-                        IsUserHandleOwnerOfCredentialIdCallback = (user, _) =>
-                            Task.FromResult(user.UserHandle.SequenceEqual(HandleOf(account))),
-                    }
-                );
-            return await store.TryUseAsync(key.Id, verified.SignCount, challenge.MadeAt) ? account : null;
-        }
+            AssertionResponse = response,
+            OriginalOptions = AssertionOptions.FromJson(challenge.Options),
+            StoredPublicKey = Base64Url.DecodeFromChars(key.PublicKey),
+            StoredSignatureCounter = (uint)key.SignCount,
+            IsUserHandleOwnerOfCredentialIdCallback = (user, _) =>
+                Task.FromResult(user.UserHandle.SequenceEqual(HandleOf(account))),
+        };
+        var verified = await OrNullAsync<VerifyAssertionResult>(async () =>
+            await LibraryFor(site).MakeAssertionAsync(assertion)
+        );
+        return verified is not null && await store.TryUseAsync(key.Id, verified.SignCount, challenge.MadeAt)
+            ? account
+            : null;
     }
 
     public async Task RemoveAsync(Viewer viewer, string id, SignInOrigin origin)
@@ -186,17 +187,17 @@ public sealed class Passkeys(
             await WriteAsync([PasskeyStore.Dropping(key)], SignInAudit.PasskeyRemoved, account, origin);
     }
 
-    private async Task<T?> VerifiedAsync<T>(PasskeyChallenge challenge, Func<Task<T?>> verify)
+    private bool IsFresh(PasskeyChallenge challenge) => AreOn && clock.Real < challenge.MadeAt + ChallengeLifetime;
+
+    /// <summary>The library reports a wrong or malformed answer with whatever its parsers throw.</summary>
+    private static async Task<T?> OrNullAsync<T>(Func<Task<T?>> read)
         where T : class
     {
-        if (!AreOn || challenge.MadeAt + ChallengeLifetime <= clock.Real)
-            return null;
         try
         {
-            return await verify();
+            return await read();
         }
-        // the library reports a malformed answer with whatever its parsers throw
-        catch (Exception failure) when (failure is not (System.Data.Common.DbException or OperationCanceledException))
+        catch (Exception failure) when (failure is not OperationCanceledException)
         {
             return null;
         }

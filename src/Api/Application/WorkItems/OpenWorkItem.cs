@@ -225,7 +225,10 @@ internal sealed class OpenWorkItem(
         if (item.Pending is not { } pending)
             return null;
         var sheet = FieldViews.Of(Fields, sources with { Values = offer.Prefill, Examples = null }, context);
-        return new VoteToConfirmView(pending.EnteredByName, sheet, pending.Comment);
+        var withBallot = sheet.Select(field =>
+            field.Id == GradedFields.Votes ? ScoreAndBallotFields.Of(field, offer, context) : field
+        );
+        return new VoteToConfirmView(pending.EnteredByName, [.. withBallot], pending.Comment);
     }
 
     /// <summary>The papers that the step asks for. It does not ask for a paper that it makes itself.</summary>

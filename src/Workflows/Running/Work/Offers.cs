@@ -304,7 +304,9 @@ internal sealed class Offers(Run run) : RunPart(run)
         return new OfferedLine(form, Marks(step, values))
         {
             Quota = StepContext.Try(() => step.QuotaOf(context with { Typed = form }), out _),
-            Warnings = item.Pending is null ? Warnings(context.Step, form, values) : [],
+            Warnings = item.Pending is null
+                ? [.. Warnings(context.Step, form, values), .. Run.LateEntry.OrderWarnings(context.Step, item, form)]
+                : [],
         };
     }
 

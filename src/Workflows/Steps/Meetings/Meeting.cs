@@ -268,7 +268,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         }
         if (context.By.Person is null && day <= context.Today)
-            return Settled.Then(Hold) with { PrintsNothing = true };
+            return Settled.Then(Hold, new("Không gửi giấy mời", "No invitation was sent")) with
+            {
+                PrintsNothing = true,
+            };
         if (IsOutOfPeriod(context, data, MeetingFields.PlannedOn, new("Ngày họp", "The meeting date"), errors))
             return null;
         if (day < context.Today && MayBeUninvited)
