@@ -67,7 +67,7 @@ internal sealed class LeftOutUnits(
         return exclusion is null ? null : Because(context.SayWithRuleValues(exclusion.Label));
     }
 
-    private LeftOutView OutsideScope(string? path, IValues values)
+    private LeftOutView OutsideScope(string? path, GivenValues values)
     {
         var recorded = RecordKinds
             .All.Where(kind => kind.OfOrganisations)

@@ -75,7 +75,7 @@ internal static class PostedItems
         ]);
 
     /// <summary>Reads a waiting vote by its key, because other votes may have come or gone since the page was shown.</summary>
-    private static JsonNode VoteOf(ItemFormView vote, IFormCollection form)
+    private static JsonObject VoteOf(ItemFormView vote, IFormCollection form)
     {
         var key = vote.Item.Id.ToString();
         var shownAt = Enumerable

@@ -249,7 +249,7 @@ public sealed class StepPreviews(
         return events;
     }
 
-    private static Command ConfirmationOf(Accepted sent)
+    private static CompleteWorkItem ConfirmationOf(Accepted sent)
     {
         var item = sent.Answer.ConfirmWorkItem!.Value;
         var second = sent.State.WorkItems[item].Assignees[0];
