@@ -1,10 +1,10 @@
 // Runs the browser's WebAuthn call for a passkey button, and posts the answer with the button's form.
 
 /** The server's options. Binary values are in base64url. Only the options for a new passkey name a user. */
-interface Options {
+interface Options extends Omit<PublicKeyCredentialCreationOptions, 'challenge' | 'user' | 'excludeCredentials'> {
   challenge: string;
-  user?: { id: string };
-  excludeCredentials?: { id: string }[];
+  user?: { id: string; name: string; displayName: string };
+  excludeCredentials?: { id: string; type: PublicKeyCredentialType }[];
 }
 
 const decode = (text: string): Uint8Array<ArrayBuffer> =>
@@ -19,8 +19,8 @@ function callDevice(options: Options): Promise<Credential | null> {
   const challenge = decode(options.challenge);
   if (!options.user) return navigator.credentials.get({ publicKey: { ...options, challenge } });
   const user = { ...options.user, id: decode(options.user.id) };
-  const excludeCredentials = options.excludeCredentials?.map((known) => ({ ...known, id: decode(known.id) }));
-  const publicKey = { ...options, challenge, user, excludeCredentials } as PublicKeyCredentialCreationOptions;
+  const excludeCredentials = (options.excludeCredentials ?? []).map((known) => ({ ...known, id: decode(known.id) }));
+  const publicKey = { ...options, challenge, user, excludeCredentials };
   return navigator.credentials.create({ publicKey });
 }
 
