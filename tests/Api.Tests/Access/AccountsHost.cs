@@ -31,11 +31,16 @@ public class AccountsHost : AHost
         return browser;
     }
 
-    /// <summary>An account that no other test uses. The administrator, the clerk and the second person are left for tests that name them.</summary>
+    /// <summary>An account that no other test uses. The administrator, an inspector, the clerk and the second person are left for tests that name them.</summary>
     public string NextUser() =>
         Accounts
             .Select(account => account.Text("userName"))
-            .Except([UserWith("administrator"), UserWith("clerk"), SecondPerson.OfProvince])
+            .Except([
+                Secrecy.AccessAttempts.Insider,
+                UserWith("administrator"),
+                UserWith("clerk"),
+                SecondPerson.OfProvince,
+            ])
             .ElementAt(usedAccounts++);
 
     public Task<HttpResponseMessage> TrySignInAsync(string userName, string password = "demo", string? code = null) =>

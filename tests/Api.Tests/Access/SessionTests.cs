@@ -3,9 +3,11 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Users;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Secrecy;
 
 namespace Procedures.Api.Tests.Access;
 
@@ -126,6 +128,33 @@ public abstract class SessionTests(AccountsHost host)
         );
         await own.SignInAsync(administrator);
         await own.Client.GetAsync("/api/users").JsonAsync();
+    }
+
+    [Fact]
+    public async Task Restricted_work_on_ones_own_device_needs_a_fresh_sign_in()
+    {
+        await host
+            .Factory.Services.GetRequiredService<DefinitionStore>()
+            .ImportAsync(RestrictedProcedure.Json, publish: true);
+        var report = new
+        {
+            procedure = RestrictedProcedure.Id,
+            organisation = host.Cell,
+            subject = new { kind = "member", id = 18 },
+        };
+        var opened = await (await host.ApiClientAsync(AccessAttempts.Insider))
+            .PostAsJsonAsync("/api/cases", report)
+            .JsonAsync();
+        var restricted = $"/api/cases/{opened.Text("id")}";
+        var own = await host.SignInOnOwnDeviceAsync(AccessAttempts.Insider);
+        await own.Client.GetAsync(restricted).JsonAsync();
+
+        host.AdvanceTime(TimeSpan.FromHours(8));
+
+        await own.Client.GetAsync(restricted).ProblemAsync(404, "not-found");
+        (await own.GetAsync("/work")).ShouldNotContain(opened.Text("number"));
+        await own.SignInAsync(AccessAttempts.Insider);
+        await own.Client.GetAsync(restricted).JsonAsync();
     }
 
     [Fact]

@@ -40,6 +40,18 @@ public sealed class FromPaperTests(WalkedRealOffice office) : IClassFixture<Walk
     }
 
     [Fact]
+    public async Task A_scan_is_filed_under_its_paper()
+    {
+        var dossier = await tasks.TypeFromPaperAsync(id, until: "application");
+
+        await dossier.Page.UploadAsync(dossier.Page.Find("button[value=record]")!, "%PDF-1.7 scan"u8.ToArray());
+
+        dossier.Page.Address.ShouldEndWith("done=from-paper", customMessage: dossier.Page.Errors);
+        var papers = await tasks.OpenAsync(OfficeTasks.Officer, $"/cases/{id}?tab=dossier");
+        papers.All("a[href^='/files/']").Select(link => link.GetAttribute("href")).Distinct().ShouldHaveSingleItem();
+    }
+
+    [Fact]
     public async Task Only_an_officer_enters_steps_and_never_the_decision()
     {
         var ofSecretary = await tasks.OpenAsync(OfficeTasks.Secretary, $"/cases/{id}/from-paper");
