@@ -80,7 +80,7 @@ public sealed class RatingYearJourney(Browser browser)
     private async Task EnterPointsAsync()
     {
         await OpenAsync("cell-papers");
-        await Assertions.Expect(Page.Locator(".head")).ToContainTextAsync($"{Members} hồ sơ chờ");
+        await Assertions.Expect(Page.Locator(".head")).ToContainTextAsync($"{Members + 1} hồ sơ chờ");
         await Assertions
             .Expect(Page.Locator("thead .help").First)
             .ToHaveTextAsync("Chỉ cần ghi khi điểm đạt mức xuất sắc.");
@@ -97,10 +97,12 @@ public sealed class RatingYearJourney(Browser browser)
             await TypeAsync(Input(member, "above"), 4);
             await Assertions.Expect(Input(member, "selfGrade")).ToHaveValueAsync("excellent");
         }
-        await SendAsync($"Đã ghi {Members} hồ sơ.");
+        await SendAsync($"Đã ghi {Members + 1} hồ sơ.");
 
-        // the cell's committee proposes each member's self-assessed grade
+        // the cell's committee proposes each member's self-assessed grade, and leaves the cell's own rating for later
+        await Page.GetByLabel("Ghi dòng này: Chi bộ").UncheckAsync();
         await SendAsync($"Đã ghi {Members} hồ sơ.");
+        await TapAsync(Page.Locator("a[href^='/work/sheets/cell-sitting.']").First);
     }
 
     private async Task EnterVotesAsync()
@@ -218,7 +220,10 @@ public sealed class RatingYearJourney(Browser browser)
     private async Task OpenAsync(string sheet, string? box = null)
     {
         await Page.GotoAsync(box is null ? "/work" : $"/work?box={box}");
-        await TapAsync(Page.Locator($"a[href^='/work/sheets/{sheet}.']"));
+        // the inbox has one line for a campaign, and its later parts are tabs
+        await TapAsync(Page.Locator("a[href^='/work/sheets/']").First);
+        if (!Page.Url.Contains($"/{sheet}.", StringComparison.Ordinal))
+            await TapAsync(Page.Locator($"a[href^='/work/sheets/{sheet}.']").First);
     }
 
     private async Task SendAsync(string expectedText)

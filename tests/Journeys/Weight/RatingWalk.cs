@@ -64,9 +64,11 @@ internal sealed class RatingWalk(Official official, string pictures)
         ];
         foreach (var (field, value) in meeting)
             await phone.FillAsync(Page.Locator($"[name='f.{field}']"), value);
-        await SubmitWithMistakeAsync("votes-empty", refused: Members);
+        var rows = await Page.Locator("#rows tr[id^=f-row-]").CountAsync();
+        rows.ShouldBeGreaterThan(Members);
+        await SubmitWithMistakeAsync("votes-empty", refused: rows);
         await phone.TryTapAsync("[data-usual-votes]");
-        await SubmitWithoutTellersAsync();
+        await SubmitWithoutTellersAsync(rows);
         await OpenRowAsync(phone, ExcellentMember);
         await phone.FillAsync(Input(ExcellentMember, "votes.good"), "5");
         await OpenRowAsync(phone, WeakMember);
@@ -74,16 +76,16 @@ internal sealed class RatingWalk(Official official, string pictures)
 
         await Assertions.Expect(Input(ExcellentMember, "votes.excellent")).ToHaveValueAsync("12");
         await Assertions.Expect(Input(WeakMember, "votes.completed")).ToHaveValueAsync("14");
-        await Assertions.Expect(Page.Locator(".totals")).ToContainTextAsync("Đã nhập 22/22");
+        await Assertions.Expect(Page.Locator(".totals")).ToContainTextAsync($"Đã nhập {rows}/{rows}");
     }
 
-    private async Task SubmitWithoutTellersAsync()
+    private async Task SubmitWithoutTellersAsync(int rows)
     {
         ILocator Teller(int row) => Page.Locator($"[name='f.tellers[{row}].member']");
         string[] tellers = [await Teller(0).InputValueAsync(), await Teller(1).InputValueAsync()];
         foreach (var (row, _) in tellers.Index())
             await Teller(row).SelectOptionAsync("");
-        await SubmitWithMistakeAsync("votes-without-tellers", refused: Members);
+        await SubmitWithMistakeAsync("votes-without-tellers", refused: rows);
         foreach (var (row, teller) in tellers.Index())
             await Teller(row).SelectOptionAsync(teller);
     }

@@ -60,6 +60,7 @@ public sealed class WeightJourney(Browser browser)
         );
         using var api = new DemoApi(app.Url, ProvincialOfficer);
         await RatingYearJourney.LaunchAsync(api);
+        await CompleteOwnPapersOfCellAsync(api);
         var official = await Official.CreateAsync(browser, app.Url, Widths.Phone);
 
         var walk = new RatingWalk(official, ResultsFolder);
@@ -112,6 +113,17 @@ public sealed class WeightJourney(Browser browser)
         }
 
         ShouldNotGrowMuch("step-errors", errors);
+    }
+
+    /// <summary>The walk counts the members' papers. <c>EffortTests</c> counts the cell's own too.</summary>
+    private static async Task CompleteOwnPapersOfCellAsync(DemoApi api)
+    {
+        var cases = await api.ReadAsync($"/api/cases?procedure=organisation-rating&organisation={Accounts.MainCell}");
+        var id = cases.GetProperty("items")[0].GetProperty("id").GetString()!;
+        while (
+            await api.NextTaskAsync(id) is (var item, "open" or "organisation-report" or "collective-report", var user)
+        )
+            await api.CompleteAsync(item, user);
     }
 
     /// <summary>A tab that finds the saved pages under <c>/saved</c>, and their styles and scripts in the host.</summary>
