@@ -59,6 +59,8 @@ try
                 await FormsBenchmark.RunAsync(databases);
             if (options.Measure is "rehearsal" or "all")
                 await RehearsalBenchmark.RunAsync(databases);
+            if (options.Measure is "checks" or "all")
+                ChecksBenchmark.Run();
             if (options.Measure is "sheets" or "all")
                 await SheetsBenchmark.RunAsync(databases, options.Cases ?? 2_000);
             if (options.Measure is "deadlines" or "all")

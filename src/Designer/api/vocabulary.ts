@@ -1,7 +1,7 @@
 import type { JsonObject } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
 import type { Text } from '../model/text';
-import { get } from './http';
+import { get, post } from './http';
 
 /** The lists that administrators choose from: posts, places, rule values with their sources, changes of the register. */
 export interface Vocabulary {
@@ -91,3 +91,9 @@ export const vocabulary = (): Promise<Vocabulary> => get<Vocabulary>('/api/desig
 /** The value of a rule that is in force on a day. If none is, the latest value. */
 export const inForce = (rule: Rule, today: string): RuleValue | undefined =>
   rule.values.find((value) => value.from <= today && (value.to === null || today <= value.to)) ?? rule.values.at(-1);
+
+/** Adds a post to the office's own, and returns its id. */
+export async function addPost(name: string, organisationTypes: readonly string[]): Promise<string> {
+  const typed = { vi: name, at: organisationTypes };
+  return (await post<{ readonly item: { readonly key: string } }>('/api/rules/post', { typed })).item.key;
+}

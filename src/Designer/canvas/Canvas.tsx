@@ -3,7 +3,7 @@ import { ReactFlow } from '@xyflow/react';
 import type { DragEvent, MouseEvent } from 'react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { deadlineCaption, detailCaption, timeCaption } from '../diagram/captions';
+import { conditionCaption, deadlineCaption, detailCaption, timeCaption } from '../diagram/captions';
 import type { Chip } from '../diagram/chips';
 import { diagramOf } from '../diagram/diagram';
 import { pathTreeOf } from '../diagram/paths';
@@ -72,6 +72,8 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
   const line = useSessionState((state) => state.line);
   const isLocked = useSessionState((state) => state.lockedBy) !== undefined;
   const [shown, show] = useState<Shown>({ kind: 'deadlines' });
+  const [zoom, setZoom] = useState(1);
+  const viewport = useMemo(() => ({ x: 0, y: 0, zoom }), [zoom]);
   const [hovered, highlight] = useState<readonly string[]>([]);
   const [revealed, reveal] = useState<readonly string[]>([]);
 
@@ -85,8 +87,14 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
       const error = errorToFillIn(problemIndex, step);
       return error === undefined ? [] : [{ kind: 'problem', text: localise(error.text), field: error.path ?? 'name' }];
     };
-    return diagramOf(tree, { width, isUnfolded, caption, problemsOf });
-  }, [tree, width, isUnfolded, shown, problemIndex, workflow, catalogue]);
+    return diagramOf(tree, {
+      width: width / zoom,
+      isUnfolded,
+      caption,
+      condition: conditionCaption(workflow, catalogue),
+      problemsOf,
+    });
+  }, [tree, width, zoom, isUnfolded, shown, problemIndex, workflow, catalogue]);
   const elementsOf = useMemo(() => elementMaker(catalogue), [catalogue]);
   const { nodes, edges } = useMemo(
     () =>
@@ -100,7 +108,13 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
   );
   const actions = useMemo(() => ({ ...editor, unfold, highlight, reveal }), [editor, unfold]);
 
-  useEffect(() => scrollToCard(selection.length === 1 ? selection[0] : undefined), [selection, hasInspector]);
+  // the card that is being edited stays in sight when the diagram changes around it
+  const selectedCard = diagram.cards.find((card) => card.id === selection[0]);
+  const selectedPlace = selectedCard && `${selectedCard.x} ${selectedCard.y}`;
+  useEffect(
+    () => scrollToCard(selection.length === 1 ? selection[0] : undefined),
+    [selection, hasInspector, zoom, selectedPlace],
+  );
   useEffect(() => scrollToCard(revealed[0]), [revealed]);
 
   const endConnecting: OnConnectEnd = useCallback(
@@ -142,10 +156,13 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
           onDrop={(event) => editor.addStep(event.dataTransfer.getData(KindMime), undefined)}
         >
           <KeyboardFocus cards={diagram.cards} folding={folding} />
-          <div className="canvas-sheet" style={{ width: diagram.width, height: diagram.height }}>
-            <Bands bands={diagram.bands} />
+          <div className="canvas-sheet" style={{ width: diagram.width * zoom, height: diagram.height * zoom }}>
+            <div className="canvas-bands" style={{ zoom }}>
+              <Bands bands={diagram.bands} />
+            </div>
             <ReactFlow<StepNodeType, LineType>
               {...flowSettings}
+              viewport={viewport}
               nodes={nodes}
               edges={edges}
               onConnectEnd={endConnecting}
@@ -171,6 +188,8 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
             folding={folding}
             shown={shown}
             show={show}
+            zoom={zoom}
+            setZoom={setZoom}
           />,
           footer,
         )}

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { StepTotal } from '../api/designer';
 import { stepTotals } from '../api/designer';
 import { actors } from '../diagram/actors';
+import { AssumedSign, StatutorySign } from '../diagram/captions';
 import type { Diagram } from '../diagram/diagram';
 import { UnfoldAll } from '../diagram/UnfoldAll';
 import type { Folding } from '../diagram/useFolding';
@@ -18,10 +19,14 @@ interface DiagramToolsProps {
   readonly folding: Folding;
   readonly shown: Shown;
   readonly show: (shown: Shown) => void;
+  readonly zoom: number;
+  readonly setZoom: (zoom: number) => void;
 }
 
+const ZoomLevels = [0.5, 0.67, 0.8, 1, 1.25, 1.5, 2];
+
 /** The legend and the switches below the diagram. */
-export function DiagramTools({ procedure, diagram, folding, shown, show }: DiagramToolsProps) {
+export function DiagramTools({ procedure, diagram, folding, shown, show, zoom, setZoom }: DiagramToolsProps) {
   const [failure, setFailure] = useState('');
   const choose = (kind: Shown['kind']): void => {
     setFailure('');
@@ -46,9 +51,42 @@ export function DiagramTools({ procedure, diagram, folding, shown, show }: Diagr
         <option value="times">{t('Hiện: thời gian xử lý', 'Show: step times')}</option>
       </select>
       <UnfoldAll folding={folding} />
+      <ZoomButton
+        sign="−"
+        label={t('Thu nhỏ', 'Zoom out')}
+        level={ZoomLevels.findLast((level) => level < zoom)}
+        setZoom={setZoom}
+      />
+      <ZoomButton
+        sign="+"
+        label={t('Phóng to', 'Zoom in')}
+        level={ZoomLevels.find((level) => level > zoom)}
+        setZoom={setZoom}
+      />
     </>
   );
 }
+
+interface ZoomButtonProps {
+  readonly sign: string;
+  readonly label: string;
+  /** Nothing at the end of the range. */
+  readonly level: number | undefined;
+  readonly setZoom: (zoom: number) => void;
+}
+
+const ZoomButton = ({ sign, label, level, setZoom }: ZoomButtonProps) => (
+  <button
+    type="button"
+    className="pick small"
+    title={label}
+    aria-label={label}
+    disabled={level === undefined}
+    onClick={() => setZoom(level ?? 1)}
+  >
+    {sign}
+  </button>
+);
 
 const timesNote = (totals: readonly StepTotal[]): string =>
   totals.length === 0
@@ -59,6 +97,7 @@ const timesNote = (totals: readonly StepTotal[]): string =>
       );
 
 function Legend({ diagram }: { readonly diagram: Diagram }) {
+  const shows = (sign: string): boolean => diagram.cards.some((card) => card.captionLines.join(' ').includes(sign));
   const acting = new Set<string>(diagram.cards.filter((card) => card.shape === 'step').map((card) => card.actor));
   return (
     <span className="actor-legend">
@@ -69,7 +108,13 @@ function Legend({ diagram }: { readonly diagram: Diagram }) {
             {name}
           </span>
         ))}
-      {t('LV: làm việc', '')}
+      {[
+        shows(StatutorySign) && t(`${StatutorySign} theo quy định`, `${StatutorySign} legal limit`),
+        shows(AssumedSign) && t(`${AssumedSign} tạm tính`, `${AssumedSign} assumed`),
+        shows(' LV') && 'LV: làm việc',
+      ]
+        .filter(Boolean)
+        .join(' · ')}
     </span>
   );
 }

@@ -15,7 +15,8 @@ export const Line = memo(function Line({ data, selected }: EdgeProps<LineType>) 
   return (
     <g {...drop}>
       <title>{outcomeName(arrow.exit)}</title>
-      <path className="line" data-side={arrow.isSide} data-selected={selected} d={path} markerEnd="url(#arrow)" />
+
+      <path className="line" data-side={arrow.isException} data-selected={selected} d={path} markerEnd="url(#arrow)" />
       <path className="line-grip" d={path} />
     </g>
   );

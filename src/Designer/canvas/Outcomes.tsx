@@ -49,7 +49,7 @@ export function ChipButton({ step, chip }: { readonly step: string; readonly chi
   const press = (): void => {
     actions.reveal(targets);
     if (folds) actions.unfold(step, kind === 'unfold');
-    else if (exit?.line !== undefined) session.selectLine(exit.line);
+    else if (exit?.line !== undefined && kind !== 'free') session.selectLine(exit.line);
     else if (outlet !== undefined) actions.askForStep(outlet);
     else if (chip.field !== undefined) actions.openInspector(step, pathOf(chip.field));
   };
@@ -88,7 +88,7 @@ export function ChipButton({ step, chip }: { readonly step: string; readonly chi
           {button}
         </Handle>
       )}
-      {exit?.line !== undefined && <Plus step={step} exit={exit} />}
+      {exit?.line !== undefined && kind !== 'free' && <Plus step={step} exit={exit} />}
     </div>
   );
 }

@@ -4,11 +4,16 @@ import type { CSSProperties, MouseEvent } from 'react';
 import { memo } from 'react';
 import { actors } from '../diagram/actors';
 import type { Card } from '../diagram/cards';
+import { IconSize } from '../diagram/cards';
 import type { Exit } from '../diagram/exits';
+import { outlineOf } from '../diagram/shapes';
+import { FewSteps } from '../diagram/useFolding';
 import { useSession } from '../editor/context';
 import { InspectorWidth } from '../editor/panes';
+import { workflowOf } from '../editor/session';
 import { Tool } from '../editor/Tool';
 import { Icon } from '../icons/Icon';
+import { activitiesOf } from '../model/workflow';
 import { formatCount, t } from '../words/locale';
 import { useActions } from './actions';
 import { StepMime, useDrop } from './dropping';
@@ -51,6 +56,7 @@ const StepCard = memo(function StepCard({
   const session = useSession();
   const actions = useActions();
   const { card, onward } = face;
+  const outline = outlineOf(card.shape, card.width, card.height);
   const next = onward ?? card.chips.find((chip) => chip.kind === 'free')?.exit;
   const drop = useDrop(next && { step: id, port: next.port.id });
 
@@ -62,8 +68,11 @@ const StepCard = memo(function StepCard({
       return;
     }
     session.select([id]);
-    // the inspector must not slip under the second click of a double click
-    if (event.clientX > innerWidth - InspectorWidth) setTimeout(() => actions.showInspector(true), DoubleClickDelay);
+    // before the second click of a double click, the inspector must neither cover the card nor make a small diagram wrap
+    const isSmall = activitiesOf(workflowOf(session.state())).length <= FewSteps;
+    const willWrap = isSmall && document.querySelector('.inspector') === null;
+    if (willWrap || event.clientX > innerWidth - InspectorWidth)
+      setTimeout(() => actions.showInspector(true), DoubleClickDelay);
     else actions.showInspector(true);
   };
   const openMenu = (event: MouseEvent): void => {
@@ -77,7 +86,7 @@ const StepCard = memo(function StepCard({
         className="card"
         style={{ '--actor': actors[card.actor].colour } as CSSProperties}
         data-shape={card.shape}
-        data-side={card.isSide}
+        data-side={card.isException}
         data-selected={isSelected}
         data-highlighted={face.isHighlighted}
         data-problem={face.worstSeverity}
@@ -89,8 +98,18 @@ const StepCard = memo(function StepCard({
         onContextMenu={openMenu}
         {...drop}
       >
-        <div className="card-name">{card.nameLines.join('\n')}</div>
+        {outline !== undefined && (
+          <svg className="card-outline" aria-hidden>
+            <polygon points={outline} />
+          </svg>
+        )}
+        <div className="card-name">
+          <Icon name={card.icon} size={IconSize} />
+          {card.nameLines.join('\n')}
+        </div>
         <div className="card-caption">{card.captionLines.join('\n')}</div>
+        {card.conditionLines.length > 0 && <div className="card-condition">{card.conditionLines.join('\n')}</div>}
+        {card.answer !== '' && <div className="card-answer">{card.answer}</div>}
         <Badges face={face} />
       </div>
       {face.isRenaming && <NameInput step={id} />}

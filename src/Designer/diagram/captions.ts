@@ -1,10 +1,15 @@
 import type { StepTotal } from '../api/designer';
-import type { Catalogue } from '../api/vocabulary';
+import type { Catalogue, Vocabulary } from '../api/vocabulary';
+import { inForce } from '../api/vocabulary';
 import { isControl } from '../icons/kinds';
+import type { Json, JsonObject } from '../model/json';
+import { isList, isObject, objectOf, stringOf } from '../model/json';
 import type { Activity, Workflow } from '../model/workflow';
-import { describeDeadline } from '../words/describe';
+import { unwrapped } from '../model/workflow';
+import { describeDeadline, ruleOf } from '../words/describe';
 import { formatCount, formatNumber, t } from '../words/locale';
-import { stepSummary } from '../words/sentences';
+import { describeCondition, stepSummary } from '../words/sentences';
+import { pathsFor } from '../words/workflowPaths';
 import { actorOf, actors } from './actors';
 
 /** Gives the small print under the name of a step. */
@@ -17,7 +22,6 @@ const kindWords: Readonly<Record<string, string>> = {
   'Procedures.Document': t('văn bản', 'paper'),
   'Procedures.Notice': t('thư', 'email'),
   'Procedures.Wait': t('chờ', 'wait'),
-  'Elsa.FlowFork': t('làm cùng lúc', 'in parallel'),
 };
 
 const actorName = (step: Activity): string => (isControl(step.type) ? '' : actors[actorOf(step)].name);
@@ -27,7 +31,39 @@ export const deadlineCaption =
   (step) => {
     const time = describeDeadline(step['deadline'], vocabulary);
     const shortTime = time.replace('ngày làm việc', 'ngày LV');
-    return joined(actorName(step), shortTime || kindWords[step.type]);
+    return joined(
+      actorName(step),
+      time === '' ? kindWords[step.type] : signOf(objectOf(step['deadline']), vocabulary) + shortTime,
+    );
+  };
+
+export const AssumedSign = '~';
+export const StatutorySign = '§';
+
+/** Tells a limit that a regulation sets from a time that was only assumed. A time that the office has set has no sign. */
+function signOf(deadline: JsonObject, vocabulary: Vocabulary): string {
+  const rule = deadline['lasts'] === undefined ? ruleOf(vocabulary, stringOf(deadline['rule'])) : undefined;
+  if (rule !== undefined && inForce(rule, vocabulary.today)?.state === 'assumed') return AssumedSign;
+  return deadline['statutory'] === true ? `${StatutorySign}\u00a0` : '';
+}
+
+function onlyWhenOf(step: Activity): Json | undefined {
+  const condition = unwrapped(step['onlyWhen']);
+  const { all } = objectOf(condition);
+  return isObject(condition) && !(isList(all) && all.length === 0) ? condition : undefined;
+}
+
+export const hasConditionCaption: Caption = (step) =>
+  onlyWhenOf(step) === undefined ? '' : t('Chỉ khi cần', 'Conditional');
+
+/** The condition under which a step is done. */
+export const conditionCaption =
+  (workflow: Workflow, { kinds, vocabulary }: Catalogue): Caption =>
+  (step) => {
+    const condition = onlyWhenOf(step);
+    if (condition === undefined) return '';
+    const words = describeCondition(condition, { paths: pathsFor(workflow, vocabulary, kinds, step.id), vocabulary });
+    return t(`Chỉ khi ${words}`, `Only when ${words}`);
   };
 
 /** The exact posts of a step, or the condition of a decision. */

@@ -1,5 +1,5 @@
-import { isControl, isEnd } from '../icons/kinds';
-import type { Activity } from '../model/workflow';
+import type { IconName } from '../icons/Icon';
+
 import { labelOf } from '../model/workflow';
 import { localise } from '../words/locale';
 import type { Actor } from './actors';
@@ -8,6 +8,8 @@ import type { Chip } from './chips';
 import { outcomeName } from './chips';
 import type { PathStep } from './paths';
 import { isFork } from './paths';
+import type { Shape } from './shapes';
+import { shapeOf, Slant } from './shapes';
 import { LineHeight, NameFont, SmallFont, widthOf, wrapped } from './text';
 
 export interface Box {
@@ -25,12 +27,16 @@ export interface PlacedChip extends Chip, Box {
 export interface Card extends Box {
   readonly id: string;
   readonly number: string;
-  /** `goal` is the end of the main path. */
-  readonly shape: 'step' | 'control' | 'end' | 'goal';
+  readonly shape: Shape;
+  readonly icon: IconName;
   readonly actor: Actor;
-  readonly isSide: boolean;
+  readonly isException: boolean;
   readonly nameLines: readonly string[];
   readonly captionLines: readonly string[];
+  /** The outcome of the straight arrow, where a reader cannot guess it. */
+  readonly answer: string;
+  /** The badge of a step that has a condition. */
+  readonly conditionLines: readonly string[];
   readonly chips: readonly PlacedChip[];
 }
 
@@ -41,30 +47,45 @@ const ChipGap = 1;
 const MaxCardLines = 6;
 const MaxChipLines = 5;
 
-const signs: Readonly<Record<string, string>> = { 'Elsa.FlowDecision': '◇ ', 'Elsa.FlowSwitch': '◇ ' };
+/** The first line of a name begins after the icon. */
+export const IconSize = 13;
+export const IconIndent = IconSize + 3;
+
+const MaxConditionLines = 3;
+
+export interface CardWords {
+  readonly caption: string;
+  /** Empty if the step is always done. */
+  readonly condition: string;
+}
+
+export const textHeightOf = (card: Pick<Card, 'nameLines' | 'captionLines' | 'answer' | 'conditionLines'>): number =>
+  (card.nameLines.length + card.captionLines.length + card.conditionLines.length + (card.answer === '' ? 0 : 1)) *
+  LineHeight;
 
 /** A card at the origin, as high as its words need, with its chips stacked below it. */
-export function cardOf(step: PathStep, caption: string, chips: readonly Chip[], width: number, isGoal: boolean): Card {
-  const { id, number, activity } = step;
-  const room = width - CardPadding.left - CardPadding.right;
-  const nameLines = wrapped((signs[activity.type] ?? '') + localise(labelOf(activity)), NameFont, room, MaxCardLines);
-  const captionLines = [
-    ...wrapped(caption, SmallFont, room, MaxCardLines),
-    ...wrapped(answerOf(step), SmallFont, room, 1),
-  ];
-  const textHeight = (nameLines.length + captionLines.length) * LineHeight;
-  const height = Math.max(MinCardHeight, textHeight + 2 * CardPadding.vertical);
+export function cardOf(step: PathStep, words: CardWords, chips: readonly Chip[], width: number, isGoal: boolean): Card {
+  const { id, number, activity, icon, isException } = step;
+  const shape = shapeOf(activity, isGoal);
+  const room = width - (shape === 'step' ? CardPadding.left + CardPadding.right : 2 * Slant);
+  const texts = {
+    nameLines: wrapped(localise(labelOf(activity)), NameFont, room, MaxCardLines, IconIndent),
+    captionLines: wrapped(words.caption, SmallFont, room, MaxCardLines),
+    answer: wrapped(answerOf(step), SmallFont, room - 2 * ChipPadding, 1).join(''),
+    conditionLines: wrapped(words.condition, SmallFont, room - ChipPadding, MaxConditionLines),
+  };
+  const height = Math.max(MinCardHeight, textHeightOf(texts) + 2 * CardPadding.vertical);
   const stacked: PlacedChip[] = [];
   for (const chip of chips)
     stacked.push({ ...sizedChip(chip, width), y: fullHeight({ height, chips: stacked }) + ChipGap });
   return {
     id,
     number,
-    shape: shapeOf(activity, isGoal),
+    shape,
+    icon,
     actor: actorOf(activity),
-    isSide: step.owner !== undefined,
-    nameLines,
-    captionLines,
+    isException,
+    ...texts,
     chips: stacked,
     x: 0,
     y: 0,
@@ -76,12 +97,7 @@ export function cardOf(step: PathStep, caption: string, chips: readonly Chip[], 
 /** Names the outcome of the straight arrow where a reader cannot guess it: after a question, or if it is not the first. */
 function answerOf({ activity, straight, firstPort }: PathStep): string {
   if (straight === undefined || isFork(activity)) return '';
-  return activity.type in signs || straight.port.id !== firstPort ? `→ ${outcomeName(straight)}` : '';
-}
-
-function shapeOf(step: Activity, isGoal: boolean): Card['shape'] {
-  if (isEnd(step.type)) return isGoal ? 'goal' : 'end';
-  return isControl(step.type) ? 'control' : 'step';
+  return shapeOf(activity, false) === 'branch' || straight.port.id !== firstPort ? `${outcomeName(straight)} →` : '';
 }
 
 export function sizedChip(chip: Chip, maxWidth: number, maxLines = MaxChipLines): PlacedChip {

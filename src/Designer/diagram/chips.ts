@@ -19,6 +19,12 @@ export interface Chip {
 
 export const outcomeName = ({ port }: Exit): string => localise(port.label) || port.id;
 
+/** The label on the arrow to a side path. The branch of a fork needs no name of its own. */
+export function branchName(step: PathStep, exit: Exit): string {
+  const isUnnamed = isFork(step.activity) && outcomeName(exit) === exit.port.id;
+  return isUnnamed ? t('cùng lúc', 'in parallel') : outcomeName(exit);
+}
+
 /** The chips under a card, for those of its exits that have no arrow. */
 export function chipsOf(cell: Cell, arrows: ReadonlySet<Exit>, tree: PathTree): readonly Chip[] {
   const { step } = cell;
@@ -27,12 +33,17 @@ export function chipsOf(cell: Cell, arrows: ReadonlySet<Exit>, tree: PathTree): 
       exit.port.kind === 'on' && step.free.length === 1 ? t('Bước tiếp theo', 'Next step') : outcomeName(exit);
     return { kind: 'free', text: `+ ${name}`, exit };
   });
+  const empty = step.empty.map((exit): Chip => ({
+    kind: 'free',
+    text: t('+ Việc song song', '+ Parallel step'),
+    exit,
+  }));
   const jumps = step.jumps
-    .filter((exit) => !arrows.has(exit))
+    .filter((exit) => !arrows.has(exit) && !step.empty.includes(exit))
     .map((exit) => ({ kind: 'jump' as const, text: jumpText(step, exit, tree, nameWithNumber), exit }));
   // the last step of a parallel branch always shows where the case goes on
   const onward = jumps.filter(({ exit }) => step.straight === undefined && exit.port.id === step.firstPort);
-  return [...free, ...onward, ...foldable(cell, jumps.slice(onward.length), tree)];
+  return [...free, ...empty, ...onward, ...foldable(cell, jumps.slice(onward.length), tree)];
 }
 
 function foldable(

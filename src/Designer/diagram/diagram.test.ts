@@ -1,12 +1,17 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Catalogue } from '../api/vocabulary';
 import { add, connect, emptyWorkflow, stepOf } from '../model/edits';
+import type { Json } from '../model/json';
+import { objectOf, objectsOf } from '../model/json';
 import { portsOf } from '../model/kinds';
 import type { Point, Workflow } from '../model/workflow';
-import { activitiesOf, connectionsOf, lineId } from '../model/workflow';
+import { activitiesOf, activityOf, connectionsOf, lineId, unwrapped } from '../model/workflow';
 import { svgOf } from '../picture/svg';
 import { shipped, shippedIds, shippedKinds as kinds } from '../test/shipped';
+import { deadlineCaption } from './captions';
 import type { Box } from './cards';
+import type { Chip } from './chips';
 import type { Diagram } from './diagram';
 import { diagramOf } from './diagram';
 import { gridOf } from './grid';
@@ -48,16 +53,52 @@ function faultsOf({ cards, arrows, width }: Diagram) {
   ];
 }
 
+const grown = ({ x, y, width, height }: Box, by: number): Box => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+});
+
+/** Arrows may run together only from one step or to one step. */
+function lineFaultsOf({ arrows }: Diagram) {
+  const pieces = arrows.flatMap((arrow) =>
+    arrow.points.slice(1).map((to, index) => ({ ...arrow, ...between(arrow.points[index]!, to) })),
+  );
+  const heads = arrows.map(({ to, points }) => ({
+    to,
+    x: points.at(-1)!.x - 7,
+    y: points.at(-1)!.y - 4,
+    width: 7,
+    height: 8,
+  }));
+  const runsAlong = (a: Box, b: Box) =>
+    (a.height === 0) === (b.height === 0) &&
+    overlap(a.height === 0 ? { ...a, y: a.y - 4, height: 8 } : { ...a, x: a.x - 4, width: 8 }, b);
+  return pieces.flatMap((piece) => [
+    ...heads
+      .filter((head) => head.to !== piece.to && overlap(grown(head, 4), piece))
+      .map((head) => `${piece.exit.line} touches the arrowhead of ${head.to}`),
+    ...pieces
+      .filter((other) => other.from !== piece.from && other.to !== piece.to && runsAlong(piece, other))
+      .map((other) => `${piece.exit.line} runs along ${other.exit.line}`),
+  ]);
+}
+
 function expectCleanAndWhole(workflow: Workflow) {
   for (const width of [344, 684, 1264]) {
     const whole = draw(workflow, () => true, width);
-    expect([...faultsOf(whole), ...faultsOf(draw(workflow, () => false, width))]).toEqual([]);
+    const diagrams = [whole, draw(workflow, () => false, width)];
+    expect([...diagrams.flatMap(faultsOf), ...diagrams.flatMap(lineFaultsOf)]).toEqual([]);
     expect(whole.cards.map((card) => card.id).sort()).toEqual(
       activitiesOf(workflow)
         .map((step) => step.id)
         .sort(),
     );
-    const jumps = whole.cards.flatMap((card) => card.chips.filter((chip) => chip.kind === 'jump'));
+    const hasArrow = (chip: Chip) => whole.arrows.some((arrow) => arrow.exit === chip.exit);
+    const jumps = whole.cards.flatMap((card) =>
+      card.chips.filter((chip) => chip.kind === 'jump' || (chip.kind === 'free' && !hasArrow(chip))),
+    );
     const lines = [...whole.arrows, ...jumps].flatMap(({ exit }) => exit?.line ?? []);
     expect(lines.sort()).toEqual(connectionsOf(workflow).map(lineId).sort());
   }
@@ -78,7 +119,7 @@ function tangle(seed: number) {
   return workflow;
 }
 
-describe('every step and line is shown once, nothing overlaps, and no line crosses a card or a chip', () => {
+describe('every step and line is shown once, nothing overlaps, and no line crosses a card, a chip or an arrowhead, or runs along another', () => {
   it.each(shippedIds)('in %s', (id) => expectCleanAndWhole(shipped(id)));
   it.each(Array.from({ length: 40 }, (_, index) => index + 1))('in the tangle of seed %i', (seed) =>
     expectCleanAndWhole(tangle(seed)),
@@ -90,15 +131,34 @@ it.each(shippedIds)('joins the main path of %s by arrows from its start to an en
   expect(main.filter((step) => step.straight === undefined).map((step) => step.activity.type)).toEqual(['Elsa.Finish']);
 });
 
-it.each(shippedIds)('lets arrows of %s run together only from one step or to one step', (id) => {
-  const { arrows } = draw(shipped(id), () => true);
-  const verticals = arrows
-    .flatMap((arrow) =>
-      arrow.points.slice(1).map((to, index) => ({ ...arrow, ...between(arrow.points[index]!, to), width: 1 })),
-    )
-    .filter((piece) => piece.height > 0);
-  const merged = verticals.filter((a) => verticals.some((b) => a.from !== b.from && a.to !== b.to && overlap(a, b)));
-  expect(merged.map((piece) => piece.exit.line)).toEqual([]);
+/** The values that a condition needs, or rules out, as "field=value". */
+function answersOf(condition: Json | undefined, holds: boolean): readonly { fact: string; holds: boolean }[] {
+  const { all, any, not, field, op, value } = objectOf(condition);
+  if (not !== undefined) return answersOf(not, !holds);
+  const parts = objectsOf(holds ? all : any);
+  const fact = `${JSON.stringify(field)}=${JSON.stringify(value)}`;
+  return op === 'is' || op === 'is-not'
+    ? [{ fact, holds: holds === (op === 'is') }]
+    : parts.flatMap((part) => answersOf(part, holds));
+}
+
+it.each(shippedIds)('gives no two opposite answers on the main path of %s', (id) => {
+  const [main = []] = pathTreeOf(shipped(id), kinds).roots;
+  const answers = main.flatMap(({ activity, straight }) => {
+    const port = straight?.port.id;
+    const cases = objectsOf(activity['cases']);
+    const asked = cases.slice(0, cases.findIndex(({ label }) => label === port) + 1 || cases.length);
+    return [
+      ...answersOf(unwrapped(activity['condition']), port === 'True'),
+      ...asked.flatMap(({ label, condition }) => answersOf(objectOf(condition)['value'], label === port)),
+      ...answersOf(objectsOf(activity['outcomes']).find((outcome) => outcome['id'] === port)?.['when'], true),
+    ];
+  });
+  const needed = answers.filter(({ holds }) => holds).map(({ fact }) => fact);
+  const fieldOf = (fact: string) => fact.split('=')[0];
+  const isContradicted = ({ fact, holds }: (typeof answers)[number]) =>
+    holds ? needed.some((other) => other !== fact && fieldOf(other) === fieldOf(fact)) : needed.includes(fact);
+  expect(answers.filter(isContradicted)).toEqual([]);
 });
 
 /** FlowchartTests compares the host with the same file. After an intended change, run: npx vitest run diagram -u. */
@@ -126,7 +186,35 @@ describe('the admission', () => {
   });
 
   it('says which answer goes straight on', () => {
-    expect(folded.cards.find((card) => card.id === 'is-readmission')?.captionLines).toContain('→ Không');
+    expect(folded.cards.find((card) => card.id === 'is-readmission')?.answer).toBe('Không →');
+  });
+
+  it('dashes an exception, but neither side of a branch or a fork', () => {
+    const { cards } = draw(admission, () => true);
+    const isDashed = (id: string) => cards.find((card) => card.id === id)!.isException;
+    expect(['readmission-check', 'opinions', 'missed-threshold-report'].map(isDashed)).toEqual([false, false, true]);
+  });
+
+  it('gives every card the icon of its kind, and branches, forks and joins their own shapes', () => {
+    const { cards } = draw(admission, () => true);
+    expect(cards.filter((card) => card.icon === 'circleHelp')).toEqual([]);
+    expect(new Set(cards.map((card) => card.shape))).toEqual(
+      new Set(['start', 'step', 'branch', 'fork', 'join', 'end', 'goal']),
+    );
+  });
+
+  it('tells an assumed time from a legal limit', () => {
+    const rule = (id: string, state: string) => ({
+      id,
+      values: [{ from: '2020-01-01', to: null, state, short: { vi: '45 ngày' } }],
+    });
+    const vocabulary = {
+      today: '2027-01-04',
+      rules: [rule('sla.usual.meeting', 'assumed'), rule('ceremony.hold', 'confirmed')],
+    };
+    const caption = (id: string) =>
+      deadlineCaption({ kinds, vocabulary } as unknown as Catalogue)(activityOf(admission, id)!);
+    expect([caption('cell-vote'), caption('ceremony')]).toEqual(['Chi bộ · ~45 ngày', 'Chi bộ · §\u00a045 ngày']);
   });
 
   it('shows parallel work, and folds the exceptions', () => {

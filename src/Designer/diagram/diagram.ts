@@ -1,16 +1,18 @@
 import type { Point } from '../model/workflow';
 import { titleOf } from '../phases/order';
 import type { Caption } from './captions';
+import { hasConditionCaption } from './captions';
 import type { Box, Card, PlacedChip } from './cards';
 import { cardOf, fullHeight, sizedChip } from './cards';
 import type { Chip } from './chips';
-import { chipsOf, outcomeName } from './chips';
+import { branchName, chipsOf } from './chips';
 import type { Exit } from './exits';
 import type { Cell, Link } from './grid';
 import { gridOf } from './grid';
 import type { PathTree } from './paths';
 import type { Frame } from './routes';
-import { Anchor, Channel, channelOf, Gutter, routeOf } from './routes';
+import { Channel, Gutter, routesOf } from './routes';
+import { Anchor } from './shapes';
 import { LineHeight, NameFont, widthOf, wrapped } from './text';
 
 /** The picture of a procedure, in pixels. See docs/developers/decisions/one-drawing.md. */
@@ -32,7 +34,7 @@ export interface Arrow {
   readonly from: string;
   readonly to: string;
   readonly exit: Exit;
-  readonly isSide: boolean;
+  readonly isException: boolean;
   readonly points: readonly Point[];
 }
 
@@ -40,6 +42,8 @@ interface DiagramOptions {
   readonly width: number;
   readonly isUnfolded: (step: string) => boolean;
   readonly caption: Caption;
+  /** The badge of a step that has a condition. By default it only says that there is one. */
+  readonly condition?: Caption;
   readonly problemsOf?: (step: string) => readonly Chip[];
 }
 
@@ -61,21 +65,25 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
   const titleWidth = titleWidthOf(tree);
   const left = Gutter + (hasTitleColumn ? titleWidth + BandPadding : BandGap);
   const columns = Math.min(Columns.max, Math.max(Columns.min, Math.floor((width - left) / MinColumnWidth)));
-  const columnWidth = Math.floor((width - left) / columns);
   const { rows, links } = gridOf(tree, columns, options.isUnfolded);
-
+  const routes = routesOf(links, rows);
+  const columnWidth = Math.floor((width - left) / columns);
   const linked = new Set(links.map((link) => link.exit));
   const goal = tree.roots[0]?.at(-1);
   const cardFor = (cell: Cell): Card => {
     const { step } = cell;
     const problems = options.problemsOf?.(step.id) ?? [];
     const chips = [...chipsOf(cell, linked, tree), ...problems];
-    return cardOf(step, options.caption(step.activity), chips, columnWidth - Gutter, step === goal);
+    const words = {
+      caption: options.caption(step.activity),
+      condition: (options.condition ?? hasConditionCaption)(step.activity),
+    };
+    return cardOf(step, words, chips, columnWidth - routes.gutter, step === goal);
   };
 
   const tops: number[] = [];
-  const frame: Frame = { rows, leftOf: (column) => left + column * columnWidth, topOf: (row) => tops[row.index] ?? 0 };
-  const channels = new Set(links.map(channelOf));
+  const frame: Frame = { leftOf: (column) => left + column * columnWidth, topOf: (row) => tops[row.index] ?? 0 };
+
   const bands: Band[] = [];
   const cards: Card[] = [];
   let y = Top;
@@ -88,7 +96,8 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
     if (!hasTitleColumn && title !== '') y = titleBottom;
     for (const row of rows.filter((candidate) => candidate.band === band)) {
       // the channel above a band's first row is the gap between the bands
-      y += BandPadding + (channels.has(row) && y > top ? Channel : 0);
+      const extra = routes.extraAbove(row);
+      y += BandPadding + (extra ?? 0) + (extra !== undefined && y > top ? Channel : 0);
       tops[row.index] = y;
       const placed = row.cells.map((cell) => ({ ...cardFor(cell), x: frame.leftOf(cell.column), y }));
       cards.push(...placed);
@@ -102,10 +111,18 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
 
   const branches = links.filter((link) => link.kind === 'branch');
   const labelled = cards.map((card) => {
-    const labels = branches.filter((link) => link.from.step.id === card.id).map((link) => labelOn(link, card, frame));
+    const labels = branches
+      .filter((link) => link.from.step.id === card.id)
+      .map((link) => labelOn(link, card, frame, routes.gutter));
     return { ...card, chips: [...card.chips, ...labels] };
   });
-  return { width, height: y - BandGap, bands, cards: labelled, arrows: links.map((link) => arrowOf(link, frame)) };
+  return {
+    width,
+    height: y - BandGap,
+    bands,
+    cards: labelled,
+    arrows: links.map((link) => arrowOf(link, routes.pointsOf(link, frame))),
+  };
 }
 
 /** The column of titles is as wide as their longest word. */
@@ -115,15 +132,14 @@ function titleWidthOf({ phases }: PathTree): number {
 }
 
 /** The name of the outcome lies on its arrow, just before the side path. */
-function labelOn({ exit, to }: Link, card: Card, { leftOf, topOf }: Frame): PlacedChip {
-  const chip = sizedChip({ kind: 'branch', text: outcomeName(exit), exit }, card.width - Channel, 2);
-  const x = leftOf(to.column) - Gutter - chip.width;
+function labelOn({ exit, from, to }: Link, card: Card, { leftOf, topOf }: Frame, gutter: number): PlacedChip {
+  const chip = sizedChip({ kind: 'branch', text: branchName(from.step, exit), exit }, card.width - Channel, 2);
+  const x = leftOf(to.column) - gutter - chip.width;
   const y = topOf(to.row) + Anchor - chip.height / 2;
   return { ...chip, x: x - card.x, y: y - card.y };
 }
 
-function arrowOf(link: Link, frame: Frame): Arrow {
-  const { kind, exit, from, to } = link;
-  const isSide = from.step.owner !== undefined || to.step.owner !== undefined;
-  return { kind, exit, from: from.step.id, to: to.step.id, isSide, points: routeOf(link, frame) };
+function arrowOf({ kind, exit, from, to }: Link, points: readonly Point[]): Arrow {
+  const isException = from.step.isException || to.step.isException;
+  return { kind, exit, from: from.step.id, to: to.step.id, isException, points };
 }

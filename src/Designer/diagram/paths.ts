@@ -1,4 +1,7 @@
+import type { IconName } from '../icons/Icon';
+import { iconOf, isControl } from '../icons/kinds';
 import type { Kinds } from '../model/kinds';
+import { emptyBranchesOf } from '../model/parallel';
 import { hasPhases } from '../model/phases';
 import type { Activity, Workflow } from '../model/workflow';
 import { activityOf } from '../model/workflow';
@@ -16,6 +19,8 @@ export interface PathStep {
   readonly number: string;
   /** The step of the main path under which it is folded away. A step of the main path has none. */
   readonly owner: string | undefined;
+  /** The case comes here only after a later outcome of somebody's step. Both sides of a branch or a fork are ordinary. */
+  readonly isException: boolean;
   readonly firstPort: string | undefined;
   /** The exit to the next step of its path. */
   readonly straight: Exit | undefined;
@@ -23,6 +28,9 @@ export interface PathStep {
   /** The exits to steps that are drawn elsewhere. */
   readonly jumps: readonly Exit[];
   readonly free: readonly Exit[];
+  /** The branches of a fork that have no step yet. */
+  readonly empty: readonly Exit[];
+  readonly icon: IconName;
 }
 
 export interface Branch {
@@ -74,7 +82,7 @@ export function pathTreeOf(workflow: Workflow, kinds: Kinds): PathTree {
     return chain;
   };
 
-  const pathFrom = (first: string | undefined, owner?: string): Path =>
+  const pathFrom = (first: string | undefined, owner?: string, isException = false): Path =>
     chainFrom(first).map(({ id, activity, number, exits }, index, chain) => {
       const straight = lineTo(exits, chain[index + 1]?.id);
       const others = exits.filter((exit) => exit !== straight);
@@ -84,11 +92,21 @@ export function pathTreeOf(workflow: Workflow, kinds: Kinds): PathTree {
         activity,
         number,
         owner,
+        isException,
         firstPort: exits[0]?.port.id,
         straight,
-        branches: others.filter(opensPath).map((exit) => ({ exit, path: pathFrom(exit.targets[0], branchOwner) })),
+        branches: others
+          .filter(opensPath)
+          .map((exit) => ({
+            exit,
+            path: pathFrom(exit.targets[0], branchOwner, isException || !isControl(activity.type)),
+          })),
         jumps: others.filter((exit) => !opensPath(exit) && exit.targets.length > 0),
         free: others.filter((exit) => exit.targets.length === 0),
+        empty: exits.filter((exit) =>
+          emptyBranchesOf(workflow, activity, kinds).some(({ port }) => port === exit.port.id),
+        ),
+        icon: iconOf(kinds.get(activity.type)),
       };
     });
 

@@ -27,12 +27,18 @@ export function widthOf(text: string, { size, weight }: Font): number {
 }
 
 /** Breaks a text into lines that fit a width. With more than `maxLines`, the last one ends in an ellipsis. */
-export function wrapped(text: string, font: Font, width: number, maxLines = Infinity): readonly string[] {
+export function wrapped(
+  text: string,
+  font: Font,
+  width: number,
+  maxLines = Infinity,
+  firstIndent = 0,
+): readonly string[] {
   const lines: string[] = [];
   let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');
-  while (widthOf(rest, font) > width) {
+  for (let room = width - firstIndent; widthOf(rest, font) > room; room = width) {
     const isLast = lines.length + 1 === maxLines;
-    const length = lettersWithin(rest, font, isLast ? width - widthOf('…', font) : width);
+    const length = lettersWithin(rest, font, isLast ? room - widthOf('…', font) : room);
     if (isLast) return [...lines, `${rest.slice(0, length).trimEnd()}…`];
     const space = rest.lastIndexOf(' ', length);
     const end = space > 0 ? space : length;

@@ -6,6 +6,7 @@ import { useWidth } from '../diagram/useWidth';
 import { Icon } from '../icons/Icon';
 import { Inspector } from '../inspector/Inspector';
 import type { Outlet } from '../model/rewiring';
+import { openEndOf } from '../model/rewiring';
 import { activitiesOf, nameOf } from '../model/workflow';
 import { Outline } from '../outline/Outline';
 import { localise, t } from '../words/locale';
@@ -17,6 +18,7 @@ import { editActionsOf } from './editActions';
 import { EditorDialogs } from './EditorDialogs';
 import { FirstStep } from './FirstStep';
 import { Palette } from './Palette';
+import { problemsToMark } from './problems';
 import { StatusBar } from './StatusBar';
 import { TopBar } from './TopBar';
 import { useChecks } from './useChecks';
@@ -41,7 +43,15 @@ export function Editor({
   const workflow = useWorkflow();
   const announcement = useSessionState((state) => state.announcement);
   const locked = useSessionState((state) => state.lockedBy !== undefined);
-  const { problemIndex, isChecked } = useChecks();
+  const { problemIndex, status, retry } = useChecks();
+  const [justAdded, setJustAdded] = useState<string>();
+  const isBeingSetUp = useSessionState((state) => justAdded !== undefined && state.selection.includes(justAdded));
+  if (justAdded !== undefined && !isBeingSetUp) setJustAdded(undefined);
+  const isUnfinished = openEndOf(workflow, kinds) !== undefined;
+  const marked = useMemo(
+    () => problemsToMark(problemIndex, justAdded, isUnfinished),
+    [problemIndex, justAdded, isUnfinished],
+  );
   const { takeOver } = useLock(id);
   const [localDraft, setLocalDraft] = useState(initialDraft);
   const clearLocalDraft = useCallback(() => setLocalDraft(undefined), []);
@@ -61,13 +71,15 @@ export function Editor({
   }, [workflow]);
   useLayout();
 
-  const addStep = useCallback(
-    (type: string, at?: Outlet) => {
-      const added = actions.addStep(type, at);
+  const setUp = useCallback(
+    (added: string | undefined) => {
+      setJustAdded(added);
       if (added !== undefined) openInspector(added);
     },
-    [actions, openInspector],
+    [openInspector],
   );
+  const addStep = useCallback((type: string, at?: Outlet) => setUp(actions.addStep(type, at)), [actions, setUp]);
+
   const diagramActions = useMemo(
     (): EditorActions => ({
       run,
@@ -95,7 +107,7 @@ export function Editor({
         <main className="stage" id="content">
           {view === 'canvas' ? (
             <Canvas
-              problemIndex={problemIndex}
+              problemIndex={marked}
               width={diagramWidth}
               hasInspector={isInspectorOpen}
               renaming={renaming}
@@ -105,7 +117,7 @@ export function Editor({
           ) : (
             <Outline problemIndex={problemIndex} open={openInspector} connect={connectFrom} />
           )}
-          {activitiesOf(workflow).length === 1 && !locked && <FirstStep add={addStep} />}
+          {activitiesOf(workflow).length === 1 && !locked && <FirstStep add={() => setUp(actions.addRequest())} />}
           <button type="button" className="add-step" disabled={locked} onClick={() => setDialog({ kind: 'add' })}>
             <Icon name="plus" />
             {t('Thêm bước', 'Add a step')}
@@ -113,7 +125,7 @@ export function Editor({
         </main>
         {isInspectorOpen && (
           <Inspector
-            problemIndex={problemIndex}
+            problemIndex={justAdded === undefined || panes.areProblemsOpen ? problemIndex : marked}
             close={() => {
               flushSync(() => setInspectorOpen(false));
               focusSelection();
@@ -122,7 +134,7 @@ export function Editor({
           />
         )}
       </div>
-      <StatusBar problemIndex={problemIndex} isChecked={isChecked} panes={panes} toolsRef={setFooter} />
+      <StatusBar problemIndex={problemIndex} status={status} retry={retry} panes={panes} toolsRef={setFooter} />
       <p className="unseen" aria-live="polite">
         {announcement}
       </p>

@@ -60,7 +60,7 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
   /** `picked` is the type of a new step, or the id of a drawn one. */
   const leadTo = (picked: string, from: Outlet | undefined): void => {
     closeDialog();
-    if (kinds.has(picked) || from === undefined) {
+    if (newSteps.some((kind) => kind.id === picked) || from === undefined) {
       addStep(picked, from);
       return;
     }

@@ -7,7 +7,8 @@ import { deepEqual } from '../model/json';
 import { t } from '../words/locale';
 import type { Autosave, LocalDraft } from './autosave';
 import { autosave, localDraftStoreOf } from './autosave';
-import { SessionContext, CatalogueContext } from './context';
+import { CatalogueProvider } from './CatalogueProvider';
+import { SessionContext } from './context';
 import { Editor } from './Editor';
 import type { Session } from './session';
 import { sessionOf } from './session';
@@ -82,11 +83,11 @@ export function EditorPage({ id }: { readonly id: string }) {
   if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
   if (opened === undefined) return <Loading what={t('Đang mở quy trình…', 'Opening the procedure…')} />;
   return (
-    <CatalogueContext value={opened.catalogue}>
+    <CatalogueProvider initial={opened.catalogue}>
       <SessionContext value={opened.session}>
         <Editor id={id} saving={opened.saving} localDraft={opened.localDraft} />
       </SessionContext>
-    </CatalogueContext>
+    </CatalogueProvider>
   );
 }
 

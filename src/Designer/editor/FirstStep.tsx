@@ -15,7 +15,7 @@ const fromPattern =
   };
 
 /** Suggests how to begin a workflow that has only its start. */
-export function FirstStep({ add }: { readonly add: (type: string) => void }) {
+export function FirstStep({ add }: { readonly add: () => void }) {
   const session = useSession();
   const [offered, setOffered] = useState<readonly Workflow[]>([]);
   useEffect(() => {
@@ -24,8 +24,8 @@ export function FirstStep({ add }: { readonly add: (type: string) => void }) {
   }, []);
   return (
     <section className="first-step" aria-label={t('Gợi ý', 'Getting started')}>
-      <button type="button" className="button small main" onClick={() => add('Procedures.Intake')}>
-        {t('Vẽ bước đầu tiên: nhận hồ sơ', 'Add the first step: receive the case')}
+      <button type="button" className="button small main" onClick={add}>
+        {t('Vẽ bước đầu tiên: đề nghị', 'Add the first step: a request')}
       </button>
       {offered.length > 0 && <span>{t('hoặc theo mẫu:', 'or use a template:')}</span>}
       {offered.map((pattern) => (

@@ -2,15 +2,28 @@ import { KindMime } from '../canvas/dropping';
 import { Icon } from '../icons/Icon';
 import { groupOf, groups, iconOf } from '../icons/kinds';
 import type { Kinds, StepKind } from '../model/kinds';
+import { Fork, InParallel, ParallelName } from '../model/parallel';
 import { t, localise } from '../words/locale';
 import type { Choice } from './Picker';
+
+/** A fork with its join is offered like one kind of step. */
+function parallelPair(kinds: Kinds): readonly StepKind[] {
+  const fork = kinds.get(Fork);
+  const description = {
+    vi: 'Nhiều việc cùng lúc; xong hết mới đi tiếp.',
+    en: 'Several tasks at once. The case waits for all of them.',
+  };
+  return fork === undefined ? [] : [{ ...fork, type: InParallel, name: ParallelName, description }];
+}
 
 /** The kinds that may be put into a procedure, in groups. */
 const paletteOf = (kinds: Kinds): readonly { readonly label: string; readonly kinds: readonly StepKind[] }[] =>
   groups
     .map((group) => ({
       label: localise(group.label),
-      kinds: [...kinds.values()].filter((kind) => kind.isBrowsable && groupOf(kind) === group.id),
+      kinds: [...kinds.values(), ...parallelPair(kinds)].filter(
+        (kind) => kind.isBrowsable && groupOf(kind) === group.id,
+      ),
     }))
     .filter((group) => group.kinds.length > 0);
 

@@ -19,6 +19,27 @@ export interface Choice {
 
 const MaxShown = 80;
 
+/** An exact match comes first. Then come whole words in the name, beginnings of words, parts of words, and the other words. */
+function rankFor(parts: readonly string[]): (choice: { readonly label: string; readonly id: string }) => number {
+  const query = parts.join(' ');
+  const spaced = (text: string): string =>
+    ` ${text
+      .split(/[^a-z0-9]+/)
+      .filter(Boolean)
+      .join(' ')} `;
+  return ({ label, id }) => {
+    const words = spaced(label);
+    const matches = [
+      query === '' || label === query || id === query,
+      words.includes(spaced(query)),
+      parts.every((part) => words.includes(spaced(part))),
+      parts.every((part) => words.includes(spaced(part).trimEnd())),
+      parts.every((part) => label.includes(part)),
+    ];
+    return [...matches, true].indexOf(true);
+  };
+}
+
 /** Chooses one of many commands, steps, ports, fields or rules. The user types a part of the name; accents do not matter. */
 export function Picker({
   title,
@@ -56,16 +77,7 @@ export function Picker({
   );
   const shown = useMemo(() => {
     const parts = foldAccents(typed).split(/\s+/).filter(Boolean);
-    // exact matches come first, then matches in the name, then matches in the other words
-    const query = parts.join(' ');
-    const rank = ({ label, id }: { readonly label: string; readonly id: string }): number =>
-      query !== '' && (label === query || id === query)
-        ? 0
-        : label.includes(query)
-          ? 1
-          : parts.every((part) => label.includes(part))
-            ? 2
-            : 3;
+    const rank = rankFor(parts);
     const found = all
       .filter(({ words }) => parts.every((part) => words.includes(part)))
       .toSorted((a, b) => rank(a) - rank(b))

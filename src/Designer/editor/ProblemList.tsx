@@ -1,6 +1,7 @@
 import { Fragment } from 'react';
 import type { Problem } from '../api/designer';
 import { Icon } from '../icons/Icon';
+import { ProblemFix } from '../inspector/ProblemFix';
 import { pathOf } from '../model/json';
 import { plural } from '../model/text';
 import { formatCount, formatNumber, localise, t } from '../words/locale';
@@ -37,6 +38,7 @@ export function ProblemList({
         </span>
         <span className="problem-text">{localise(problem.text)}</span>
       </button>
+      <ProblemFix key={problem.node} problem={problem} />
     </li>
   );
   const folded = (summary: string, problems: readonly Problem[]) =>

@@ -7,6 +7,9 @@ import { workflowOf } from './session';
 export const SessionContext = createContext<Session | undefined>(undefined);
 export const CatalogueContext = createContext<Catalogue | undefined>(undefined);
 
+/** Loads the vocabulary again, after the editor has added to it. */
+export const ReloadVocabularyContext = createContext<() => Promise<void>>(() => Promise.resolve());
+
 export function useSession(): Session {
   const session = useContext(SessionContext);
   if (session === undefined) throw new Error('no session');

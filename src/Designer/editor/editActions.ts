@@ -13,9 +13,11 @@ import {
   readClip,
   RowPitch,
   stepOf,
+  withProperty,
 } from '../model/edits';
-import type { Port } from '../model/kinds';
+import type { Kinds, Port, StepKind } from '../model/kinds';
 import { portsOf } from '../model/kinds';
+import { emptyBranchesOf, Fork, InParallel, pairsAmong, ParallelName, removePair, withJoin } from '../model/parallel';
 import type { Outlet } from '../model/rewiring';
 import {
   connectKeepingMainPath,
@@ -28,6 +30,7 @@ import {
   usualPathOf,
 } from '../model/rewiring';
 import { plural } from '../model/text';
+import type { Text } from '../model/text';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, lineId, portOf, positionOf } from '../model/workflow';
 import { graphOf, layout } from '../positions/layout';
@@ -39,6 +42,8 @@ import { workflowOf } from './session';
 export interface EditActions {
   /** Adds a step at an outcome, or else at the selection. Returns its id. */
   readonly addStep: (type: string, at?: Outlet) => string | undefined;
+  /** Adds the form with which somebody asks for something. Returns its id. */
+  readonly addRequest: () => string | undefined;
   readonly moveStep: (step: string, to: Outlet) => void;
   readonly connectTo: (from: Outlet, to: string) => void;
   /** The outcome of the selected line. */
@@ -55,6 +60,18 @@ export interface EditActions {
 
 /** A menu may not read the clipboard, and a page without HTTPS may not write it. So the tab keeps a copy. */
 const ClipKey = 'designer:clip';
+
+const renamed = (kind: StepKind | undefined, name: Text): StepKind | undefined => kind && { ...kind, name };
+
+/** A fork and its join are deleted together. */
+const removeSteps =
+  (steps: ReadonlySet<string>, kinds: Kinds): Edit =>
+  (workflow) => {
+    const pairs = pairsAmong(workflow, steps);
+    const withoutPairs = pairs.reduce((edited, pair) => removePair(pair, kinds)(edited), workflow);
+    const others = new Set([...steps].filter((step) => !pairs.flat().includes(step)));
+    return removeAndReconnect(others, kinds)(withoutPairs);
+  };
 
 export function editActionsOf(session: Session, catalogue: Catalogue): EditActions {
   const { kinds } = catalogue;
@@ -78,20 +95,38 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
     return outlets.findLast((outlet) => outlet !== undefined);
   };
 
+  /** Where a step goes if no outcome was named. */
+  const defaultOutlet = (): Outlet | undefined => {
+    const selected = activityOf(currentWorkflow(), session.state().selection.at(-1) ?? '');
+    if (selected === undefined) return actions.selectedOutlet() ?? lastOfMainPath();
+    return actions.selectedOutlet() ?? emptyBranchesOf(currentWorkflow(), selected, kinds)[0];
+  };
+
+  const addKind = (kind: StepKind | undefined, at?: Outlet, then?: (id: string) => Edit): string | undefined => {
+    if (kind === undefined || session.state().lockedBy !== undefined) return undefined;
+    const lowest = Math.max(0, ...activitiesOf(currentWorkflow()).map((existing) => positionOf(existing).y));
+    const step = stepOf(currentWorkflow(), kind, { x: 0, y: lowest + RowPitch });
+    const outlet = at ?? defaultOutlet();
+    const connected =
+      outlet === undefined ? addAfter(session.state().selection.at(-1) ?? '', step, kinds) : addAt(outlet, step);
+    const added = kind.isStart ? add(step) : keepingMainPath(connected, kinds);
+    const edit: Edit = then === undefined ? added : (workflow) => then(step.id)(added(workflow));
+    session.edit(edit, t(`Đã thêm bước ${localise(kind.name)}`, `Added step ${localise(kind.name)}`));
+    session.select([step.id]);
+    return step.id;
+  };
+
   const actions: EditActions = {
-    addStep: (type, at) => {
-      const kind = kinds.get(type);
-      if (kind === undefined || session.state().lockedBy !== undefined) return undefined;
-      const lowest = Math.max(0, ...activitiesOf(currentWorkflow()).map((existing) => positionOf(existing).y));
-      const step = stepOf(currentWorkflow(), kind, { x: 0, y: lowest + RowPitch });
-      const selection = session.state().selection.at(-1);
-      const outlet = at ?? actions.selectedOutlet() ?? (selection === undefined ? lastOfMainPath() : undefined);
-      const connected = outlet === undefined ? addAfter(selection ?? '', step, kinds) : addAt(outlet, step);
-      const edit = kind.isStart ? add(step) : keepingMainPath(connected, kinds);
-      session.edit(edit, t(`Đã thêm bước ${localise(kind.name)}`, `Added step ${localise(kind.name)}`));
-      session.select([step.id]);
-      return step.id;
-    },
+    addStep: (type, at) =>
+      type === InParallel
+        ? addKind(renamed(kinds.get(Fork), ParallelName), at, (fork) => withJoin(fork, kinds))
+        : addKind(kinds.get(type), at),
+
+    addRequest: () =>
+      addKind(renamed(kinds.get('Procedures.Intake'), { vi: 'Đề nghị', en: 'Request' }), undefined, (step) =>
+        withProperty(step, ['outcomes'], [{ id: 'send', vi: 'Gửi đề nghị', en: 'Send the request' }]),
+      ),
+
     moveStep: (step, to) => {
       session.edit(moveTo(step, to, kinds), t(`Đã dời bước ${name(step)}`, `Moved step ${name(step)}`));
       session.select([step]);
@@ -117,7 +152,7 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
         const next = connectionsOf(currentWorkflow()).find((connection) => connection.target.activity === first)?.source
           .activity;
         session.edit(
-          removeAndReconnect(new Set(selection), kinds),
+          removeSteps(new Set(selection), kinds),
           selection.length === 1 && first !== undefined
             ? t(`Đã xóa bước ${name(first)}`, `Deleted step ${name(first)}`)
             : t(`Đã xóa ${selection.length} bước`, `Deleted ${plural(selection.length, 'step')}`),

@@ -8,30 +8,43 @@ import type { ProblemIndex } from './problems';
 import { indexProblems } from './problems';
 import { whenPointerUp } from './whenPointerUp';
 
+/** `failed`: the host could not check the current draft, so only some of its problems are known. */
+export type CheckStatus = 'waiting' | 'checked' | 'failed';
+
+interface Checks {
+  readonly problemIndex: ProblemIndex;
+  readonly status: CheckStatus;
+  readonly retry: () => void;
+}
+
 /** Runs the local checks when typing or dragging pauses, and asks the host for the rest. The host's problems stay until its next answer. */
-export function useChecks(): { readonly problemIndex: ProblemIndex; readonly isChecked: boolean } {
+export function useChecks(): Checks {
   const workflow = useWorkflow();
   const { kinds } = useCatalogue();
-  const [answer, setAnswer] = useState<{ readonly workflow: unknown; readonly problems: readonly Problem[] }>({
-    workflow: undefined,
+  const [answer, setAnswer] = useState<{ readonly status: CheckStatus; readonly problems: readonly Problem[] }>({
+    status: 'waiting',
     problems: [],
   });
+  const [attempt, setAttempt] = useState(0);
+
   useEffect(() => {
     let isCancelled = false;
+    const show = (status: CheckStatus, problems: readonly Problem[]): void =>
+      whenPointerUp(() => {
+        if (!isCancelled) setAnswer({ status, problems });
+      });
     const timer = setTimeout(() => {
       serverChecks(workflow).then(
-        (problems) =>
-          whenPointerUp(() => {
-            if (!isCancelled) setAnswer({ workflow, problems });
-          }),
-        () => undefined,
+        (problems) => show('checked', problems),
+        () => show('failed', []),
       );
     }, 300);
     return () => {
       isCancelled = true;
       clearTimeout(timer);
     };
-  }, [workflow]);
+  }, [workflow, attempt]);
+
   const [settled, setSettled] = useState(workflow);
   useEffect(() => {
     let isCancelled = false;
@@ -53,5 +66,5 @@ export function useChecks(): { readonly problemIndex: ProblemIndex; readonly isC
     const fromHost = answer.problems.filter((problem) => !isLocal(problem.check));
     return indexProblems([...local, ...fromHost], english);
   }, [local, answer.problems, english]);
-  return { problemIndex, isChecked: answer.workflow !== undefined };
+  return { problemIndex, status: answer.status, retry: () => setAttempt(attempt + 1) };
 }

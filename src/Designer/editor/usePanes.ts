@@ -55,7 +55,7 @@ export function usePanes() {
 
   // no card moves when the inspector opens: a short procedure leaves room for it, and a long one scrolls beside it
   const paletteWidth = isPaletteOpen ? PaletteWidth : 0;
-  const inspectorWidth = initialStepCount <= FewSteps ? InspectorWidth : 0;
+  const inspectorWidth = isInspectorOpen && initialStepCount <= FewSteps ? InspectorWidth : 0;
   const reservedWidth = isNarrow() ? 0 : paletteWidth + inspectorWidth;
 
   return {

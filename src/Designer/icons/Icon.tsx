@@ -135,6 +135,9 @@ const svgContents = Object.fromEntries(
   ]),
 ) as Record<IconName, { readonly __html: string }>;
 
+/** The shapes of an icon, in a square of 24 units. */
+export const iconMarkupOf = (name: IconName): string => svgContents[name].__html;
+
 /** Screen readers skip the icon. Put text beside it, or give its button a name. */
 export const Icon = ({ name, size = 18 }: { readonly name: IconName; readonly size?: number }) => (
   <svg

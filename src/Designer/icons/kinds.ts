@@ -1,4 +1,5 @@
 import type { StepKind } from '../model/kinds';
+import { InParallel } from '../model/parallel';
 import type { Text } from '../model/text';
 import type { IconName } from './Icon';
 import { iconNamed } from './Icon';
@@ -22,6 +23,7 @@ const common = [
   'Procedures.Document',
   'Elsa.FlowDecision',
   'Elsa.Finish',
+  InParallel,
 ];
 
 export function groupOf(kind: StepKind): Group {

@@ -16,11 +16,12 @@ import type { Edits } from './context';
 import { at, useInspector } from './context';
 import type { Control } from './fields';
 import { CheckField, SelectField } from './fields';
+import { LevelField } from './LevelField';
 import { ListEditor } from './ListEditor';
+import { NewPost } from './NewPost';
 import { PartField } from './PartField';
 import { PathField } from './pickers';
 import { More } from './Section';
-import { organisationOptions } from './suggestions';
 
 /** Edits posts and places. It shows who holds them today in one unit, which is chosen once for all rows of this list. */
 export function AssigneeEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
@@ -135,7 +136,7 @@ function AssigneeSettings({
     return (
       <>
         {members}
-        <SelectField label={t('Ở', 'Level')} edits={at(edits, 'members')} options={vocabulary.places} />
+        <LevelField edits={at(edits, 'members')} />
         <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
       </>
     );
@@ -169,7 +170,7 @@ function AssigneeSettings({
             {t('Khi người đó không có tài khoản, việc chuyển cho:', 'If they have no account, assign the task to:')}
           </p>
           <SelectField label={t('Chức danh', 'Post')} edits={at(fallback, 'role')} options={vocabulary.roles} />
-          <SelectField label={t('Ở', 'Level')} edits={at(fallback, 'of')} options={vocabulary.places} />
+          <LevelField edits={at(fallback, 'of')} />
         </>
       ) : (
         <>
@@ -178,11 +179,8 @@ function AssigneeSettings({
             edits={{ ...at(edits, 'role'), change: changeRole }}
             options={who['role'] === administrator.id ? [...vocabulary.roles, administrator] : vocabulary.roles}
           />
-          <SelectField
-            label={t('Ở', 'Level')}
-            edits={at(edits, 'of')}
-            options={[...vocabulary.places, ...organisationOptions(inspector.paths)]}
-          />
+          <NewPost added={(role) => edits.change({ ...who, role })} />
+          <LevelField edits={at(edits, 'of')} offersPaths />
           {(mayNotifyEverybody || who['every'] === true) && (
             <CheckField
               label={t('Ở mọi nơi như vậy trong tỉnh', 'In every such unit in the province')}

@@ -9,6 +9,7 @@ import { isList, isObject, stringOf } from '../model/json';
 import { describePath } from '../words/paths';
 import { formatDate, t, localise } from '../words/locale';
 import { useInspector } from './context';
+import { NumberInput } from './NumberInput';
 
 /** The properties that decide the due date. If the deadline counts from one date of the case, the example date replaces it. */
 const timingOf = ({ rule, due, lasts, from, ladder, remind, schedule, statutory }: JsonObject): JsonObject => ({
@@ -94,13 +95,7 @@ export function ExampleDates({ deadline }: { readonly deadline: JsonObject }) {
         <label key={path}>
           {t(`Nếu “${describePath(path, paths)}” là`, `If “${describePath(path, paths)}” is`)}{' '}
           {isNumber(path) ? (
-            <input
-              type="number"
-              value={Number(valueOf(path))}
-              onChange={(event) => {
-                if (!Number.isNaN(event.target.valueAsNumber)) put(path, event.target.valueAsNumber);
-              }}
-            />
+            <NumberInput value={Number(valueOf(path))} change={(next) => put(path, next ?? 0)} />
           ) : (
             <input
               type="date"

@@ -2,6 +2,7 @@ import type { ComponentProps } from 'react';
 import type { Choice } from '../editor/Picker';
 import { Picker } from '../editor/Picker';
 import { objectsOf } from '../model/json';
+import { readsAnyOf, stepsAfter } from '../model/laterSteps';
 import { activitiesOf } from '../model/workflow';
 import { distinctNames } from '../words/marks';
 import { t } from '../words/locale';
@@ -11,7 +12,8 @@ export const insertField = t('Chèn trường', 'Insert a field');
 
 /** The list of a case's fields, for papers, emails, reminders and conditions. No two lines read the same. */
 export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof Picker>, 'placeholder'>) {
-  const { workflow } = useInspector();
+  const { workflow, step, kinds } = useInspector();
+  const later = stepsAfter(workflow, step ?? '', kinds);
   const names = distinctNames(choices.map(({ id, label, group = '' }) => ({ path: id, label, group })));
   // what the author has put on the forms comes before the many built-in values
   const formFieldIds = new Set(
@@ -20,6 +22,7 @@ export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof P
   const rank = ({ id, group }: Choice): number =>
     group === undefined || formFieldIds.has(id.split('.').at(-1)) ? 0 : 1;
   const named = choices
+    .filter((choice) => !readsAnyOf(choice.id, later))
     .toSorted((first, second) => rank(first) - rank(second))
     .map((choice) => {
       const label = names.get(choice.id) ?? choice.label;

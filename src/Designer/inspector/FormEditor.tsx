@@ -23,6 +23,7 @@ import { ScoresEditor } from './ScoresEditor';
 import { More } from './Section';
 import { fieldOptions } from './suggestions';
 import { TermField } from './TermEditor';
+import { TotalSettings } from './TotalSettings';
 import { InRow } from './Within';
 
 const optionSources = [
@@ -72,6 +73,17 @@ const advancedSettings = [
 const shortcuts = [
   { label: t('Ngày', 'Date'), preset: { type: 'date', future: true } },
   { label: t('Số', 'Number'), preset: { type: 'number' } },
+  { label: t('Số tiền', 'Money'), preset: { type: 'money' } },
+  {
+    label: t('Bảng', 'Table'),
+    preset: {
+      type: 'repeat',
+      fields: [
+        { id: 'noiDung', type: 'text', vi: 'Nội dung', en: 'Item', required: true },
+        { id: 'soTien', type: 'money', vi: 'Số tiền', en: 'Amount', required: true },
+      ],
+    },
+  },
 ];
 
 /** The form: fields in the order in which officials fill them in. */
@@ -205,11 +217,12 @@ function FieldSettings({
       {type === 'organisation' && <OfferedKinds edits={at(edits, 'for')} of={type} />}
       {isNumber(type) && (
         <div className="pair">
-          <NumberField label={t('Từ', 'Minimum')} edits={at(edits, 'min')} />
-          <NumberField label={t('Đến', 'Maximum')} edits={at(edits, 'max')} />
+          <NumberField label={t('Từ', 'Minimum')} edits={at(edits, 'min')} isWhole={type === 'money'} />
+          <NumberField label={t('Đến', 'Maximum')} edits={at(edits, 'max')} isWhole={type === 'money'} />
         </div>
       )}
-      {isNumber(type) && (
+      {isNumber(type) && columns.length > 0 && <TotalSettings edits={edits} column={field} />}
+      {type === 'number' && (
         <CheckField
           label={t('Số nguyên (đếm người, phiếu)', 'Whole numbers (people, ballots)')}
           edits={at(edits, 'whole')}
@@ -220,14 +233,14 @@ function FieldSettings({
           <NumberField
             label={traits.value === 'file' ? t('Ít nhất (tệp)', 'Minimum files') : t('Ít nhất (dòng)', 'Minimum rows')}
             edits={at(edits, 'minItems')}
-            min={0}
+            isWhole
           />
-          <NumberField label={t('Nhiều nhất', 'Maximum')} edits={at(edits, 'maxItems')} min={1} />
+          <NumberField label={t('Nhiều nhất', 'Maximum')} edits={at(edits, 'maxItems')} isWhole />
         </div>
       )}
       {type === 'repeat' && (
         <div className="f">
-          <span className="label">{t('Các cột của nhóm lặp', 'Group columns')}</span>
+          <span className="label">{t('Các cột của bảng', 'Table columns')}</span>
           <InRow of={id}>
             <FormEditor edits={at(edits, 'fields')} name={t('Các cột', 'Columns')} isColumnList />
           </InRow>
@@ -276,7 +289,7 @@ function FieldSettings({
           <CheckField label={t('Không có hai dòng cùng giá trị', 'No duplicate values')} edits={at(edits, 'unique')} />
         )}
         {type === 'repeat' ? (
-          <NumberField label={t('Ví dụ (bản dùng thử): số dòng', 'Example (demo): rows')} edits={rows} min={1} />
+          <NumberField label={t('Ví dụ (bản dùng thử): số dòng', 'Example (demo): rows')} edits={rows} isWhole />
         ) : (
           <TermField
             label={t('Ví dụ (bản dùng thử)', 'Example (demo)')}

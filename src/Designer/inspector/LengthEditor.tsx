@@ -9,6 +9,7 @@ import { at, useInspector } from './context';
 import type { Control } from './fields';
 import { Field } from './fields';
 import { ListEditor } from './ListEditor';
+import { NumberInput } from './NumberInput';
 
 /** Edits a number and its unit, such as "15 ngày làm việc". If the number is deleted, the unit stays. */
 export function LengthField({ label, help, edits }: Control) {
@@ -20,23 +21,15 @@ export function LengthField({ label, help, edits }: Control) {
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
         <div className="pair">
-          <input
+          <NumberInput
             id={id}
-            type="number"
-            inputMode="numeric"
-            min={1}
-            step={1}
-            value={typeof amount === 'number' ? amount : ''}
+            isWhole
+            value={typeof amount === 'number' ? amount : undefined}
             readOnly={locked}
             aria-describedby={describedBy}
             aria-invalid={invalid || undefined}
-            onChange={(event) =>
-              edits.change(
-                Number.isNaN(event.target.valueAsNumber)
-                  ? { ...others, unit }
-                  : { ...others, amount: event.target.valueAsNumber, unit },
-                'amount',
-              )
+            change={(next) =>
+              edits.change(next === undefined ? { ...others, unit } : { ...others, amount: next, unit }, 'amount')
             }
           />
           <select

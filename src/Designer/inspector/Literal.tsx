@@ -3,13 +3,15 @@ import { fieldType } from '../model/fieldTypes';
 import type { Json } from '../model/json';
 import { isList, isObject, listOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
+import { readNumber } from '../model/typedNumber';
 import { labelFor } from '../words/describe';
-import { localise, t } from '../words/locale';
+import { language, localise, t } from '../words/locale';
 import { withNamesFor } from '../words/values';
 import type { Edits } from './context';
 import { useInspector } from './context';
 import type { Control } from './fields';
 import { NamedInput } from './NamedField';
+import { NumberInput } from './NumberInput';
 
 function shapeOf(type: string | undefined, value: Json | undefined): 'boolean' | 'date' | 'number' | 'text' {
   const expected = fieldType(type).value;
@@ -34,7 +36,7 @@ export function Literal({
   const { locked, options: suggested = [] } = inspector;
   const { value } = edits;
   const named = withNamesFor(value, suggested, inspector);
-  const [isTyping, setTyping] = useState(false);
+  const [typedText, setTypedText] = useState<string>();
   if (options.length > 0) {
     return (
       <select
@@ -56,7 +58,8 @@ export function Literal({
     );
   }
   if (isList(value) && !value.some(isObject)) return <LiteralList label={label} edits={edits} options={suggested} />;
-  const shape = shapeOf(type, value);
+  // a text that is being typed stays in its box when it becomes a number
+  const shape = typedText === undefined ? shapeOf(type, value) : 'text';
   switch (shape) {
     case 'boolean':
       return (
@@ -77,14 +80,12 @@ export function Literal({
       );
     case 'number':
       return (
-        <input
+        <NumberInput
           aria-label={label}
-          type="number"
-          value={typeof value === 'number' ? value : ''}
+          value={typeof value === 'number' ? value : undefined}
+          isWhole={type === 'money'}
           readOnly={locked}
-          onChange={(event) =>
-            edits.change(Number.isNaN(event.target.valueAsNumber) ? '' : event.target.valueAsNumber, 'literal')
-          }
+          change={(next) => edits.change(next ?? '', 'literal')}
         />
       );
     case 'date':
@@ -111,11 +112,11 @@ export function Literal({
         <input
           aria-label={label}
           type="text"
-          value={labelFor(isTyping ? [] : named, stringOf(value))}
+          value={typedText ?? labelFor(named, stringOf(value))}
           readOnly={locked}
-          onBlur={() => setTyping(false)}
+          onBlur={() => setTypedText(undefined)}
           onChange={(event) => {
-            setTyping(true);
+            setTypedText(event.target.value);
             edits.change(literalOf(event.target.value), 'literal');
           }}
         />
@@ -126,7 +127,7 @@ export function Literal({
 }
 
 /** Converts typed text to a number if it is one. */
-const literalOf = (typed: string): Json => (/^-?\d+([.,]\d+)?$/.test(typed) ? Number(typed.replace(',', '.')) : typed);
+const literalOf = (typed: string): Json => readNumber(typed, language) ?? typed;
 
 export function LiteralList({ label, edits, options }: Control & { readonly options: readonly Option[] }) {
   const inspector = useInspector();

@@ -61,6 +61,9 @@ function useWorkItem(): WorkItem | string {
 
 /** Shows beside the inspector what the step will ask of its official. It follows every edit. */
 export function OfficialPage({ close }: { readonly close: () => void }) {
+  useEffect(() => {
+    document.querySelector('.react-flow__node.selected')?.scrollIntoView({ block: 'nearest' });
+  }, []);
   const item = useWorkItem();
   return createPortal(
     <aside className="official-page" aria-label={officialPage} tabIndex={0}>

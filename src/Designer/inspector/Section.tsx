@@ -6,6 +6,7 @@ import type { Json } from '../model/json';
 import { isList } from '../model/json';
 import { formatCount, localise, t } from '../words/locale';
 import { InspectorContext, useInspector } from './context';
+import { ProblemFix } from './ProblemFix';
 
 /** The problems of a property and of its parts. */
 export const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
@@ -109,7 +110,9 @@ export function GeneralProblems() {
       {general.map((problem, index) => (
         <li key={index} className={problem.severity}>
           <Icon name="triangleAlert" size={15} />
-          {localise(problem.text)}
+          <span>
+            {localise(problem.text)} <ProblemFix key={problem.check} problem={problem} />
+          </span>
         </li>
       ))}
     </ul>

@@ -4,12 +4,14 @@ import { useSession } from '../editor/context';
 import type { ProblemIndex } from '../editor/problems';
 import { Icon } from '../icons/Icon';
 import { iconOf } from '../icons/kinds';
-import { portsFollow, withActivity, withProperty } from '../model/edits';
+import { describeStep, portsFollow, withActivity, withProperty } from '../model/edits';
 import type { Json, Path } from '../model/json';
 import { formatPath, isList, isObject, objectOf, objectsOf, stringOf, valueAt } from '../model/json';
 import type { Input, StepKind } from '../model/kinds';
-import { outcomesOf } from '../model/kinds';
+import { outcomesOf, portsOf } from '../model/kinds';
+import { branchesFollow } from '../model/parallel';
 import { isReferenced } from '../model/references';
+import { targetOf } from '../model/rewiring';
 import { kebab, textIn, textOf, uniqueId, withBothIn } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { activitiesOf, labelOf, notesOf, unwrapped } from '../model/workflow';
@@ -51,7 +53,7 @@ const isPlain = (input: Input): boolean => plainEditors.has(input.editor) || isB
 const voteProperties = ['body', 'meeting', 'elects', 'seats', 'grades', 'names', 'places', 'points', 'threshold'];
 const messageProperties = ['document', 'opens', 'for', 'answerBy', 'connection', 'sends'];
 /** The main properties of a step that people handle, in their order. */
-const mainProperties = ['who', ...voteProperties, ...messageProperties, 'fields', 'deadline', 'outcomes'];
+const mainProperties = ['who', ...voteProperties, ...messageProperties, 'fields', 'deadline', 'outcomes', 'onlyWhen'];
 
 function mainInputsOf(kind: StepKind | undefined): readonly Input[] {
   if (kind === undefined) return [];
@@ -81,7 +83,7 @@ export function StepInspector({
     path: formatPath(path),
     change: (value, undoGroup) =>
       session.edit(
-        portsFollow(id, inspector.kinds, withProperty(id, path, value)),
+        branchesFollow(id, inspector.kinds, portsFollow(id, inspector.kinds, withProperty(id, path, value))),
         '',
         undoGroup === undefined ? undefined : `${id}.${formatPath(path)}.${undoGroup}`,
       ),
@@ -108,12 +110,16 @@ export function StepInspector({
         title={localise(input.label)}
         summary={summary}
         path={input.property}
-        startsOpen={main.includes(input) && (isEmpty || isAutomaticAction)}
+        startsOpen={main.includes(input) && input.property !== 'onlyWhen' && (isEmpty || isAutomaticAction)}
       >
         {editorOf(input)}
+        {input.property === 'onlyWhen' && <WhereSkippedLeads step={activity} />}
       </Section>
     );
   };
+  // a step from a file may have only its Elsa name, which must not come back while the user clears the box
+  const [isRenamed, setRenamed] = useState(false);
+
   // the official's page opens with the first edit of the form, unless the user has closed it or it has no room
   const [showsPage, setShowsPage] = useState<boolean>();
   const onFocus = ({ target }: FocusEvent): void => {
@@ -142,8 +148,11 @@ export function StepInspector({
         property="displayText"
         path="name"
         control={AreaField}
-        value={textIn(activity, 'displayText')}
-        change={(name, undoGroup) => inspector.changeStep((step) => withBothIn(step, 'displayText', name), undoGroup)}
+        value={isRenamed ? textIn(activity, 'displayText') : labelOf(activity)}
+        change={(name, undoGroup) => {
+          setRenamed(true);
+          inspector.changeStep((step) => withBothIn(step, 'displayText', name), undoGroup);
+        }}
       />
       <GeneralProblems />
 
@@ -201,6 +210,21 @@ export function StepInspector({
         )}
       </p>
     </div>
+  );
+}
+
+/** A skipped step is left by its first connected outcome. */
+function WhereSkippedLeads({ step }: { readonly step: Activity }) {
+  const { workflow, kinds } = useInspector();
+  const targets = portsOf(step, kinds.get(step.type))
+    .filter((port) => port.kind !== 'overdue')
+    .flatMap((port) => targetOf(workflow, { step: step.id, port: port.id }) ?? []);
+  if (targets[0] === undefined) return null;
+  const next = localise(describeStep(workflow, targets[0]));
+  return (
+    <p className="hint">
+      {t(`Nếu không, hồ sơ đi thẳng đến “${next}”.`, `Otherwise the case goes straight to “${next}”.`)}
+    </p>
   );
 }
 

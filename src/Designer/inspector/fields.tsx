@@ -12,6 +12,7 @@ import { marksFor, shownText, storedText } from '../words/marks';
 import { describePath } from '../words/paths';
 import type { Edits } from './context';
 import { asObject, at, useInspector, withProperty } from './context';
+import { NumberInput } from './NumberInput';
 
 /** Shows a control with its label, its help and its problems. */
 export function Field({
@@ -121,23 +122,19 @@ export function AreaField({ label, help, edits }: Control) {
   );
 }
 
-export function NumberField({ label, help, edits, min }: Control & { readonly min?: number }) {
+export function NumberField({ label, help, edits, isWhole = false }: Control & { readonly isWhole?: boolean }) {
   const { locked } = useInspector();
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
-        <input
+        <NumberInput
           id={id}
-          type="number"
-          inputMode="decimal"
-          min={min}
-          value={typeof edits.value === 'number' ? edits.value : ''}
+          value={typeof edits.value === 'number' ? edits.value : undefined}
+          isWhole={isWhole}
           readOnly={locked}
           aria-describedby={describedBy}
           aria-invalid={invalid || undefined}
-          onChange={(event) =>
-            edits.change(Number.isNaN(event.target.valueAsNumber) ? undefined : event.target.valueAsNumber, 'number')
-          }
+          change={(next) => edits.change(next, 'number')}
         />
       )}
     </Field>
@@ -180,8 +177,20 @@ export function SelectField({
   help,
   edits,
   options,
+  groups = [],
   empty,
-}: Control & { readonly options: readonly Option[]; readonly empty?: string | undefined }) {
+}: Control & {
+  readonly options: readonly Option[];
+  /** Further options, under headings. */
+  readonly groups?: readonly { readonly label: string; readonly options: readonly Option[] }[];
+  readonly empty?: string | undefined;
+}) {
+  const all = [...options, ...groups.flatMap((group) => group.options)];
+  const optionOf = (option: Option) => (
+    <option key={option.id} value={option.id}>
+      {localise(option.label)}
+    </option>
+  );
   const { locked, paths } = useInspector();
   const value = stringOf(edits.value);
   return (
@@ -196,12 +205,15 @@ export function SelectField({
           onChange={(event) => edits.change(event.target.value || undefined)}
         >
           {(empty !== undefined || value === '') && <option value="">{empty ?? t('Chọn…', 'Choose…')}</option>}
-          {options.map((option) => (
-            <option key={option.id} value={option.id}>
-              {localise(option.label)}
-            </option>
-          ))}
-          {value !== '' && !options.some((option) => option.id === value) && (
+          {options.map(optionOf)}
+          {groups
+            .filter((group) => group.options.length > 0)
+            .map((group) => (
+              <optgroup key={group.label} label={group.label}>
+                {group.options.map(optionOf)}
+              </optgroup>
+            ))}
+          {value !== '' && !all.some((option) => option.id === value) && (
             <option value={value}>{describePath(value, paths)}</option>
           )}
         </select>

@@ -1,4 +1,4 @@
-import type { Json } from './json';
+import type { Json, JsonObject } from './json';
 import { stringOf } from './json';
 
 /** What the designer needs to know about a type of form field. The host's vocabulary gives the names of the types. */
@@ -36,6 +36,7 @@ const fieldTypes: Readonly<Record<string, FieldType>> = {
   text: { ...defaults, value: 'shortText', control: 'line', mayNameCase: true },
   longText: { ...defaults, value: 'longText', control: 'area', mayNameCase: true },
   number: { ...defaults, value: 'number', control: 'number', hasRange: true },
+  money: { ...defaults, value: 'number', control: 'number', hasRange: true },
   date: { ...defaults, value: 'date', control: 'date', hasRange: true },
   choice: { ...defaults, value: 'option', control: 'radios', options: 'listed', mayNameCase: true },
   multiChoice: { ...defaults, value: 'option', control: 'checkboxes', options: 'listed', holdsMany: true },
@@ -59,3 +60,10 @@ export const isSingleChoice = (type: string): boolean =>
   fieldType(type).value === 'option' && !fieldType(type).holdsMany;
 export const isMultipleChoice = (type: string): boolean =>
   fieldType(type).value === 'option' && fieldType(type).holdsMany;
+
+/** Follows the path of a column to give its total. */
+export const TotalSuffix = '-total';
+
+/** A column of money has a total unless the author says otherwise. */
+export const hasTotal = (column: JsonObject): boolean =>
+  isNumber(stringOf(column['type'])) && (column['total'] ?? column['type'] === 'money') === true;

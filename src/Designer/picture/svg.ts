@@ -1,11 +1,13 @@
 import { actors } from '../diagram/actors';
 import type { Box, Card, PlacedChip } from '../diagram/cards';
-import { CardPadding, ChipPadding } from '../diagram/cards';
+import { CardPadding, ChipPadding, IconIndent, IconSize, textHeightOf } from '../diagram/cards';
 import type { Arrow, Band, Diagram } from '../diagram/diagram';
 import { BandPadding } from '../diagram/diagram';
 import { svgPathOf } from '../diagram/routes';
+import { outlineOf } from '../diagram/shapes';
 import type { Font } from '../diagram/text';
 import { LineHeight, NameFont, SmallFont, fontFamily, widthOf } from '../diagram/text';
+import { iconMarkupOf } from '../icons/Icon';
 import type { Point } from '../model/workflow';
 
 const escape = (value: string): string =>
@@ -36,7 +38,10 @@ const Baseline = 11;
 /** The border and the background of a card without a mark. */
 const shapes = {
   step: ['#bdb5ab', '#fff'],
-  control: ['#bdb5ab', '#ece7e0'],
+  start: ['#bdb5ab', '#ece7e0'],
+  branch: ['#8a5a00', '#fbf1dc'],
+  fork: ['#41607f', '#dfe8f1'],
+  join: ['#41607f', '#dfe8f1'],
   end: [Soft, '#ece7e0'],
   goal: ['#2b6a4b', '#fff'],
 } as const;
@@ -80,13 +85,13 @@ const bandSvg = (band: Band): string =>
   rect(band, { rx: 8, fill: '#f6f3ee' }) +
   text(band.titleLines, { x: band.x + ChipPadding, y: band.y + BandPadding }, NameFont);
 
-const arrowSvg = ({ points, isSide }: Arrow): string =>
+const arrowSvg = ({ points, isException }: Arrow): string =>
   element('path', {
     d: svgPathOf(points),
     fill: 'none',
     stroke: Soft,
     'stroke-width': 1.4,
-    'stroke-dasharray': isSide ? '4 3' : undefined,
+    'stroke-dasharray': isException ? '4 3' : undefined,
     'marker-end': 'url(#tip)',
   });
 
@@ -95,20 +100,34 @@ function cardSvg(card: Card, mark: Mark | undefined): string {
   const [stroke, fill] = mark === undefined ? shapes[card.shape] : tones[mark.tone];
   const isStep = card.shape === 'step';
   const x = isStep ? CardPadding.left : width / 2;
-  const y = (height - (nameLines.length + captionLines.length) * LineHeight) / 2;
+  const y = (height - textHeightOf(card)) / 2;
   const anchor = { 'text-anchor': isStep ? 'start' : 'middle' };
   const corner = [mark?.note, card.number].filter(Boolean).join(' · ');
+  const [firstLine = '', ...otherLines] = nameLines;
+  const iconX = isStep ? x : x - (widthOf(firstLine, NameFont) + IconIndent) / 2;
+  const small = [...captionLines, ...card.conditionLines, ...(card.answer === '' ? [] : [card.answer])];
+  const border = { fill, stroke, 'stroke-width': mark === undefined ? 1 : 2 };
+  const points = outlineOf(card.shape, width, height);
   const face = element(
     'g',
     { 'data-step': card.id },
-    element('rect', { width, height, rx: isStep ? 5 : 16, fill, stroke, 'stroke-width': mark === undefined ? 1 : 2 }),
+    points === undefined
+      ? element('rect', { width, height, rx: isStep ? 5 : 16, ...border })
+      : element('polygon', { points, ...border }),
     isStep ? element('rect', { width: 4, height, rx: 2, fill: actors[card.actor].colour }) : '',
     corner === '' ? '' : cornerSvg(corner, width, mark === undefined ? Soft : stroke),
-    text(nameLines, { x, y }, NameFont, anchor),
-    text(captionLines, { x, y: y + nameLines.length * LineHeight }, SmallFont, { ...anchor, fill: Soft }),
+    iconSvg(card, { x: iconX, y }),
+    text([firstLine], { x: iconX + IconIndent, y }, NameFont),
+    text(otherLines, { x, y: y + LineHeight }, NameFont, anchor),
+    text(small, { x, y: y + nameLines.length * LineHeight }, SmallFont, { ...anchor, fill: Soft }),
   );
   const chips = card.chips.map((chip) => chipSvg(chip, card.id));
   return element('g', { transform: `translate(${card.x},${card.y})` }, face, ...chips);
+}
+
+function iconSvg({ icon, shape, actor }: Card, { x, y }: Point): string {
+  const style = { fill: 'none', stroke: shape === 'step' ? actors[actor].colour : Ink, 'stroke-width': 2 };
+  return element('g', { transform: `translate(${x},${y}) scale(${IconSize / 24})`, ...style }, iconMarkupOf(icon));
 }
 
 function cornerSvg(words: string, cardWidth: number, colour: string): string {

@@ -7,6 +7,7 @@ import type { Preview, Published } from '../api/publishing';
 import { latestPublication, previewPublication, publish, undoPublication, updateScenarios } from '../api/publishing';
 import type { Catalogue } from '../api/vocabulary';
 import { Disclosure } from '../editor/Disclosure';
+import { indexProblems } from '../editor/problems';
 import { ProcedureLayout } from '../editor/ProcedureLayout';
 import { errorMessageOf, LoadFailure, Loading } from '../editor/states';
 import { useLoaded } from '../editor/useLoaded';
@@ -25,6 +26,7 @@ import { RehearsalReport } from './RehearsalReport';
 import { isDeadEnd, findingsOf, useRehearsal } from './rehearsed';
 import { RunningCases } from './RunningCases';
 import { Scenarios } from './Scenarios';
+import { Warnings } from './Warnings';
 import '../simulator/simulator.css';
 
 interface Opened {
@@ -172,6 +174,7 @@ function Publishing({
       </div>
     );
   const errors = preview.problems.filter((problem) => problem.severity === 'error');
+  const warnings = indexProblems(preview.problems).all.filter((problem) => problem.severity === 'warning');
   const update = async (files: readonly string[]): Promise<void> => {
     await updateScenarios(id, revisionIn(revision), files);
     setPreview(await previewPublication(id, mapping));
@@ -204,6 +207,7 @@ function Publishing({
           </p>
         </div>
       )}
+      <Warnings id={id} warnings={warnings} />
       {preview.scenarios !== null && preview.scenarios.count > 0 && (
         <Scenarios report={preview.scenarios} update={update} />
       )}

@@ -1,6 +1,7 @@
 import { Disclosure } from '../editor/Disclosure';
 import { ErrorLine } from '../editor/states';
 import { Icon } from '../icons/Icon';
+import { describeStep } from '../model/edits';
 import type { Kinds } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import { plural } from '../model/text';
@@ -9,7 +10,7 @@ import { activitiesOf, labelOf } from '../model/workflow';
 import { rememberScenario } from '../simulator/scenario';
 import { localise, t } from '../words/locale';
 import type { Part, PartFinding, Rehearsing } from './rehearsed';
-import { isDeadEnd, findingsOf, unreachedIn } from './rehearsed';
+import { findingsOf, isDeadEnd, unreachedChangesIn, unreachedIn } from './rehearsed';
 
 /** Warnings after this many are collapsed. */
 const MaxShown = 3;
@@ -27,6 +28,7 @@ export function RehearsalReport({
   const lines = findings.map((found) => <FindingLine key={found.text.vi} id={draft.definitionId} found={found} />);
   const folded = lines.slice(deadEnds + MaxShown);
   const unreached = done < parts.length ? [] : unreachedIn(parts);
+  const unreachedChanges = done < parts.length ? [] : unreachedChangesIn(parts);
   const untried = parts.flatMap(({ group, answer }) => (group && answer?.place === null ? [group.step.name] : []));
   const title = t('Tự chạy thử', 'Rehearsal');
   return (
@@ -43,6 +45,21 @@ export function RehearsalReport({
         <button type="button" className="button" onClick={retry}>
           {t('Chạy lại', 'Try again')}
         </button>
+      )}
+      {unreachedChanges.length > 0 && (
+        <div className="note soon" role="status">
+          <p>
+            {t(
+              'Chưa chạy thử tới các bước mới hoặc vừa sửa sau đây. Đề nghị tự thử ở trang Chạy thử.',
+              'The rehearsal did not reach these new or changed steps. Try them in the simulator.',
+            )}
+          </p>
+          <ul>
+            {unreachedChanges.map((step) => (
+              <li key={step}>{localise(describeStep(draft, step))}</li>
+            ))}
+          </ul>
+        </div>
       )}
       {lines.length > 0 && <ul className="plain-list">{lines.slice(0, deadEnds + MaxShown)}</ul>}
       {folded.length > 0 && (
@@ -128,6 +145,8 @@ function summaryOf(parts: readonly Part[], deadEnds: number): string {
     parts.some(({ answer }) => answer?.cutShort)
       ? t('Quá nhiều lối nên chưa thử hết.', 'There are too many paths to test them all.')
       : '',
-    findingsOf(parts).length === 0 ? t('Không thấy vướng mắc.', 'No problems found.') : '',
+    findingsOf(parts).length === 0
+      ? t('Hồ sơ không bị tắc ở các lối đã thử.', 'No case got stuck on these paths.')
+      : '',
   ].join(' ');
 }

@@ -11,6 +11,7 @@ const part = (kinds: readonly string[], unreached: readonly string[] = []): Part
     outcomes: 3,
     unreached: [...unreached],
     cutShort: false,
+    unreachedChanges: [],
   },
 });
 

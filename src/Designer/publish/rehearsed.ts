@@ -62,3 +62,9 @@ export const unreachedIn = (parts: readonly Part[]): readonly string[] =>
   (parts[0]?.answer?.unreached ?? []).filter((outcome) =>
     parts.every((part) => part.answer?.unreached.includes(outcome) !== false),
   );
+
+/** The new and changed steps that no part has come to. */
+export const unreachedChangesIn = (parts: readonly Part[]): readonly string[] =>
+  (parts[0]?.answer?.unreachedChanges ?? []).filter((step) =>
+    parts.every((part) => part.answer?.unreachedChanges.includes(step) !== false),
+  );

@@ -76,7 +76,7 @@ function When({ edits }: { readonly edits: Edits<JsonObject> }) {
         options={sides}
       />
       {isDayOfMonth && (
-        <NumberField label={t('Ngày trong tháng', 'Day of the month')} edits={at(edits, 'onDay')} min={1} />
+        <NumberField label={t('Ngày trong tháng', 'Day of the month')} edits={at(edits, 'onDay')} isWhole />
       )}
       {!isDayOfMonth && sign !== 0 && (
         <LengthField

@@ -2,10 +2,12 @@ import { useId } from 'react';
 import type { FormField } from '../api/simulator';
 import { Disclosure } from '../editor/Disclosure';
 import { Icon } from '../icons/Icon';
+import { NumberInput } from '../inspector/NumberInput';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf, objectsOf } from '../model/json';
-import { formatCount, t } from '../words/locale';
+import { readNumber } from '../model/typedNumber';
+import { formatCount, language, t } from '../words/locale';
 
 /** A list with more rows, such as a roll, is folded. */
 const MaxOpenRows = 5;
@@ -151,14 +153,11 @@ function SingleControl({ field, value, change, attributes }: InputProps & { read
       );
     case 'number':
       return (
-        <input
+        <NumberInput
           {...attributes}
-          type="number"
-          inputMode="decimal"
-          min={field.min ?? undefined}
-          max={field.max ?? undefined}
-          value={inputText(value)}
-          onChange={(event) => onType(event.target.value)}
+          value={typeof value === 'number' ? value : readNumber(inputText(value), language)}
+          isWhole={field.type === 'money'}
+          change={change}
         />
       );
     case 'points':

@@ -1,5 +1,5 @@
 import type { Vocabulary } from '../api/vocabulary';
-import { isMultipleChoice } from '../model/fieldTypes';
+import { isMultipleChoice, TotalSuffix } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import type { Option } from '../model/kinds';
 import { describeRule } from './describe';
@@ -46,12 +46,15 @@ export const unlisted = (path: string, label: string, group = '', options: reado
 export const caseGroup = t('Hồ sơ', 'Case');
 export const stepGroup = t('Bước này', 'This step');
 
+const isColumnOf = (list: string, { path }: KnownPath): boolean =>
+  path.startsWith(`${list}.`) && !path.endsWith(TotalSuffix);
+
 /** The columns of a list, in the shape of form fields. */
 export const rowFieldsOf = (paths: Paths, list: string): readonly JsonObject[] =>
   list === ''
     ? []
     : [...paths.values()]
-        .filter((known) => !known.isUnlisted && known.path.startsWith(`${list}.`))
+        .filter((known) => !known.isUnlisted && isColumnOf(list, known))
         .map((known) => ({
           id: known.path.slice(list.length + 1),
           vi: known.label.split(' › ').at(-1) ?? known.label,
@@ -91,7 +94,7 @@ export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
     return [unlisted('row', t('Mục được chọn', 'Selected item'), '', known.options)];
   const prefix = `${list.replace(/^previous\./, '')}.`;
   const columns = [...paths.values()]
-    .filter((entry) => entry.path.startsWith(prefix))
+    .filter((entry) => isColumnOf(prefix.slice(0, -1), entry))
     .map((entry) => asColumn(entry, entry.path.slice(prefix.length)));
   return columns.length === 0 && list.startsWith('terms.') ? formColumns(paths) : columns;
 }

@@ -2,6 +2,7 @@ import type { Vocabulary } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
+import { writeNumber } from '../model/typedNumber';
 import type { Activity, Workflow } from '../model/workflow';
 import { unwrapped } from '../model/workflow';
 import { describeEffect, describeJoin, labelFor, describeAssignees } from './describe';
@@ -9,7 +10,7 @@ import { pathsFor } from './workflowPaths';
 import type { KnownPath, Names } from './paths';
 import { columnAt, columnsOf, describePath } from './paths';
 import { recordColumns } from './recordPaths';
-import { formatDate, t, localise } from './locale';
+import { formatDate, language, localise, t } from './locale';
 import { optionsAt, withNamesFor } from './values';
 
 /** One line under the step's name: its assignees, or what happens automatically. */
@@ -171,6 +172,7 @@ export function describeLiteral(value: Json | undefined, options: readonly Optio
   if (value === false) return t('không', 'no');
   if (typeof value === 'string')
     return /^\d{4}-\d{2}-\d{2}$/.test(value) ? formatDate(value) : labelFor(options, value);
+  if (typeof value === 'number') return writeNumber(value, language);
   if (isList(value)) return value.map((item) => describeLiteral(item, options)).join(', ');
   return value === null || value === undefined ? '…' : JSON.stringify(value);
 }

@@ -1,4 +1,5 @@
 import type { Vocabulary } from '../api/vocabulary';
+import { hasTotal, TotalSuffix } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
 import type { StepOutput, Kinds, Option } from '../model/kinds';
@@ -79,8 +80,22 @@ export function formPaths(prefix: string, fields: Json | undefined, group: strin
             )
           : [];
     const fieldPath = knownPath(`${prefix}${id}`, label, group, stringOf(field['type']), options);
-    return [{ ...fieldPath, optionsFrom: stringOf(field['optionsFrom']) }, ...inside];
+    const totals = objectsOf(field['fields'])
+      .filter(hasTotal)
+      .map((column) => totalPath(fieldPath, column));
+    return [{ ...fieldPath, optionsFrom: stringOf(field['optionsFrom']) }, ...totals, ...inside];
   });
+}
+
+function totalPath(table: KnownPath, column: JsonObject): KnownPath {
+  const name = localise(textOf(column)).toLocaleLowerCase();
+  const path = `${table.path}.${stringOf(column['id'])}${TotalSuffix}`;
+  return knownPath(
+    path,
+    t(`${table.label}: tổng ${name}`, `${table.label}: total ${name}`),
+    table.group,
+    stringOf(column['type']),
+  );
 }
 
 /** A step that opens a case for each row lists, under `left`, the rows whose cases are not done. */

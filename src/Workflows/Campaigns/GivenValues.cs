@@ -25,6 +25,8 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
 
     public Text? NameOf(string path) => own.NameOf(path);
 
+    public Text InWords(string path, Value value) => own.InWords(path, value);
+
     public DateOnly AddWorkingDays(DateOnly from, int days) => own.AddWorkingDays(from, days);
 
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => own.LastWorkingDayOnOrBefore(day);

@@ -37,7 +37,7 @@ public sealed class Drawing
         Uses =
         [
             .. Definition.Nodes.Values.SelectMany(node =>
-                node.Uses.Concat(node is HumanStep step ? Use.Scores("fields", step.Fields) : [])
+                node.AllUses.Concat(node is HumanStep step ? Use.Scores("fields", step.Fields) : [])
                     .Select(use => (node, use is EitherUse either ? either.In(Definition) : use))
             ),
         ];
@@ -65,6 +65,16 @@ public sealed class Drawing
     public ImmutableHashSet<string> Reachable { get; }
 
     internal ForwardOrder Order => field ??= new(Definition);
+
+    internal ParallelPaths[] Parallels => field ??= [.. ParallelPaths.In(Definition)];
+
+    internal HashSet<string> IndependentForks =>
+        field ??= [
+            .. Parallels
+                .GroupBy(paths => paths.Fork)
+                .Where(fork => fork.All(paths => paths.AreIndependent))
+                .Select(fork => fork.Key),
+        ];
 
     /// <summary>The nodes at which a token can be placed from outside: the first node and the targets of interrupts.</summary>
     internal ImmutableArray<string> EntryNodes { get; }

@@ -76,7 +76,7 @@ internal static class Mentions
 
     /// <summary>Returns everything that one node reads.</summary>
     public static IEnumerable<Mention> Of(Node node) =>
-        OfNode(node).Concat(node.Uses.SelectMany(use => OfUse(node.Id, use)));
+        OfNode(node).Concat(node.AllUses.SelectMany(use => OfUse(node.Id, use)));
 
     public static IEnumerable<Mention> OfSpans(Definition definition)
     {
@@ -263,6 +263,7 @@ internal static class Mentions
                     .. Of(node, $"{path}[{field.Id}].shownWhen", field.ShownWhen, form),
                     .. Of(node, $"{path}[{field.Id}].prefill", field.Prefill, form),
                     .. Of(node, $"{path}[{field.Id}].example", field.Example, form),
+                    .. Of(node, $"{path}[{field.Id}].totalEquals", field.TotalEquals, form),
                     .. field.NotBefore.SelectMany(term => Of(node, $"{path}[{field.Id}].notBefore", term, form)),
                     .. field.NotAfter.SelectMany(term => Of(node, $"{path}[{field.Id}].notAfter", term, form)),
                     .. field.OptionsFrom is { } from && from.Contains('.', StringComparison.Ordinal)

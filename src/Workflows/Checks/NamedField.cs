@@ -45,7 +45,8 @@ internal static class NamedField
         Field? found = null;
         foreach (var name in names)
         {
-            if ((found = fields.FirstOrDefault(field => field.Id == name)) is null)
+            found = fields.FirstOrDefault(field => field.Id == name) ?? ColumnTotals.ColumnOf(fields, name);
+            if (found is null)
                 return null;
             fields = found.Fields;
         }

@@ -15,7 +15,7 @@ internal static class NodesReachableBefore
         var definition = drawing.Definition;
         if (!definition.Nodes.ContainsKey(definition.First))
             return new HashSet<string>();
-        var space = new TokenSpace(definition, isDone);
+        var space = new TokenSpace(definition, isDone) { IndependentForks = drawing.IndependentForks };
         var statesLeft = MaxStates;
         Follow(definition.First, null);
         // a side path or an interrupt is followed only if the case can reach its starting point while the thing is not done

@@ -16,6 +16,9 @@ internal sealed class Soundness() : ErrorCheck("soundness")
     {
         if (!drawing.Definition.Nodes.ContainsKey(drawing.Definition.First))
             yield break;
+        // every step after a missing join could open twice, so that error is enough
+        if (drawing.Parallels.Any(paths => paths.Meetings.Any()))
+            yield break;
         var walk = Walk(drawing);
         var reportedJoins = new JoinOfDyingBranch().Find(drawing).Select(problem => problem.Node).ToHashSet();
         foreach (var join in walk.Starved.Where(join => !reportedJoins.Contains(join)))
@@ -33,7 +36,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                 $"The join “{Label(join).En}” could wait forever, because joins are waiting for each other."
             );
         foreach (var step in walk.Twice)
-            yield return Warning(
+            yield return Error(
                 step,
                 "",
                 $"Bước “{Label(step).Vi}” có thể mở hai lần cùng một lúc. Đề nghị gộp các nhánh trước bước này.",
@@ -82,7 +85,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
     internal static WalkResult Walk(Drawing drawing)
     {
         var definition = drawing.Definition;
-        var space = new TokenSpace(definition);
+        var space = new TokenSpace(definition) { IndependentForks = drawing.IndependentForks };
         var starved = new SortedSet<string>(StringComparer.Ordinal);
         var stuck = new SortedSet<string>(StringComparer.Ordinal);
         var twice = new SortedSet<string>(StringComparer.Ordinal);

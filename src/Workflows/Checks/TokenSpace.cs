@@ -10,6 +10,9 @@ namespace Procedures.Checks;
 /// <param name="isExcluded">true for a step and outcome that must not be taken, to find where a case can get without them</param>
 internal sealed class TokenSpace(Definition definition, Func<string, string, bool>? isExcluded = null)
 {
+    /// <summary>The forks whose branches are explored one after the other, instead of in every order.</summary>
+    public HashSet<string> IndependentForks { get; init; } = [];
+
     /// <summary>A token: its node, its scope, and the node that it came from. Joins that wait for all lines need the last one.</summary>
     internal readonly record struct Token(string Node, Scope? Scope, string? Via);
 
@@ -59,9 +62,9 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     /// <param name="host">the step to which this side path belongs; a return to that step ends the path</param>
     public IEnumerable<State> Begin(string node, string? host = null) => Settle([], [new(node, null, null)], host);
 
-    /// <summary>Returns the indexes of the tokens that wait for a person or a date.</summary>
+    /// <summary>Returns the indexes of the tokens that can move. The others wait at a join.</summary>
     public int[] ActiveIndexes(State state) =>
-        [.. Enumerable.Range(0, state.Tokens.Length).Where(at => definition[state.Tokens[at].Node] is { Holds: true })];
+        [.. Enumerable.Range(0, state.Tokens.Length).Where(at => definition[state.Tokens[at].Node] is not FlowJoin)];
 
     /// <summary>
     /// Returns all possible next states. If a token can move without affecting the others, only that token moves.
@@ -69,7 +72,8 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     /// </summary>
     public IEnumerable<State> Next(State state, int[] activeIndexes, string? host = null)
     {
-        var independent = Array.FindIndex(activeIndexes, at =>
+        // the token that moved last goes on, so that one branch is finished before the next begins
+        var independent = Array.FindLastIndex(activeIndexes, at =>
             IsIndependent(state.Tokens[at]) && !HasExcludedOutcome(state.Tokens[at].Node)
         );
         return (independent < 0 ? activeIndexes : [activeIndexes[independent]])
@@ -89,11 +93,14 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         var others = state.Tokens.RemoveAt(at);
         if (definition[token.Node] is not HumanStep step)
         {
-            foreach (var port in definition[token.Node].Ports)
-            foreach (var next in Leave(token, port, others, host))
-                yield return (port, null, next);
+            foreach (var ports in definition[token.Node].PortCombinations)
+            foreach (var next in Leave(token, ports, others, host))
+                yield return (ports.FirstOrDefault(""), null, next);
             yield break;
         }
+        if (step.OnlyWhen is not null && definition.PortWhenSkipped(step) is { } onward)
+            foreach (var next in Leave(token, [onward], others, host))
+                yield return (Node.Skipped, null, next);
         foreach (var outcome in step.Outcomes.Where(outcome => isExcluded?.Invoke(step.Id, outcome.Id) != true))
         {
             foreach (var target in outcome.ReturnsTo.Where(definition.Nodes.ContainsKey))
@@ -111,7 +118,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                         yield return (outcome.Id, null, next);
             }
             else
-                foreach (var next in Leave(token, outcome.Id, others, host))
+                foreach (var next in Leave(token, [outcome.Id], others, host))
                     yield return (outcome.Id, null, next);
         }
         if (step.Reroute is { } reroute && definition.Nodes.ContainsKey(reroute))
@@ -127,9 +134,18 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     {
         if (token.Scope is null)
             return false;
+        if (IsInIndependentForks(token))
+            return true;
         var key = (token.Scope.Fork, token.Node);
         return independence.TryGetValue(key, out var cached) ? cached : independence[key] = IsIndependent(key);
     }
+
+    private bool IsInIndependentForks(Token token) =>
+        token.Scope is not null && SelfAndAncestors(token.Scope).All(scope => IndependentForks.Contains(scope.Fork));
+
+    /// <summary>Whether the token's next move is a choice that can be tried later, alone. Trying all choices together would multiply them.</summary>
+    private bool CanChooseLater(Token token) =>
+        definition[token.Node] is FlowDecision or FlowSwitch && IsInIndependentForks(token);
 
     private readonly Dictionary<(string Fork, string Node), bool> independence = [];
 
@@ -166,8 +182,8 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             _ => false,
         };
 
-    private List<State> Leave(Token token, string port, ImmutableArray<Token> others, string? host) =>
-        Onward(token, [port]) is { } arriving ? Settle(others, arriving, host) : [Parked(others)];
+    private List<State> Leave(Token token, ImmutableArray<string> ports, ImmutableArray<Token> others, string? host) =>
+        Onward(token, ports) is { } arriving ? Settle(others, arriving, host) : [Parked(others)];
 
     private static State Parked(ImmutableArray<Token> others) => new(others) { IsParked = true };
 
@@ -231,16 +247,17 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         var open = new Stack<(ImmutableArray<Token> Waiting, ImmutableArray<Token> Arriving)>([(waiting, arriving)]);
         while (open.TryPop(out var at))
         {
-            if (
-                at.Waiting.Length + at.Arriving.Length > MaxTokens
-                || at.Arriving.Any(IsNestedEndlessly)
-                || --movesLeft < 0
-            )
+            var tokenCount = at.Waiting.Length + at.Arriving.Length;
+            workLeft -= tokenCount;
+            if (tokenCount > MaxTokens || at.Arriving.Any(IsNestedEndlessly) || workLeft < 0)
             {
                 IsExhausted = true;
                 continue;
             }
-            if (!seen.Add(new State(at.Waiting).Key + "!" + new State(at.Arriving).Key))
+            var isAutomatic =
+                !at.Arriving.IsEmpty && definition[at.Arriving[0].Node] is not ({ Holds: true } or FlowJoin);
+            // only automatic nodes can form a loop here
+            if (isAutomatic && !seen.Add(new State(at.Waiting).Key + "!" + new State(at.Arriving).Key))
                 continue;
             if (at.Arriving.IsEmpty)
             {
@@ -264,6 +281,9 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 case { Holds: true } or FlowJoin:
                     open.Push((at.Waiting.Add(token), stillArriving));
                     break;
+                case var _ when CanChooseLater(token):
+                    open.Push((at.Waiting.Add(token), stillArriving));
+                    break;
                 case EndNode:
                     open.Push((at.Waiting, stillArriving));
                     break;
@@ -285,10 +305,11 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         return [.. found.Values];
     }
 
-    /// <summary>No sensible workflow has this many tokens. It happens when a fork inside a loop keeps creating them.</summary>
-    private const int MaxTokens = 40;
+    /// <summary>A case has more tokens than lines only when a fork inside a loop keeps creating them.</summary>
+    private int MaxTokens => definition.Lines.Length + 1;
 
-    private int movesLeft = 500_000;
+    /// <summary>Each move costs as much as its state has tokens.</summary>
+    private long workLeft = 1_000_000;
 
     /// <summary>Fires one join that is ready. If none is ready, the tokens stay unchanged.</summary>
     private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) Join(ImmutableArray<Token> tokens)
@@ -303,9 +324,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             var (node, scope) = gathered.Key;
             var mode = ((FlowJoin)definition[node]).Mode;
             var here = gathered.ToArray();
-            var remaining = tokens;
-            foreach (var token in here)
-                remaining = remaining.Remove(token);
+            var remaining = tokens.RemoveAll(token => token.Node == node && GatheringScope(token) == scope);
             var others = remaining.Where(token => IsIn(token, scope)).ToArray();
             var coming = others
                 .Where(token =>

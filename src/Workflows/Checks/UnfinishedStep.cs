@@ -7,7 +7,24 @@ namespace Procedures.Checks;
 internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>();
+        drawing.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>().Concat(MissingLimits(drawing));
+
+    /// <summary>The designer stores no limit for a number that it could not read. Such a comparison would never hold.</summary>
+    private IEnumerable<DefinitionProblem> MissingLimits(Drawing drawing) =>
+        from mention in drawing.Mentions
+        from comparison in mention.Condition?.Comparisons([]) ?? []
+        where
+            comparison.Of
+                is {
+                    Operator: Operator.AtLeast or Operator.AtMost or Operator.MoreThan or Operator.LessThan,
+                    Value: LiteralTerm { Value.IsEmpty: true }
+                }
+        select Error(
+            mention.Node,
+            mention.Path,
+            $"{At(drawing, mention.Node).Vi}: điều kiện chưa có giá trị để so sánh.",
+            $"{At(drawing, mention.Node).En}: enter the value to compare with."
+        );
 
     private DefinitionProblem? ProblemOf(Node node) =>
         node switch

@@ -238,6 +238,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             && (
                 dot < 0
                 || HasField(field.Fields, path[(dot + 1)..])
+                || ColumnTotals.ColumnOf(field.Fields, path[(dot + 1)..]) is not null
                 || field.Scores is not null && Scores.Holds(path[(dot + 1)..])
             )
         );

@@ -107,6 +107,10 @@ public sealed record Definition
 
     public HumanStep Step(string id) => (HumanStep)Nodes[id];
 
+    /// <summary>A skipped step is left by its first connected port.</summary>
+    public string? PortWhenSkipped(Node node) =>
+        node.Ports.FirstOrDefault(port => port != HumanStep.Overdue && !Map.From(node.Id, port).IsEmpty);
+
     /// <summary>The first step that a person handles, following the first line out of each node.</summary>
     public HumanStep? FirstHumanStep()
     {
@@ -366,6 +370,7 @@ public sealed class LineMap
             from step in nodes.Values.OfType<HumanStep>()
             from outcome in step.Outcomes
             from target in outcome.ReturnsTo
+            where nodes.ContainsKey(target)
             select (step.Id, target);
         return new(nodes.Keys, lines, returns);
     }

@@ -77,7 +77,11 @@ internal static class FieldReader
             OptionsFrom = source["optionsFrom"].Text,
             Min = source["min"].Number,
             Max = source["max"].Number,
-            Whole = source["whole"].Flag,
+            Whole = source["whole"].Flag || type == FieldType.Money,
+            HasTotal = source["total"].IsNothing
+                ? type == FieldType.Money
+                : source["total"].Flag && type is FieldType.Number or FieldType.Money,
+            TotalEquals = source["totalEquals"].Term,
             MinItems = source["minItems"].Whole,
             MaxItems = source["maxItems"].Whole,
             Fields = Fields(source["fields"]),

@@ -79,7 +79,8 @@ public sealed class Forks
 
     private bool IsBorder(string fork, string node) => node == fork || (nodes[node] is FlowJoin && Ends(fork, node));
 
-    private bool LeadsWithin(string fork, string from, string to) =>
+    /// <summary>Whether lines lead from one node to the other without passing the fork.</summary>
+    internal bool LeadsWithin(string fork, string from, string to) =>
         from == to || Cached("leads", fork, from, to, () => Reaches(from, to, map.Onward, node => node == fork));
 
     private bool Cached(string question, string fork, string from, string to, Func<bool> compute)

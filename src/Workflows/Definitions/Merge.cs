@@ -10,15 +10,16 @@ public static partial class Merge
 {
     private const string Rule = "rule.";
 
-    /// <summary>Replaces every <c>{path}</c> by the printed value (dates 05/02/2026), in both languages. An empty value prints nothing.</summary>
+    /// <summary>Replaces every <c>{path}</c> by its value as people read it, in both languages. An empty value prints nothing.</summary>
     /// <exception cref="Rules.RuleFaultException">A rule it names has no value on the day.</exception>
     public static Text Fill(Text text, IValues values) =>
-        Fill(text, rule => values.RuleInWords(rule), path => values.At(path).Print());
+        Fill(text, rule => values.RuleInWords(rule), path => values.InWords(path, values.At(path)));
 
     /// <summary>Replaces only the <c>{rule.id}</c> fields. Use it for a text that is shown without a case.</summary>
-    public static Text FillRules(Text text, Func<string, Text> inWords) => Fill(text, inWords, path => $"{{{path}}}");
+    public static Text FillRules(Text text, Func<string, Text> inWords) =>
+        Fill(text, inWords, path => new($"{{{path}}}"));
 
-    private static Text Fill(Text text, Func<string, Text> inWords, Func<string, string> valueAt)
+    private static Text Fill(Text text, Func<string, Text> inWords, Func<string, Text> valueAt)
     {
         return new(
             Filled(text.Vi, words => words.Vi),
@@ -30,7 +31,7 @@ public static partial class Merge
                 .Replace(template, match =>
                     match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
                         ? language(inWords(name[Rule.Length..]))
-                        : valueAt(name)
+                        : language(valueAt(name))
                 );
     }
 

@@ -38,6 +38,15 @@ internal readonly record struct NodeSources(JsonElement Activities)
             && AreEquivalent(oldNode, newNode);
     }
 
+    /// <summary>The ids of the nodes that ask for and do the same in both versions.</summary>
+    public static IEnumerable<string> UnchangedNodeIds(Definition version, Definition next)
+    {
+        var before = version.Sources.ById();
+        return from node in next.Sources.ById()
+            where before.TryGetValue(node.Key, out var oldNode) && AreEquivalent(oldNode, node.Value)
+            select node.Key;
+    }
+
     /// <summary>Whether both versions have the same nodes, and each asks for and does the same.</summary>
     public static bool AreSame(Definition version, Definition next)
     {

@@ -16,11 +16,21 @@ internal static class StepReader
         );
         var type = activity["type"].Text ?? "";
         if (StepKinds.Of(type) is { } kind)
-            return kind.Read(activity with { Inputs = kind.Inputs }, id, label);
+        {
+            var node = kind.Read(activity with { Inputs = kind.Inputs }, id, label);
+            return kind.CanBeSkipped ? node with { OnlyWhen = OnlyWhen(activity) } : node;
+        }
         activity["type"]
             .Error($"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.", $"Unknown step type “{type}”.");
         return new UnknownNode(id, label, type);
     }
+
+    private static Condition? OnlyWhen(Source activity) =>
+        activity[StepKind.OnlyWhenInput.Property].Input.Condition
+            is { } condition
+                and not All { Conditions.IsEmpty: true }
+            ? condition
+            : null;
 
     /// <summary>Reads the class of a procedure or a step: "C", or <c>{"is": "C", "until": step, "then": "B"}</c>.</summary>
     internal static Source Class(Source activity) =>

@@ -39,6 +39,9 @@ public interface IValues
     /// <summary>A rule value as it is written in a sentence: "60 ngày làm việc".</summary>
     Text RuleInWords(string id) => new(Rule(id).Print());
 
+    /// <summary>The value at a path as people read it: an option by its label, a member by name, a number in each language.</summary>
+    Text InWords(string path, Value value) => value.InWords();
+
     /// <summary>What the value at a path is called inside a sentence: "ngày họp ở bước “Chi bộ xét”"; null for what has no name.</summary>
     Text? NameOf(string path) => null;
 

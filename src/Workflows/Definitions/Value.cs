@@ -1,4 +1,5 @@
 using Procedures.Organisations;
+using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
@@ -64,6 +65,9 @@ public abstract record Value
     /// <summary>As printed in a Vietnamese sentence: dates 05/02/2026, numbers 1.950, lists with commas.</summary>
     public abstract string Print();
 
+    /// <summary>As printed in a sentence of each language, when nothing is known of its field.</summary>
+    internal virtual Text InWords() => new(Print());
+
     /// <summary>As it is stored: dates "2026-02-05"; empty is null.</summary>
     public abstract JsonNode? ToJson();
 
@@ -125,6 +129,8 @@ public abstract record Value
     {
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         var name = dot < 0 ? path : path[..dot];
+        if (json.ValueKind == JsonValueKind.Array && path.EndsWith(ColumnTotals.Suffix, StringComparison.Ordinal))
+            return Of(At(json, path[..^ColumnTotals.Suffix.Length]).Items.Sum(cell => cell.Number ?? 0));
         if (json.ValueKind == JsonValueKind.Array)
             return Of([.. json.EnumerateArray().SelectMany(row => At(row, path).Items)]);
         if (json.Property(name) is not { } inner)
@@ -154,6 +160,8 @@ public abstract record Value
     {
         public override string Print() => Amount.ToString("#,0.##", Vietnamese.Culture);
 
+        internal override Text InWords() => Numbers.Of(Amount);
+
         public override JsonNode? ToJson() => JsonValue.Create(Amount);
     }
 
@@ -174,6 +182,8 @@ public abstract record Value
     private sealed record YesNoValue(bool Yes) : Value
     {
         public override string Print() => Yes ? "có" : "không";
+
+        internal override Text InWords() => new(Print(), Yes ? "yes" : "no");
 
         public override JsonNode? ToJson() => JsonValue.Create(Yes);
     }

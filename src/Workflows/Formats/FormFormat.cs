@@ -27,6 +27,8 @@ internal static class FormFormat
             new("min", ANumber, "The minimum value."),
             new("max", ANumber, "The maximum value."),
             new("whole", AFlag, "Allows whole numbers only."),
+            new("total", AFlag, "For a column of numbers or money: shows their total. Default: true for money."),
+            new("totalEquals", ATerm, "For a column: what its total must equal."),
             new("notBefore", ListOf(ATerm), "Lower limits of a date or a number."),
             new("notAfter", ListOf(ATerm), "Upper limits of a date or a number."),
             new("future", AFlag, "The date may be in the future."),

@@ -144,7 +144,7 @@ internal static class StepFormat
     /// <summary>Every human step reads these inputs, even where the designer does not offer them.</summary>
     private static IEnumerable<StepInput> Inherited(StepKind kind)
     {
-        var hidden = kind == ConsultationKind.Kind ? ConsultationKind.OfAnswer : [];
+        var hidden = kind.TypeName == ConsultationKind.Kind.TypeName ? ConsultationKind.OfAnswer : [];
         return kind.IsHuman
             ? StepKind.HumanInputs.Append(StepKind.OutcomesInput).Where(input => !hidden.Contains(input.Property))
             : [];

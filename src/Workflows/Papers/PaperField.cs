@@ -14,8 +14,13 @@ public sealed record PaperField(string Path, Text Label, Text Group)
     /// <summary>The columns, if the field is a list of rows. A row without named columns is <c>this</c>.</summary>
     public ImmutableArray<PaperField> Columns { get; init; } = [];
 
+    /// <summary>The markup of a table, if the field is one. A table cannot stand inside a paragraph.</summary>
+    internal string? Table { get; init; }
+
     /// <summary>The Handlebars markup that is inserted when the field is chosen.</summary>
-    public string Mark =>
+    public string Mark => Table ?? Inline;
+
+    private string Inline =>
         IsAsked ? $"{{{{#if {Path}}}}}…{{{{/if}}}}"
         : Columns.IsEmpty ? $"{{{{{Path}}}}}"
         : $"{{{{#each {Path}}}}}<p>- {string.Join(", ", Columns.Where(column => column is { IsAsked: false, Columns.IsEmpty: true }).Select(column => column.Mark))}</p>{{{{/each}}}}";

@@ -129,12 +129,9 @@ public sealed class PaperFields
             case FieldType.Scores:
                 return OfScores(path, field, group);
             case FieldType.Repeat:
-                ImmutableArray<PaperField> columns = [.. OfForm("", field.Fields, group)];
-                var rows = new PaperField(path, field.Label, group) { Columns = columns };
-                if (field.Fields.All(column => column.Type != FieldType.Member))
-                    return [rows];
-                Text sortedLabel = new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, sorted by name");
-                return [rows, rows with { Path = path + PaperWords.ByName, Label = sortedLabel }];
+                return OfRepeat(path, field, group);
+            case FieldType.Money:
+                return OfMoney(path, field.Label, group);
             case FieldType.YesNo:
                 return [new(path, field.Label, group), FlagField($"{path}-yes", field.Label, new("có", "yes"), group)];
             case FieldType.Organisation when field.OptionsFrom?.Split('.') is not [_, _]:
@@ -163,6 +160,35 @@ public sealed class PaperFields
                 ];
         }
     }
+
+    private IEnumerable<PaperField> OfRepeat(string path, Field field, Text group)
+    {
+        var tableLabel = NestedLabel(field.Label, new("in thành bảng", "as a table"));
+        yield return new(path + PaperWords.AsTable, tableLabel, group) { Table = PaperTables.MarkupOf(path, field) };
+        var rows = new PaperField(path, field.Label, group) { Columns = [.. OfForm("", field.Fields, group)] };
+        yield return rows;
+        if (field.Fields.Any(column => column.Type == FieldType.Member))
+        {
+            Text sortedLabel = new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, sorted by name");
+            yield return rows with
+            {
+                Path = path + PaperWords.ByName,
+                Label = sortedLabel,
+            };
+        }
+        foreach (var column in field.Fields.Where(column => column.HasTotal))
+        {
+            var total = OfMoney(PaperWords.TotalOf(path, column), ColumnTotals.LabelOf(field, column), group);
+            foreach (var offered in column.Type == FieldType.Money ? total : total[..1])
+                yield return offered;
+        }
+    }
+
+    private static PaperField[] OfMoney(string path, Text label, Text group) =>
+        [
+            new(path, label, group),
+            new(path + PaperWords.InWords, new($"{label.Vi}, bằng chữ", $"{label.En}, in words"), group),
+        ];
 
     private IEnumerable<PaperField> OfScores(string path, Field field, Text group)
     {

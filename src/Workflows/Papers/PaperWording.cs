@@ -65,7 +65,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
             "{{> _grounds}}",
             .. grounds.Select(line => $"<p class=\"basis\">- {Merged(Undashed(line))}</p>"),
             Pattern == Decision ? "<p class=\"act\">{{paper.bodyName}}<br>quyết định</p>" : "",
-            .. lines.Skip(grounds.Length).Select(line => $"<p>{WithEmphasis(Merged(line))}</p>"),
+            .. lines.Skip(grounds.Length).SelectMany(Blocks),
             "<div class=\"ends\">",
             Pattern == Minutes
                 ? Signature("NGƯỜI GHI BIÊN BẢN")
@@ -75,11 +75,21 @@ public sealed partial record PaperWording(string Pattern, string About, string B
         ];
         return string.Join('\n', parts);
 
+        // a table ends its paragraph, and the rest of the line begins another
+        IEnumerable<string> Blocks(string line)
+        {
+            var table = FieldMark().Matches(line).FirstOrDefault(mark => FieldAt(mark)?.Table is not null);
+            if (table is null)
+                return line.Length == 0 ? [] : [$"<p>{WithEmphasis(Merged(line))}</p>"];
+            var rest = line[(table.Index + table.Length)..].TrimStart('.', ';', ',', ' ');
+            return [.. Blocks(line[..table.Index].TrimEnd()), FieldAt(table)!.Mark, .. Blocks(rest)];
+        }
+
         string Merged(string text) =>
             FieldOrSign()
-                .Replace(text, found =>
-                    known.TryGetValue(found.Groups["path"].Value, out var field) ? MarkOf(field) : Escaped(found.Value)
-                );
+                .Replace(text, found => FieldAt(found) is { Table: null } field ? MarkOf(field) : Escaped(found.Value));
+
+        PaperField? FieldAt(Match mark) => known.GetValueOrDefault(mark.Groups["path"].Value);
     }
 
     /// <summary>
@@ -97,7 +107,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     private static string Signature(string post) =>
         $"<div class=\"sign\"><p>{post}</p><p class=\"room\">(ký, ghi rõ họ tên)</p></div>";
 
-    private static string Escaped(string text) =>
+    internal static string Escaped(string text) =>
         string.Concat(text.Select(sign => char.IsLetterOrDigit(sign) ? $"{sign}" : $"&#{(int)sign};"));
 
     private static string[] LinesOf(string text) =>

@@ -11,7 +11,8 @@ namespace Procedures.Papers;
 /// from), <c>row.*</c> (if one paper is printed per row) and <c>&lt;step&gt;.*</c>. A paper with a row for each case also has <c>list</c>
 /// (<c>no</c>, <c>name</c>, <c>cell</c>, <c>grade</c> and every path of the case), <c>totals</c> (the count of each grade), <c>ballots</c>, <c>missing</c>
 /// (who gets no case in the campaign, and why) and <c>quotas</c> (a sentence for each group). A step has its fields,
-/// <c>&lt;choice&gt;-&lt;option&gt;</c> and <c>&lt;yesNo&gt;-yes</c> (true if so chosen), <c>&lt;repeat&gt;-byName</c>, <c>outcome</c>,
+/// <c>&lt;choice&gt;-&lt;option&gt;</c> and <c>&lt;yesNo&gt;-yes</c> (true if so chosen), <c>&lt;repeat&gt;-byName</c>,
+/// <c>&lt;money&gt;-words</c>, <c>&lt;repeat&gt;-&lt;column&gt;-total</c>, <c>outcome</c>,
 /// <c>outcome-&lt;id&gt;</c>, <c>eventDate</c>, <c>comment</c>, <c>times</c> and the results of its kind
 /// (<see cref="HumanStep.MergeFields"/>). An interrupt has <c>reason</c>, <c>on</c>, <c>organisation</c> and its fields.
 /// </summary>
@@ -25,6 +26,12 @@ public static class PaperWords
     /// <summary>A suffix for a field that names an organisation. It gives the organisation's committee, to which letters are addressed.</summary>
     public const string Committee = "-committee";
 
+    /// <summary>A suffix for money. It gives the amount in Vietnamese words.</summary>
+    public const string InWords = "-words";
+
+    /// <summary>A suffix for a repeat in the wording of a paper. It prints the rows as a table.</summary>
+    internal const string AsTable = "-table";
+
     private static readonly ImmutableArray<Field> BlockedGradeColumns =
     [
         new(Scores.Grade, FieldType.Text, new("Mức", "Grade")),
@@ -35,6 +42,9 @@ public static class PaperWords
         OfBallots = ["date", "present", "base"],
         OfTotals = ["grade", "count", "share"],
         OfMissing = ["name", "reason"];
+
+    /// <summary>The merge field of a column's total: <c>items-amount-total</c>.</summary>
+    public static string TotalOf(string table, Field column) => $"{table}-{column.Id}{ColumnTotals.Suffix}";
 
     /// <summary>Checks whether a placeholder is valid in the template of this paper.</summary>
     public static bool Knows(Definition definition, PrintedPaper paper, TemplatePlace place)
@@ -187,6 +197,9 @@ public static class PaperWords
     private static bool IsSuffixedPath(Field field, string path) =>
         (RuleChoices.RuleOf(field.OptionsFrom) is not null && path.StartsWith($"{field.Id}-", StringComparison.Ordinal))
         || (field.Type == FieldType.YesNo && path == $"{field.Id}-yes")
+        || (field.Type == FieldType.Money && path == field.Id + InWords)
+        || (field.Type == FieldType.Repeat && path == field.Id + AsTable)
+        || field.Fields.Any(column => IsTotalPath(field, column, path))
         || (field.Type == FieldType.Organisation && path == field.Id + Committee)
         || (
             field.Type == FieldType.Repeat
@@ -194,6 +207,12 @@ public static class PaperWords
             && field.Fields.Any(column => column.Type == FieldType.Member)
         )
         || field.Options.Any(option => path == $"{field.Id}-{option.Id}");
+
+    private static bool IsTotalPath(Field table, Field column, string path)
+    {
+        var total = TotalOf(table.Id, column);
+        return column.HasTotal && (path == total || (column.Type == FieldType.Money && path == total + InWords));
+    }
 
     private static (string Head, string Tail) SplitHead(string path) =>
         path.IndexOf('.', StringComparison.Ordinal) is > 0 and var dot ? (path[..dot], path[(dot + 1)..]) : (path, "");

@@ -86,6 +86,11 @@ internal sealed class CaseValues(
     public Text RuleInWords(string id) =>
         run.Rule(id, on) is var rule && rule.Short is { } shortForm ? shortForm : new(rule.Vi, rule.En);
 
+    public Text InWords(string path, Value value) =>
+        PathFields.Find(run.Definition, path, step, run.Facts.Organisations.Roles) is { } field
+            ? FieldPrinter.Print(run, this, field, value)
+            : value.InWords();
+
     public Text? NameOf(string path)
     {
         using var lookup = run.Lookups.Begin(path);

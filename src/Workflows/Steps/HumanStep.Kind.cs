@@ -309,10 +309,13 @@ public abstract partial record HumanStep
                     .Select(line => line.From)
                     .Where(seen.Add)
             )
+            {
                 if (nodes[id] is HumanStep)
                     before.Add(id);
-                else if (nodes[id] is not FlowJoin)
+                // the case may have skipped a step that has a condition
+                if (nodes[id] is not (FlowJoin or HumanStep { OnlyWhen: null }))
                     from.Enqueue(id);
+            }
         return before.ToImmutable();
     }
 

@@ -6,6 +6,12 @@ namespace Procedures.Steps;
 /// <summary>An activity of the flowchart. Control nodes act at once; human steps and waits hold their token.</summary>
 public abstract record Node(string Id, Text Label)
 {
+    /// <summary>The port of the <see cref="RouteTaken"/> that records a skipped step.</summary>
+    public const string Skipped = "skipped";
+
+    /// <summary>The step is skipped if this does not hold when the case arrives. Null: it is never skipped.</summary>
+    public Condition? OnlyWhen { get; init; }
+
     /// <summary>The kind as pages and API clients know it: "vote", "decision".</summary>
     public abstract string Kind { get; }
 
@@ -23,6 +29,8 @@ public abstract record Node(string Id, Text Label)
     /// listed.
     /// </summary>
     public virtual IEnumerable<Use> Uses => [];
+
+    internal IEnumerable<Use> AllUses => Uses.Concat(Use.Condition("onlyWhen", OnlyWhen));
 
     /// <summary>The kind's own texts, by path. Each needs an English version, and an email must not reveal a secret.</summary>
     public virtual IEnumerable<(string Path, Text? Words)> Texts => [];

@@ -73,6 +73,18 @@ public sealed record StepKind
     /// <summary>The type's name without its namespace: "Vote".</summary>
     public string ShortName => TypeName[(TypeName.LastIndexOf('.') + 1)..];
 
+    /// <summary>Control nodes only direct the case, and an intake says whom it is about.</summary>
+    internal bool CanBeSkipped => Category != FlowCategory && TypeName != "Procedures.Intake";
+
+    internal static readonly StepInput OnlyWhenInput = StepInput.Json(
+        "OnlyWhen",
+        InputEditor.Condition,
+        "Chỉ làm khi",
+        "Only when",
+        "Không đúng điều kiện thì hồ sơ bỏ qua bước này",
+        "If the condition is not met, the case skips this step"
+    );
+
     /// <summary>The inputs of every step that somebody handles, in the order of the form.</summary>
     internal static readonly ImmutableArray<StepInput> HumanInputs =
     [

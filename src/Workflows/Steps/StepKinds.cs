@@ -5,7 +5,7 @@ namespace Procedures.Steps;
 /// <summary>The one list of kinds.</summary>
 public static class StepKinds
 {
-    public static readonly ImmutableArray<StepKind> All =
+    private static readonly StepKind[] Declared =
     [
         IntakeKind.Kind,
         TaskKind.Kind,
@@ -32,6 +32,13 @@ public static class StepKinds
         FlowSwitchKind.Kind,
         FlowForkKind.Kind,
         FlowJoinKind.Kind,
+    ];
+
+    public static readonly ImmutableArray<StepKind> All =
+    [
+        .. Declared.Select(kind =>
+            kind.CanBeSkipped ? kind with { Inputs = [.. kind.Inputs, StepKind.OnlyWhenInput] } : kind
+        ),
     ];
 
     private static readonly FrozenDictionary<string, StepKind> ByType = All.ToFrozenDictionary(kind => kind.TypeName);

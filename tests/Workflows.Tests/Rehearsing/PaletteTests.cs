@@ -49,6 +49,12 @@ public sealed class PaletteTests
 
         var errors = ErrorsOf(drawn);
 
+        // both branches of this fork lead straight to the end
+        if (kind == "FlowFork")
+        {
+            errors.ShouldHaveSingleItem().Check.ShouldBe("missing-join");
+            return;
+        }
         if (NeedFillingIn.Contains(kind))
         {
             errors.ShouldNotBeEmpty();

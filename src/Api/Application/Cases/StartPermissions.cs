@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Cases;
 /// Finds the organisations where a viewer may start a procedure. This only decides what is offered; the engine makes
 /// the final decision. A "relation" is one of <see cref="Places"/>, such as the case's cell or its decider.
 /// </summary>
-internal static class StartPermissions
+public static class StartPermissions
 {
     private static readonly HashSet<PersonId> Nobody = [];
 
@@ -62,6 +62,9 @@ internal static class StartPermissions
             .GetOrAdd(cacheKey, _ => [.. organisations.Take(2)]);
         return first.Length < 2 ? first : first.Concat(organisations.Skip(2));
     }
+
+    public static bool MayStart(Definition definition, ViewContext context) =>
+        OrganisationsFor(definition, context).Any();
 
     private static IEnumerable<OrganisationId> Find(Definition definition, ViewContext context, OrganisationId? only)
     {

@@ -19,11 +19,17 @@ internal static class CaseFlowchart
         var events = entries.SelectMany(entry => entry.Events).ToArray();
         var tokens = events.OfType<TokenPlaced>().Select(placed => placed.Token).ToArray();
         var reached = tokens.SelectMany(token => new[] { token.Via, token.Node }).ToHashSet();
+        var skipped = SkippedSteps(events);
         var progress = ProgressViews.Of(@case, entries, definition, context).ToLookup(row => row.Step);
-        return new(definition, context, NoteOf, TakenLines(tokens, events.OfType<WorkItemCompleted>(), definition));
+        return new(definition, context, NoteOf, TakenLines(tokens, events, definition));
 
         FlowchartNote NoteOf(Node node)
         {
+            if (skipped.Contains(node.Id))
+            {
+                var words = context.Say("không phải làm", "skipped");
+                return new("skipped", words, "", $"{context.Say(node.Label)}: {words}");
+            }
             var times = @case.Visits.GetValueOrDefault(node.Id)?.Count ?? 0;
             var state = StateOf(node, @case, wasReached: times > 0 || reached.Contains(node.Id));
             var isAhead = state == "ahead";
@@ -33,6 +39,18 @@ internal static class CaseFlowchart
             var spoken = $"{context.Say(node.Label)}: {stateWords}" + (details.Length > 0 ? $". {details}" : "");
             return new(state, isAhead ? "" : stateWords, line, spoken) { Times = times };
         }
+    }
+
+    /// <summary>The steps that the case skipped when it last came to them.</summary>
+    private static HashSet<string> SkippedSteps(CaseEvent[] events)
+    {
+        var skipped = new HashSet<string>();
+        foreach (var @event in events)
+            if (@event is RouteTaken { Port: Node.Skipped } route)
+                skipped.Add(route.Node);
+            else if (@event is TokenPlaced placed)
+                skipped.Remove(placed.Token.Node);
+        return skipped;
     }
 
     private static string StateOf(Node node, CaseState @case, bool wasReached)
@@ -63,14 +81,11 @@ internal static class CaseFlowchart
     }
 
     /// <summary>Reconstructs the path from the node that each token came from, and the outcome of each completed step.</summary>
-    private static IEnumerable<Line> TakenLines(
-        Token[] tokens,
-        IEnumerable<WorkItemCompleted> completions,
-        Definition definition
-    )
+    private static IEnumerable<Line> TakenLines(Token[] tokens, CaseEvent[] events, Definition definition)
     {
         var moves = tokens.Select(token => (token.Via, token.Node)).ToHashSet();
-        var outcomes = completions.Select(done => (done.Step, done.Outcome)).ToHashSet();
+        var outcomes = events.OfType<WorkItemCompleted>().Select(done => (done.Step, done.Outcome)).ToHashSet();
+        var routes = events.OfType<RouteTaken>().ToHashSet();
         var returns =
             from step in definition.Nodes.Values.OfType<HumanStep>()
             from outcome in step.Outcomes
@@ -83,6 +98,10 @@ internal static class CaseFlowchart
         bool WasChosen(Line line) =>
             line.Port == HumanStep.Overdue
             || definition[line.From] is not HumanStep
-            || outcomes.Contains((line.From, line.Port));
+            || outcomes.Contains((line.From, line.Port))
+            || (
+                routes.Contains(new(line.From, Node.Skipped))
+                && line.Port == definition.PortWhenSkipped(definition[line.From])
+            );
     }
 }

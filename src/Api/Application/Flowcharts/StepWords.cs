@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Rules;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts;
@@ -53,9 +54,14 @@ internal static class StepWords
     public static string Time(HumanStep step, ViewContext context)
     {
         if (step.Deadline?.Rule is { } rule)
-            return context.Rules.TryAt(rule, context.Today, out var value)
-                ? context.Say(value.Short ?? new Text(""))
-                : "";
+        {
+            if (!context.Rules.TryAt(rule, context.Today, out var value) || value.Short is not { } time)
+                return "";
+            // an assumed time must not read like a legal limit
+            return value.State == Confidence.Assumed
+                ? context.Say($"khoảng {time.Vi}", $"about {time.En}")
+                : context.Say(time);
+        }
         return step.Deadline?.Lasts.FirstOrDefault(length => length.When is null) is { } usual
             ? context.Say(usual.Length.Vi, usual.Length.En)
             : "";

@@ -107,6 +107,7 @@ internal static class FieldViews
             Min = field.Min,
             Max = field.Max,
             Whole = field.Whole,
+            Language = context.Language,
             MinItems = field.MinItems,
             MaxItems = field.MaxItems,
             Fields = columns,

@@ -65,6 +65,14 @@ public sealed record FieldView
 
     /// <summary>For a number: only whole numbers are allowed.</summary>
     public bool Whole { get; init; }
+
+    /// <summary>The language in which its numbers are typed.</summary>
+    [JsonIgnore]
+    public Language Language { get; init; }
+
+    [JsonIgnore]
+    public bool IsNumeric => Type is FieldType.Number or FieldType.Money;
+
     public int? MinItems { get; init; }
     public int? MaxItems { get; init; }
 

@@ -596,6 +596,7 @@ public sealed class MergeFieldBuilder(
                     .ToList();
             if (field.Type == FieldType.Organisation && mergeFields[field.Id] is string organisation)
                 mergeFields[field.Id + PaperWords.Committee] = CommitteeNames.Of(organisation);
+            AddAmounts(mergeFields, field, value);
             if (field.Type == FieldType.YesNo && value.ValueKind == JsonValueKind.True)
                 mergeFields[$"{field.Id}-yes"] = true;
             if (field.Type == FieldType.Choice && value.ValueKind == JsonValueKind.String)
@@ -604,6 +605,20 @@ public sealed class MergeFieldBuilder(
                 mergeFields[field.Id] = OfRow(fieldsThere, row);
         }
         return mergeFields;
+    }
+
+    /// <summary>Adds money in words, and the totals of a table.</summary>
+    private void AddAmounts(Dictionary<string, object?> mergeFields, Field field, JsonElement value)
+    {
+        if (field.Type == FieldType.Money && Value.From(value).Number is { } amount)
+            mergeFields[field.Id + PaperWords.InWords] = MoneyInWords.Of((long)amount);
+        foreach (var column in field.Fields.Where(column => column.HasTotal))
+        {
+            var total = column with { Id = PaperWords.TotalOf(field.Id, column), ReadOnly = false };
+            var data = new Dictionary<string, JsonElement> { [total.Id] = ColumnTotals.Of(column, value) };
+            foreach (var (name, printed) in OfRow([total], JsonSerializer.SerializeToElement(data)))
+                mergeFields[name] = printed;
+        }
     }
 
     /// <summary>Gives a row its number, unless it has a field of that name.</summary>

@@ -88,6 +88,12 @@ internal sealed class Consequences(Definition definition, IReadOnlySet<string> h
             return;
         var node = definition[id];
         reached.Sends |= node is ISendingStep;
+        if (node.OnlyWhen is not null && definition.PortWhenSkipped(node) is { } onward)
+        {
+            reached.Choice = true;
+            foreach (var line in definition.Map.From(id, onward))
+                Follow(line.To, reached, seen);
+        }
         switch (node)
         {
             case { Holds: true }:

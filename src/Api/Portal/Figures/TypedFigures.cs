@@ -41,12 +41,9 @@ internal static class TypedFigures
         {
             if (!posted.TryGetValue(name, out var input))
                 return;
-            var text = string.Concat(input.ToString().Where(letter => letter != '.' && !char.IsWhiteSpace(letter)));
-            var number =
-                long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var found)
-                && found <= MaxFigure
-                    ? found
-                    : (long?)null;
+            var text = input.ToString().Trim();
+            var read = TypedNumber.Read(text, language, isWhole: true);
+            var number = read is >= 0 and <= MaxFigure && decimal.IsInteger(read.Value) ? (long?)read : null;
             if (text.Length > 0 && number is null)
                 errors = errors.With(name, NoNumber.In(language));
             else if (number != stored)

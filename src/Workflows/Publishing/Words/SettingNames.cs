@@ -214,6 +214,8 @@ internal static class SettingNames
         ["min"] = new("nhỏ nhất", "minimum"),
         ["max"] = new("lớn nhất", "maximum"),
         ["whole"] = new("số nguyên", "whole number"),
+        ["total"] = new("dòng tổng cộng", "total"),
+        ["totalEquals"] = new("tổng phải bằng", "the total must equal"),
         ["notBefore"] = new("không trước", "not before"),
         ["notAfter"] = new("không sau", "not after"),
         ["future"] = new("được ghi ngày tương lai", "may be in the future"),

@@ -226,7 +226,12 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         try
         {
             // a branch's condition covers all rows at once, and only its result counts
-            var isOfBranch = mention.Node is { } nodeId && Definition.Nodes[nodeId] is FlowDecision or FlowSwitch;
+            var isOfBranch =
+                mention.Node is { } nodeId
+                && (
+                    Definition.Nodes[nodeId] is FlowDecision or FlowSwitch
+                    || mention.Path == StepKind.OnlyWhenInput.Property
+                );
             if (
                 mention.Condition is { } condition
                 && (isOfBranch || mention.References.All(reference => reference.Rows.IsEmpty))

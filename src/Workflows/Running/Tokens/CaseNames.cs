@@ -93,23 +93,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
             Emit(new CaseNamed(words));
     }
 
-    internal string WordsOf(Field field, Value value) =>
-        field.Type switch
-        {
-            FieldType.Choice or FieldType.MultiChoice => string.Join(
-                ", ",
-                value.Items.Select(item =>
-                    field.Options.FirstOrDefault(option => option.Id == item.Print())?.Label.Vi ?? item.Print()
-                )
-            ),
-            FieldType.Member => value.Number is { } person
-                ? Facts.Member(new PersonId((int)person), Today)?.Name ?? ""
-                : "",
-            FieldType.Organisation => value.Number is { } organisation
-                ? Facts.Organisations.NameOf(new OrganisationId((int)organisation))
-                : "",
-            _ => value.Print(),
-        };
+    internal string WordsOf(Field field, Value value) => FieldPrinter.Print(Run, Values(), field, value).Vi;
 
     internal void LookUpSubject()
     {

@@ -1,4 +1,5 @@
 using Procedures.Rules;
+using Procedures.Steps;
 
 namespace Procedures.Running;
 
@@ -132,7 +133,21 @@ internal sealed partial class Run
             Emit(new TokenConsumed(token.Id));
             return;
         }
-        definition[token.Node].Arrive(this, token, returned);
+        var node = definition[token.Node];
+        if (IsSkipped(node, returned) && definition.PortWhenSkipped(node) is { } port)
+        {
+            Emit(new RouteTaken(node.Id, Node.Skipped));
+            Leave(token, port, token.From);
+            return;
+        }
+        node.Arrive(this, token, returned);
+    }
+
+    /// <summary>A step to which the case is returned is done again, whatever its condition says now.</summary>
+    private bool IsSkipped(Node node, Returned? returned)
+    {
+        var isRepeated = returned is not null && State.Visits.ContainsKey(node.Id);
+        return !isRepeated && node.OnlyWhen?.Holds(Values()) == false;
     }
 
     /// <summary>Records the route that the token takes, and leaves by one port or by several at once.</summary>

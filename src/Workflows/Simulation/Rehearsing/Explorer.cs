@@ -20,23 +20,42 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     private static readonly int[] DaysToWait = [10, 45, 400];
 
     private readonly PossibleTurns turns = new(definition);
+    private readonly Steering steering = new(definition, cancel);
     private readonly Queue<(Walk From, Turn Turn)> pendingTurns = [];
     private readonly Dictionary<string, int> attempts = [];
     private readonly HashSet<string> playedTurns = [];
     private readonly HashSet<string> plannedForms = [];
     private readonly HashSet<string> positions = [];
     private readonly List<(Walk At, RehearsalFinding Finding)> stops = [];
+    private int moves;
 
-    public int Moves { get; private set; }
+    public int Moves => moves + steering.Moves;
 
-    public bool IsCutShort => Moves >= MaxMoves;
+    public bool IsCutShort => moves >= MaxMoves;
 
     public IReadOnlyList<(Walk At, RehearsalFinding Finding)> Stops => stops;
 
     /// <summary>Returns every moment that the case reaches, as it reaches it.</summary>
-    public IEnumerable<Walk> From(Walk start)
+    /// <param name="missing">the nodes to steer to, before any other turn is tried. It is read again after each of them</param>
+    public IEnumerable<Walk> From(Walk start, params IEnumerable<string> missing)
     {
-        for (var walk = start; walk is not null && !IsCutShort; walk = Continue(walk) ?? TakePendingTurn())
+        foreach (var walk in UsualPathFrom(start))
+            yield return walk;
+        foreach (var target in missing)
+        {
+            if (steering.To(target, start) is not [.. var before, var arrived])
+                continue;
+            foreach (var walk in before.Concat(UsualPathFrom(arrived with { Answers = target })))
+                yield return walk;
+        }
+        while (TakePendingTurn() is { } turned)
+            foreach (var walk in UsualPathFrom(turned))
+                yield return walk;
+    }
+
+    private IEnumerable<Walk> UsualPathFrom(Walk first)
+    {
+        for (var walk = first; walk is not null && !IsCutShort; walk = Continue(walk))
             yield return walk;
     }
 
@@ -109,11 +128,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         return passed;
     }
 
-    private Walk? PassWait(Walk walk)
-    {
-        var wait = walk.State.Deadlines.Values.Where(deadline => deadline.IsWait).MinBy(deadline => deadline.Due);
-        return wait is null ? null : NullIfFailed(Play(walk, walk.WaitUntil(wait.Due)));
-    }
+    private Walk? PassWait(Walk walk) => walk.EndOfWait() is { } wait ? NullIfFailed(Play(walk, wait)) : null;
 
     private void PlanInterrupts(Walk walk)
     {
@@ -153,7 +168,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     private Walk Play(Walk walk, ScenarioStep step)
     {
         cancel.ThrowIfCancellationRequested();
-        Moves++;
+        moves++;
         return walk.Then(step);
     }
 

@@ -48,7 +48,7 @@ internal sealed class PossibleTurns(Definition definition)
     {
         var step = definition.Step(item.Step);
         var conditional = step.Outcomes.Where(outcome => outcome is { When: not null, Computed: false });
-        return from answer in answers.At(step, walk.Province.Today)
+        return from answer in answers.At(step, walk)
             from outcome in conditional.Select(outcome => outcome.Id).Prepend(null)
             select new Turn(
                 $"{item.Step}/{item.Part}:{outcome} {answer}",

@@ -14,15 +14,25 @@ public sealed class Rehearsal
     private readonly List<RehearsalFinding> findings = [];
     private readonly List<PaperMoment> papers = [];
     private readonly HashSet<string> reached = [];
+    private readonly HashSet<string> reachedNodes = [];
 
     /// <param name="judge">may downgrade a dead end to a stop, given the case at that point</param>
-    internal Rehearsal(Walk start, Func<Walk, RehearsalFinding, RehearsalFinding> judge, CancellationToken cancel)
+    /// <param name="targets">the nodes that matter most, such as new steps</param>
+    internal Rehearsal(
+        Walk start,
+        Func<Walk, RehearsalFinding, RehearsalFinding> judge,
+        CancellationToken cancel,
+        params IEnumerable<string> targets
+    )
     {
         definition = start.Case.Definition;
         var explorer = new Explorer(definition, cancel);
-        foreach (var walk in explorer.From(start))
-        foreach (var @event in walk.NewEvents)
-            Record(walk, @event);
+        foreach (var walk in explorer.From(start, targets.Where(node => !reachedNodes.Contains(node))))
+        {
+            reachedNodes.UnionWith(walk.NewlyReached);
+            foreach (var @event in walk.NewEvents)
+                Record(walk, @event);
+        }
         findings.AddRange(
             explorer
                 .Stops.Where(stop => IsWorthReporting(stop.At, stop.Finding))
@@ -52,6 +62,17 @@ public sealed class Rehearsal
 
     /// <summary>The outcomes and branches that a case has taken, as "step:port".</summary>
     public IReadOnlySet<string> Reached => reached;
+
+    /// <summary>The nodes at which a case has been. A skipped step does not count.</summary>
+    public IReadOnlySet<string> ReachedNodes => reachedNodes;
+
+    /// <summary>The nodes that are new in a draft, or that ask for or do something else than before.</summary>
+    /// <param name="version">null: the procedure is new</param>
+    public static ImmutableArray<string> ChangedNodes(Definition? version, Definition draft)
+    {
+        var inOrder = draft.Layout.Phases.SelectMany(phase => phase.Steps).Select(step => step.Id);
+        return [.. version is null ? inOrder : inOrder.Except(NodeSources.UnchangedNodeIds(version, draft))];
+    }
 
     /// <summary>Every outcome and branch of a workflow, as "step:port".</summary>
     public static IEnumerable<string> OutcomesOf(Definition drawing) =>
@@ -83,9 +104,19 @@ public sealed class Rehearsal
         ScenarioGround ground,
         IEnumerable<Definition> definitions,
         CancellationToken cancel
+    ) => Towards([], drawing, given, ground, definitions, cancel);
+
+    /// <summary>Like <see cref="Of"/>, but first chooses outcomes and values that lead to these nodes.</summary>
+    public static Rehearsal? Towards(
+        IEnumerable<string> targets,
+        Definition drawing,
+        ScenarioGiven given,
+        ScenarioGround ground,
+        IEnumerable<Definition> definitions,
+        CancellationToken cancel
     ) =>
         Open(drawing, given, ground, definitions, cancel) is { } opened
-            ? new(opened, (_, finding) => finding, cancel)
+            ? new(opened, (_, finding) => finding, cancel, targets)
             : null;
 
     internal static Walk? Open(

@@ -1,4 +1,5 @@
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
@@ -13,6 +14,19 @@ internal sealed record Walk(ScenarioRun Run, ImmutableList<ScenarioStep> Steps)
 
     /// <summary>The events that the last step caused.</summary>
     public IEnumerable<CaseEvent> NewEvents => Case.Entries.Skip(EntriesBefore).SelectMany(entry => entry.Events);
+
+    /// <summary>The nodes to which the last step brought the case, except those that it skipped.</summary>
+    public IEnumerable<string> NewlyReached
+    {
+        get
+        {
+            var skipped = NewEvents
+                .OfType<RouteTaken>()
+                .Where(route => route.Port == Node.Skipped)
+                .Select(route => route.Node);
+            return NewEvents.OfType<TokenPlaced>().Select(placed => placed.Token.Node).Except(skipped);
+        }
+    }
 
     public SimulatedCase Case => Run.Case!;
     public CaseState State => Case.State;
@@ -61,6 +75,12 @@ internal sealed record Walk(ScenarioRun Run, ImmutableList<ScenarioStep> Steps)
             Case = State.Procedure,
             Period = State.Occasion?.Period?.Id,
         };
+
+    /// <summary>The step that moves the clock to the end of the next wait; null if the case waits for no day.</summary>
+    public ScenarioStep? EndOfWait() =>
+        State.Deadlines.Values.Where(deadline => deadline.IsWait).MinBy(deadline => deadline.Due) is { } wait
+            ? WaitUntil(wait.Due)
+            : null;
 
     private static Text InWords(Refusal refusal)
     {

@@ -16,6 +16,9 @@ public enum FieldType
     File,
     Repeat,
     Scores,
+
+    /// <summary>An amount in whole đồng.</summary>
+    Money,
 }
 
 public sealed record FieldOption(string Id, Text Label)
@@ -36,6 +39,13 @@ public sealed record Field(string Id, FieldType Type, Text Label)
 
     /// <summary>For a number: only whole numbers are allowed, as for people or ballots.</summary>
     public bool Whole { get; init; }
+
+    /// <summary>For a column of numbers or money: its table shows their total.</summary>
+    public bool HasTotal { get; init; }
+
+    /// <summary>For a column with a total: what the total must equal. Null: it is not compared.</summary>
+    public Term? TotalEquals { get; init; }
+
     public int? MinItems { get; init; }
     public int? MaxItems { get; init; }
     public ImmutableArray<Field> Fields { get; init; } = [];
@@ -79,7 +89,7 @@ public sealed record Field(string Id, FieldType Type, Text Label)
 
     /// <summary>Whether the field starts with a yes, a no or a count that is the same in every case.</summary>
     public bool GuessesAnswer() =>
-        this is { Type: FieldType.YesNo or FieldType.Number, ReadOnly: false, Prefill: LiteralTerm };
+        this is { Type: FieldType.YesNo or FieldType.Number or FieldType.Money, ReadOnly: false, Prefill: LiteralTerm };
 
     internal static Field Count(string id, string vi, string en) =>
         new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };

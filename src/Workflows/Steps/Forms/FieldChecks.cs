@@ -83,6 +83,8 @@ internal sealed class FieldChecks(
 
         public Text? NameOf(string path) => form.NameOf(path);
 
+        public Text InWords(string path, Value value) => form.InWords(path, value);
+
         public Value Rule(string id) => form.Rule(id);
 
         public Text RuleInWords(string id) => form.RuleInWords(id);

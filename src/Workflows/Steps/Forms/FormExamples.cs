@@ -28,6 +28,22 @@ internal static class FormExamples
                 .Where(row => count is not null || !LacksMember(field, row)),
         ]);
 
+    /// <summary>Changes example rows so that each total equals what it must.</summary>
+    public static void MatchTotals(ImmutableArray<Field> fields, FormValues form)
+    {
+        foreach (var table in fields)
+        foreach (var column in table.Fields)
+            if (form.Data[table.Id] is JsonArray rows && column.TotalEquals?.Of(form).Number is { } total)
+                SetTotal(rows, column, total);
+    }
+
+    /// <summary>The first row takes the whole amount.</summary>
+    public static void SetTotal(JsonArray rows, Field column, decimal total)
+    {
+        foreach (var (index, row) in rows.OfType<JsonObject>().Index())
+            row[column.Id] = index == 0 ? total : 0;
+    }
+
     /// <summary>Completes existing rows with examples for the fields that they still lack.</summary>
     private static JsonArray CompleteRows(Field group, Value rows, ExampleSources sources) =>
         new([

@@ -113,6 +113,7 @@ public static class FormReader
                 && FormExamples.Of(field, new(form, today, directory)) is { } example
             )
                 form.Data[field.Id] = example;
+        FormExamples.MatchTotals(step.Fields, form);
         return JsonSerializer.SerializeToElement(form.Data);
     }
 }
@@ -156,6 +157,9 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
 
     public Text? NameOf(string path) =>
         step.Field(WithoutStepId(path)) is { } field ? DayNames.InSentence(field.Label) : @case.NameOf(path);
+
+    public Text InWords(string path, Value value) =>
+        @case.InWords(step.Field(path.Split('.')[0]) is null ? path : $"{step.Id}.{path}", value);
 
     public Value Rule(string id) => @case.Rule(id);
 

@@ -76,7 +76,11 @@ public sealed record ContentFieldView(
     ContentValueView? Value,
     IReadOnlyList<string> Columns,
     IReadOnlyList<ContentRowView> Rows
-);
+)
+{
+    /// <summary>For each column its total, or an empty text. The list is empty if no column has a total.</summary>
+    public IReadOnlyList<string> Totals { get; init; } = [];
+}
 
 /// <param name="Before">the value before it was corrected</param>
 public sealed record ContentValueView(string Words, string? Before, IReadOnlyList<ContentFileView> Files)

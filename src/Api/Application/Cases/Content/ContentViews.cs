@@ -256,6 +256,7 @@ internal sealed class ContentViews(
             .Range(0, field.Fields.Length)
             .Where(column => rows.Any(row => !row.Cells[column].IsNothing))
             .ToArray();
+        string[] totals = [.. filled.Select(column => words.TotalOf(field, field.Fields[column], last))];
         return rows.Count == 0
             ? null
             : new ContentFieldView(
@@ -265,7 +266,10 @@ internal sealed class ContentViews(
                 null,
                 [.. filled.Select(column => context.Say(field.Fields[column].Label))],
                 [.. rows.Select(row => row with { Cells = [.. filled.Select(column => row.Cells[column])] })]
-            );
+            )
+            {
+                Totals = totals.Any(total => total.Length > 0) ? totals : [],
+            };
     }
 
     /// <param name="before">the values in earlier submissions, newest first</param>

@@ -44,6 +44,14 @@ internal sealed class FieldWords(
         return isHidden ? Masked(words) : words;
     }
 
+    public string TotalOf(Field table, Field column, StepSubmission submission)
+    {
+        if (!column.HasTotal || IsHidden(column, submission) || submission.At(table.Id) is not { } rows)
+            return "";
+        var total = new Dictionary<string, JsonElement> { [column.Id] = ColumnTotals.Of(column, rows) };
+        return Of(column, JsonSerializer.SerializeToElement(total), submission);
+    }
+
     public bool IsHidden(Field field, StepSubmission submission) =>
         field.Private && !PrivateFields.MaySee(context.Viewer.Person, submission.Entry.Person, @case);
 

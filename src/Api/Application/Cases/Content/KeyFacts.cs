@@ -47,9 +47,7 @@ internal static class KeyFacts
     {
         if (submission.Node is { Key: true } && Result(submission, context) is { } result)
             yield return result;
-        foreach (
-            var keyField in submission.Fields.Where(field => field is { Key: true, Private: false, Identity: false })
-        )
+        foreach (var keyField in submission.Fields.Where(IsKey))
         {
             var isRepeat = keyField.Type == FieldType.Repeat;
             var text = isRepeat
@@ -59,6 +57,14 @@ internal static class KeyFacts
                 yield return new(context.Say(keyField.Label), text, submission.StepName(context));
         }
     }
+
+    /// <summary>Whoever decides on money needs the amount, also where nobody has marked it.</summary>
+    private static bool IsKey(Field field) =>
+        field is { Private: false, Identity: false }
+        && (field.Key || field.Type == FieldType.Money || MoneyColumnOf(field) is not null);
+
+    private static Field? MoneyColumnOf(Field table) =>
+        table.Fields.LastOrDefault(column => column is { Type: FieldType.Money, HasTotal: true, Private: false });
 
     private static KeyFactView? Result(StepSubmission submission, ViewContext context)
     {
@@ -86,6 +92,8 @@ internal static class KeyFacts
     {
         if (submission.RowsOf(repeat) is not { Length: > 0 } rows)
             return "";
+        if (MoneyColumnOf(repeat) is { } money)
+            return words.TotalOf(repeat, money, submission);
         if (
             repeat.Fields.LastOrDefault(column => column is { Type: FieldType.Choice, Options.IsEmpty: false })
             is not { } answer

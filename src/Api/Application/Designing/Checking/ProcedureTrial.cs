@@ -54,9 +54,11 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             office.Catalogue.On(data.Overrides, office.Today),
             office.Catalogue.Citations
         );
-        return from finding in rehearsal.Findings.Concat(gaps.In(rehearsal))
+        var findings =
+            from finding in rehearsal.Findings.Concat(gaps.In(rehearsal))
             let severity = finding.Kind == FindingKind.DeadEnd ? Severity.Error : Severity.Warning
             select procedure.File.At(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
+        return rehearsal.IsCutShort ? findings.Append(CutShort(rehearsal)) : findings;
     }
 
     public List<FileProblem> Run(ScenarioFile file)
@@ -65,6 +67,17 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         foreach (var (index, variant) in file.Scenario!.Cases.Index())
             problems.AddRange(Run(file, variant, $"$.cases[{index}]"));
         return problems;
+    }
+
+    private FileProblem CutShort(Rehearsal rehearsal)
+    {
+        string[] outcomes = [.. Rehearsal.OutcomesOf(definition)];
+        var covered = outcomes.Count(rehearsal.Reached.Contains);
+        return procedure.File.At(
+            "$.root",
+            Severity.Warning,
+            $"The workflow has too many paths, so the rehearsal was cut short. It covered {covered} of {outcomes.Length} outcomes. [rehearsal]"
+        );
     }
 
     private FileProblem NotRehearsed =>

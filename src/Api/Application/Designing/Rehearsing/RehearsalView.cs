@@ -9,13 +9,15 @@ namespace Procedures.Api.Application.Designing.Rehearsing;
 /// <param name="Outcomes">how many outcomes and branches the draft has</param>
 /// <param name="Unreached">those that this part did not take, as "step:outcome"</param>
 /// <param name="CutShort">the draft has more paths than one rehearsal tries</param>
+/// <param name="UnreachedChanges">the ids of the new and changed steps that this part did not come to</param>
 public sealed record RehearsalView(
     int Places,
     TextView? Place,
     IReadOnlyList<FindingView> Findings,
     int Outcomes,
     IReadOnlyList<string> Unreached,
-    bool CutShort
+    bool CutShort,
+    IReadOnlyList<string> UnreachedChanges
 );
 
 /// <param name="Kind">dead-end, which blocks publishing; stop, notice-to-nobody or gap-in-paper</param>

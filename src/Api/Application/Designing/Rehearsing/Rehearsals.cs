@@ -85,6 +85,9 @@ public sealed class Rehearsals(
         referenceData.Current.Definitions.LatestEvenIfOff(draft.Id) is not { } inForce
         || !Rehearsal.HaveSamePaths(inForce, draft);
 
+    private ImmutableArray<string> ChangedSteps(Definition draft) =>
+        Rehearsal.ChangedNodes(referenceData.Current.Definitions.LatestEvenIfOff(draft.Id), draft);
+
     private static bool MayBlock(Definition draft, MoveRehearsal move) =>
         !move.Mapping.IsEmpty || !Rehearsal.HaveSamePaths(move.From, draft);
 
@@ -123,7 +126,14 @@ public sealed class Rehearsals(
 
             Rehearsal? Play(Simulations.Stage stage) =>
                 move is null
-                    ? Rehearsal.Of(draft, given, stage.Ground, stage.Definitions, stage.Cancel)
+                    ? Rehearsal.Towards(
+                        ChangedSteps(draft),
+                        draft,
+                        given,
+                        stage.Ground,
+                        stage.Definitions,
+                        stage.Cancel
+                    )
                     : move.Run(given, stage.Ground, stage.Definitions, stage.Cancel);
         }
         return null;
@@ -157,7 +167,7 @@ public sealed class Rehearsals(
     {
         string[] outcomes = [.. Rehearsal.OutcomesOf(draft)];
         if (run is not var (rehearsal, given))
-            return new(Places.Length, null, [], outcomes.Length, outcomes, CutShort: false);
+            return new(Places.Length, null, [], outcomes.Length, outcomes, CutShort: false, ChangedSteps(draft));
         var templates = catalogue.On(simulations.DataFor(draft).Overrides, clock.Today);
         var findings = rehearsal
             .Findings.Select(finding =>
@@ -170,7 +180,8 @@ public sealed class Rehearsals(
             [.. findings.Select(finding => FindingView.Of(finding, given))],
             outcomes.Length,
             [.. outcomes.Except(rehearsal.Reached)],
-            rehearsal.IsCutShort
+            rehearsal.IsCutShort,
+            [.. ChangedSteps(draft).Except(rehearsal.ReachedNodes)]
         );
     }
 

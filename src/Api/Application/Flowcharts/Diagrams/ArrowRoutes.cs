@@ -2,30 +2,74 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Flowcharts.Diagrams;
 
-/// <summary>Finds the corners of arrows. They run only between columns and between rows, so none passes behind a card.</summary>
-internal sealed class ArrowRoutes(StepGrid grid, Func<int, int> leftOf, Func<GridRow, int> topOf)
+/// <summary>
+/// Finds the corners of arrows. They run only between columns and between rows, so none passes behind a card, and each has a track of its
+/// own there. The designer does the same in <c>diagram/routes.ts</c>.
+/// </summary>
+internal sealed class ArrowRoutes
 {
-    /// <summary>The gap between two columns.</summary>
-    public const int Gutter = 20;
+    /// <summary>The least gap between two columns.</summary>
+    public const int LeastGutter = 21;
 
     /// <summary>Arrows leave and arrive this far below the top of a card.</summary>
     public const int Anchor = DiagramCard.LeastHeight / 2;
 
-    /// <summary>An arrow that runs back to the left does so this far above a row.</summary>
+    /// <summary>An arrow that runs back to the left does so at least this far above a row.</summary>
     public const int Channel = 10;
 
-    /// <summary>The number of parallel tracks in a gutter, so that arrows of different depths do not overlap.</summary>
-    private const int Lanes = 3;
-    private const int LaneWidth = 4;
+    /// <summary>An arrowhead is 7 pixels long. The first track of a gutter stays clear of it.</summary>
+    private const int HeadRoom = 12;
 
-    public Spot[] Of(GridLink link) =>
-        link.Kind switch
-        {
-            LinkKind.Next => [SideOf(link.From), EntryOf(link.To)],
-            LinkKind.Wrap => Wrap(link),
-            LinkKind.Branch => Branch(link),
-            LinkKind.Rejoin => Rejoin(link),
-        };
+    private const int TrackWidth = 5;
+    private const int TracksInLeastGutter = 2;
+
+    private readonly StepGrid grid;
+    private readonly List<GridRow> rows;
+    private readonly Func<int, int> leftOf;
+    private readonly Func<GridRow, int> topOf;
+    private readonly Dictionary<ArrowPiece, int> lanes;
+    private readonly Dictionary<ArrowPiece, int> levels;
+
+    public ArrowRoutes(StepGrid grid, Func<int, int> leftOf, Func<GridRow, int> topOf)
+    {
+        this.grid = grid;
+        this.leftOf = leftOf;
+        this.topOf = topOf;
+        rows = [.. grid.Rows];
+        Course[] courses = [.. grid.Links.Select(CourseOf).OfType<Course>()];
+        lanes = Tracks.Of(courses.SelectMany(course => new[] { course.First, course.Last }).OfType<ArrowPiece>());
+        levels = Tracks.Of(courses.Select(course => course.Channel).OfType<ArrowPiece>());
+        Gutter = LeastGutter + TrackWidth * Math.Max(0, lanes.Values.DefaultIfEmpty().Max() + 1 - TracksInLeastGutter);
+    }
+
+    /// <summary>The gap between two columns that all tracks need.</summary>
+    public int Gutter { get; }
+
+    /// <summary>The room that the channel above a row needs; 0 if no arrow runs there.</summary>
+    public int RoomAbove(GridRow row)
+    {
+        var index = rows.IndexOf(row);
+        var used = levels.Where(level => level.Key.Corridor == index);
+        return used.Select(level => Channel / 2 + TrackWidth * level.Value).DefaultIfEmpty().Max();
+    }
+
+    public Spot[] Of(GridLink link)
+    {
+        var (kind, _, source, target) = link;
+        var start =
+            kind == LinkKind.Branch
+                ? new Spot(leftOf(source.Column), topOf(source.Row) + DiagramCard.LeastHeight - Channel)
+                : new Spot(leftOf(source.Column + 1) - Gutter, topOf(source.Row) + Anchor);
+        var end = new Spot(leftOf(target.Column), topOf(target.Row) + Anchor);
+        if (CourseOf(link) is not var (first, channel, last))
+            return [start, end];
+        var x = XOf(first);
+        if (channel is null)
+            return [start, new(x, start.Y), new(x, end.Y), end];
+        var y = topOf(rows[channel.Corridor]) - Channel - TrackWidth * levels.GetValueOrDefault(channel);
+        var lastX = last is null ? leftOf(target.Column - 1) : XOf(last);
+        return [start, new(x, start.Y), new(x, y), new(lastX, y), new(lastX, end.Y), end];
+    }
 
     /// <summary>Routes any line, also one that the picture shows as a chip.</summary>
     public Spot[] Of(Line line)
@@ -34,46 +78,59 @@ internal sealed class ArrowRoutes(StepGrid grid, Func<int, int> leftOf, Func<Gri
         return Of(link ?? new GridLink(LinkKind.Wrap, line, grid.Cells[line.From], grid.Cells[line.To]));
     }
 
-    private Spot[] Wrap(GridLink link)
+    private static int LastColumnOf(IEnumerable<GridRow> passed) => passed.Max(row => row.Cells[^1].Column);
+
+    private int XOf(ArrowPiece piece) =>
+        leftOf(piece.Corridor) - HeadRoom - TrackWidth * lanes.GetValueOrDefault(piece);
+
+    /// <returns>null for an arrow to the neighbour</returns>
+    private Course? CourseOf(GridLink link)
     {
-        var (_, _, source, target) = link;
-        var passed = grid.Rows.SkipWhile(row => row != source.Row).TakeWhile(row => row != target.Row);
-        var endsRow = source == source.Row.Cells[^1];
-        var lastColumn = endsRow ? passed.Append(source.Row).Max(row => row.Cells[^1].Column) : source.Column;
-        return Through(link, SideOf(source), LaneAfter(lastColumn, target.Row), LaneBefore(target.Column, target.Row));
+        var (kind, _, source, target) = link;
+        var from = rows.IndexOf(source.Row);
+        var to = rows.IndexOf(target.Row);
+        var key = kind == LinkKind.Branch ? $"from {source.Step.Id}" : $"to {target.Step.Id}";
+        var leadsRight = target.Column > source.Column;
+        return kind switch
+        {
+            LinkKind.Next => null,
+            LinkKind.Wrap => Wrap(),
+            LinkKind.Branch => leadsRight ? Direct(source.Column) : Through(source.Column, to) with { Last = null },
+            LinkKind.Rejoin => Rejoin(),
+        };
+
+        Course Wrap()
+        {
+            var endsRow = source == source.Row.Cells[^1];
+            return Through((endsRow ? LastColumnOf(rows[from..Math.Max(to, from + 1)]) : source.Column) + 1, to);
+        }
+
+        Course Rejoin()
+        {
+            var between = rows[(to + 1)..from];
+            // it goes round the cards in between, instead of passing just in front of their arrowheads
+            if (between.SelectMany(row => row.Cells).Any(cell => cell.Column == target.Column))
+                return Through(LastColumnOf(between.Append(source.Row)) + 1, to + 1);
+            return leadsRight ? Direct(target.Column) : Through(source.Column + 1, from);
+        }
+
+        Course Direct(int gutter) => new(new(gutter, At(from), At(to), key), Channel: null, Last: null);
+
+        Course Through(int gutter, int row) =>
+            new(
+                new(gutter, At(from), Above(row), key),
+                new(row, gutter, kind == LinkKind.Branch ? target.Column - 1 : target.Column, key),
+                new(target.Column, Above(row), At(to), key)
+            );
+
+        // heights in the grid: the channel above a row, and then the row itself
+        static int Above(int row) => 2 * row;
+
+        static int At(int row) => 2 * row + 1;
     }
 
-    private Spot[] Branch(GridLink link)
-    {
-        var (_, _, source, target) = link;
-        var foot = new Spot(leftOf(source.Column), topOf(source.Row) + DiagramCard.LeastHeight - Channel);
-        var down = LaneBefore(source.Column, source.Row);
-        // an arrow that comes from the right turns in the free cell, clear of the arrows in the gutter
-        return Through(link, foot, down, link.Channel is null ? down : leftOf(target.Column - 1));
-    }
-
-    private Spot[] Rejoin(GridLink link)
-    {
-        var (_, _, source, target) = link;
-        // it rises in the innermost lane, clear of the arrows that go down
-        var up = leftOf(target.Column) - Gutter + LaneWidth * Lanes;
-        return Through(link, SideOf(source), LaneAfter(source.Column, source.Row), up);
-    }
-
-    private Spot[] Through(GridLink link, Spot start, int firstLane, int lastLane)
-    {
-        var end = EntryOf(link.To);
-        if (link.Channel is not { } row)
-            return [start, new(lastLane, start.Y), new(lastLane, end.Y), end];
-        var y = topOf(row) - Channel;
-        return [start, new(firstLane, start.Y), new(firstLane, y), new(lastLane, y), new(lastLane, end.Y), end];
-    }
-
-    private Spot SideOf(GridCell cell) => new(leftOf(cell.Column + 1) - Gutter, topOf(cell.Row) + Anchor);
-
-    private Spot EntryOf(GridCell cell) => new(leftOf(cell.Column), topOf(cell.Row) + Anchor);
-
-    private int LaneBefore(int column, GridRow row) => leftOf(column) - Gutter + LaneWidth * (1 + row.Depth % Lanes);
-
-    private int LaneAfter(int column, GridRow row) => leftOf(column + 1) - LaneWidth * (2 + row.Depth % Lanes);
+    /// <summary>The course of an arrow through the grid. A gutter has the number of the column to its right.</summary>
+    /// <param name="First">from the card to the channel, or straight to the row of the target</param>
+    /// <param name="Last">from the channel to the target; an arrow to a side path turns in the free cell instead</param>
+    private sealed record Course(ArrowPiece First, ArrowPiece? Channel, ArrowPiece? Last);
 }

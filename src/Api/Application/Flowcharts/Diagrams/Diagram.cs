@@ -47,19 +47,35 @@ public readonly record struct Bounds(int X, int Y, int Width, int Height)
 
 public sealed record DiagramBand(IReadOnlyList<string> TitleLines, Bounds Box);
 
-public sealed record DiagramArrow(Line Line, IReadOnlyList<Spot> Points, bool IsSide, bool IsTaken);
+public sealed record DiagramArrow(Line Line, IReadOnlyList<Spot> Points, bool IsException, bool IsTaken);
 
 public sealed record DiagramCard(string Id, string Number, FlowchartNote Note, Bounds Box)
 {
     public const int LeastHeight = 44;
     public const int Padding = 8;
 
+    /// <summary>The first line of the name begins after the icon.</summary>
+    public const int IconIndent = 16;
+
     /// <summary>Null where nobody works, because the step only controls the flow.</summary>
     public required string? Actor { get; init; }
     public required bool IsEnd { get; init; }
+
+    /// <summary>The name of its kind's icon.</summary>
+    public required string Icon { get; init; }
+
+    /// <summary>The corners of a branch, a fork or a join, as SVG writes them. Null: the card is a rectangle.</summary>
+    public string? Outline { get; init; }
+
     public required IReadOnlyList<string> NameLines { get; init; }
     public required IReadOnlyList<string> CaptionLines { get; init; }
     public required IReadOnlyList<string> NoteLines { get; init; }
+
+    /// <summary>A card without an actor has its name in the middle.</summary>
+    public int IconLeft =>
+        Actor is null
+            ? (Box.Width - IconIndent - TextMetrics.Name.WidthOf(NameLines is [var first, ..] ? first : "")) / 2
+            : Padding;
 
     public int TextHeight => (NameLines.Count + CaptionLines.Count + NoteLines.Count) * Diagram.LineHeight;
 }

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Flowcharts.Diagrams;
 internal sealed class DiagramLayout
 {
     public const int RowGap = 12;
-    private const int Left = ArrowRoutes.Gutter;
+    private const int Left = ArrowRoutes.LeastGutter + 3;
     private const int LeastColumnWidth = 150;
     private const int BandPadding = 6;
     private const int BandGap = 4;
@@ -46,7 +46,7 @@ internal sealed class DiagramLayout
     public Diagram Diagram { get; }
     public ArrowRoutes Routes { get; }
 
-    private int CardWidth => columnWidth - ArrowRoutes.Gutter;
+    private int CardWidth => columnWidth - Routes.Gutter;
 
     private int LeftOf(int column) => Left + column * columnWidth;
 
@@ -64,8 +64,7 @@ internal sealed class DiagramLayout
         var y = top + BandPadding + titleLines.Count * Diagram.LineHeight;
         foreach (var row in rows)
         {
-            var hasChannel = grid.Links.Any(link => link.Channel == row);
-            tops[row] = y + RowGap + (hasChannel ? ArrowRoutes.Channel / 2 : 0);
+            tops[row] = y + RowGap + Routes.RoomAbove(row);
             foreach (var cell in row.Cells)
                 y = Math.Max(y, PlaceCell(cell));
         }
@@ -98,7 +97,7 @@ internal sealed class DiagramLayout
         var room = CardWidth - ArrowRoutes.Channel - 2 * DiagramChip.Padding;
         var lines = TextMetrics.Small.Wrap(chip.Text, room, MostLabelLines);
         var size = ChipAround(lines);
-        var x = LeftOf(link.To.Column) - ArrowRoutes.Gutter - size.Width;
+        var x = LeftOf(link.To.Column) - Routes.Gutter - size.Width;
         var y = tops[link.To.Row] + ArrowRoutes.Anchor - size.Height / 2;
         return chip with { Lines = lines, Box = size with { X = x, Y = y } };
     }
@@ -112,7 +111,7 @@ internal sealed class DiagramLayout
 
     private DiagramArrow ArrowOf(GridLink link)
     {
-        var isSide = link.From.Step.Owner is not null || link.To.Step.Owner is not null;
-        return new(link.Line, Routes.Of(link), isSide, chart.Taken.Contains(link.Line));
+        var isException = link.From.Step.IsException || link.To.Step.IsException;
+        return new(link.Line, Routes.Of(link), isException, chart.Taken.Contains(link.Line));
     }
 }

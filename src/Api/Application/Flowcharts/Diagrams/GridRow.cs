@@ -16,18 +16,7 @@ internal sealed class GridRow(int band, int depth)
 internal sealed record GridCell(PathStep Step, GridRow Row, int Column, bool IsUnfolded);
 
 /// <summary>A line that is drawn as an arrow. All other exits are chips.</summary>
-internal sealed record GridLink(LinkKind Kind, Line Line, GridCell From, GridCell To)
-{
-    /// <summary>The row above which the arrow runs to the left, if it does.</summary>
-    public GridRow? Channel =>
-        Kind switch
-        {
-            LinkKind.Wrap => To.Row,
-            LinkKind.Branch when To.Column <= From.Column => To.Row,
-            LinkKind.Rejoin when To.Column <= From.Column => From.Row,
-            _ => null,
-        };
-}
+internal sealed record GridLink(LinkKind Kind, Line Line, GridCell From, GridCell To);
 
 internal enum LinkKind
 {

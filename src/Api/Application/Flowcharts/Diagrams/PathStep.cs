@@ -13,6 +13,10 @@ internal sealed class PathStep
 
     /// <summary>The step of the main path under which it is folded away. A step of the main path has none.</summary>
     public required string? Owner { get; init; }
+
+    /// <summary>The case comes here only after a later outcome of somebody's step. Both sides of a branch or a fork are ordinary.</summary>
+    public required bool IsException { get; init; }
+
     public required string? FirstPort { get; init; }
 
     /// <summary>The exit to the next step of its path.</summary>

@@ -31,7 +31,7 @@ internal sealed class PathTree
 
         string[] inOrder = [definition.First, .. numbered.Keys, .. definition.Nodes.Keys];
         var trunks = inOrder.Select(Walk).Where(trunk => trunk.Count > 0).ToArray();
-        Roots = [.. trunks.Select(trunk => PathOf(trunk, owner: null))];
+        Roots = [.. trunks.Select(trunk => PathOf(trunk, owner: null, isException: false))];
         Steps = Roots.SelectMany(PathStep.AllOn).ToDictionary(step => step.Id);
     }
 
@@ -85,18 +85,19 @@ internal sealed class PathTree
     private StepExit? LineBetween(string from, string? to) =>
         exits[from].FirstOrDefault(exit => exit.Line is { } line && line.To == to);
 
-    private PathStep[] PathOf(List<string> trunk, string? owner)
+    private PathStep[] PathOf(List<string> trunk, string? owner, bool isException)
     {
         var chain = WithoutGaps(trunk);
-        return [.. chain.Select((id, index) => StepOf(id, chain.ElementAtOrDefault(index + 1), owner))];
+        return [.. chain.Select((id, index) => StepOf(id, chain.ElementAtOrDefault(index + 1), owner, isException))];
     }
 
-    private PathStep StepOf(string id, string? next, string? owner)
+    private PathStep StepOf(string id, string? next, string? owner, bool isException)
     {
         var straight = LineBetween(id, next);
         var others = exits[id].Where(exit => exit != straight).ToArray();
         var opening = others.Where(openedPaths.ContainsKey).ToArray();
         var branchOwner = definition[id] is FlowFork ? owner : owner ?? id;
+        var opensExceptions = isException || definition[id] is not (FlowFork or FlowDecision or FlowSwitch);
         var hasNumber = numbered.TryGetValue(id, out var place);
         return new()
         {
@@ -104,9 +105,13 @@ internal sealed class PathTree
             Number = hasNumber ? place.Step.Number : "",
             Phase = place.Phase,
             Owner = owner,
+            IsException = isException,
             FirstPort = exits[id].FirstOrDefault()?.Port,
             Straight = straight,
-            Branches = [.. opening.Select(exit => new SidePath(exit, PathOf(openedPaths[exit], branchOwner)))],
+            Branches =
+            [
+                .. opening.Select(exit => new SidePath(exit, PathOf(openedPaths[exit], branchOwner, opensExceptions))),
+            ],
             Jumps = [.. others.Except(opening)],
         };
     }

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts.Diagrams;
 
@@ -34,7 +35,7 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
     }
 
     public DiagramChip On(GridLink link) =>
-        new(OutcomeName(link.From.Step, link.Line.Port), link.Line.To)
+        new(BranchName(link.From.Step, link.Line.Port), link.Line.To)
         {
             Arrow = link.Line,
             IsTaken = chart.Taken.Contains(link.Line),
@@ -84,6 +85,13 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
     /// <summary>Returns 8 for the step "8a".</summary>
     private static int MainNumberOf(PathStep step) =>
         int.TryParse(string.Concat(step.Number.TakeWhile(char.IsDigit)), out var number) ? number : 0;
+
+    /// <summary>The branch of a fork needs no name of its own.</summary>
+    private string BranchName(PathStep step, string port)
+    {
+        var name = OutcomeName(step, port);
+        return step.Node is FlowFork && name == port ? context.Say("cùng lúc", "in parallel") : name;
+    }
 
     private string OutcomeName(PathStep step, string port) =>
         StepWords.PortName(chart.Definition, step.Node, port, context);

@@ -14,15 +14,15 @@ internal sealed class TextMetrics(double size)
     public int WidthOf(string text) => (int)Math.Ceiling(size * text.Sum(ShareOf));
 
     /// <summary>With more than <paramref name="mostLines"/>, the last line ends in an ellipsis.</summary>
-    public List<string> Wrap(string text, int width, int mostLines = MostLines)
+    public List<string> Wrap(string text, int width, int mostLines = MostLines, int firstIndent = 0)
     {
         var lines = new List<string>();
         var rest = text.ReplaceLineEndings(" ").Trim();
-        while (WidthOf(rest) > width)
+        for (var room = width - firstIndent; WidthOf(rest) > room; room = width)
         {
             if (lines.Count + 1 == mostLines)
-                return [.. lines, rest[..LettersWithin(rest, width - WidthOf("…"))].TrimEnd() + "…"];
-            var length = LettersWithin(rest, width);
+                return [.. lines, rest[..LettersWithin(rest, room - WidthOf("…"))].TrimEnd() + "…"];
+            var length = LettersWithin(rest, room);
             var space = rest.LastIndexOf(' ', length);
             var end = space > 0 ? space : length;
             lines.Add(rest[..end]);

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Forms;
 using Procedures.Definitions;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems.RowFiles;
 
@@ -16,6 +17,7 @@ public static class CellWords
             ),
             { ValueKind: JsonValueKind.True } => new Text("Có", "Yes").In(language),
             { ValueKind: JsonValueKind.False } => new Text("Không", "No").In(language),
+            { } number when column.IsNumeric => FormNumbers.ToInput(number, language),
             { } cell => column.Choices.FirstOrDefault(option => option.Id == cell.ToString())?.Label
                 ?? Value.From(cell).Print(),
         };

@@ -30,9 +30,17 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             FieldType.YesNo when No.Contains(CellText.Key(text)) => false,
             FieldType.Choice or FieldType.Member or FieldType.Organisation => ReadChoice(text),
             FieldType.MultiChoice => ReadMultiChoice(text),
+            // a number cell has a decimal comma, and only a text cell is written in the reader's language
+            _ when column.IsNumeric && cell.Kind == CellKind.Number => AsNumber(text),
+            _ when column.IsNumeric => FormNumbers.ToSend(text, column.Language, column.Whole),
             _ => text,
         };
     }
+
+    private static JsonNode AsNumber(string text) =>
+        decimal.TryParse(text, NumberStyles.Float, Vietnamese.Culture, out var number)
+            ? JsonValue.Create(number)
+            : JsonValue.Create(text);
 
     private DateOnly? DayOf(Cell cell) => DayCells.Read(cell, column.Future ? today.AddYears(YearsAhead) : today);
 

@@ -62,7 +62,7 @@ public sealed class RowExport(CaseStore cases, ListExporter lists)
     {
         if (FieldViews.At(row, column.Id) is not { } cell)
             return default;
-        if (column.Type == FieldType.Number && FormReader.NumberOf(cell) is { } number)
+        if (column.IsNumeric && FormReader.NumberOf(cell) is { } number)
             return (decimal?)number;
         if (column.Type == FieldType.Date && Value.From(cell).Day is { } day)
             return (DateOnly?)day;

@@ -16,11 +16,9 @@ public static class FormJson
             _ => "",
         };
 
-    /// <summary>A number gets a decimal comma: the form would read 7.125 as thousands.</summary>
+    /// <summary>A number is written as the reader's language writes it.</summary>
     public static string ToInputText(FieldView field, JsonElement value) =>
-        field.Type == FieldType.Number && value.ValueKind == JsonValueKind.Number
-            ? ToText(value).Replace('.', ',')
-            : ToText(value);
+        field.IsNumeric ? FormNumbers.ToInput(value, field.Language) : ToText(value);
 
     /// <summary>A list with an empty row has content: somebody has added that row.</summary>
     public static bool HasContent(JsonElement? value) =>

@@ -29,11 +29,11 @@ public static class PostedForm
     {
         var name = FieldPath.Name(path);
         if (field.Ballot is { } ballot)
-            return ReadParts(ballot.Grades.Select(grade => grade.Id), form, path);
+            return ReadParts(field with { Whole = true }, ballot.Grades.Select(grade => grade.Id), form, path);
         if (field.Type == FieldType.Repeat)
             return ReadRows(field, form, path);
         if (field.Scores is { By: not "total" } scores)
-            return ReadParts(scores.Lines.Select(line => line.Id), form, path);
+            return ReadParts(field, scores.Lines.Select(line => line.Id), form, path);
         var typed = form[name];
         if (field.Type is FieldType.MultiChoice or FieldType.File)
         {
@@ -54,12 +54,17 @@ public static class PostedForm
             FieldType.Member
             or FieldType.Organisation when int.TryParse(text, CultureInfo.InvariantCulture, out var id) =>
                 JsonValue.Create(id),
+            FieldType.Number or FieldType.Money or FieldType.Scores => FormNumbers.ToSend(
+                text,
+                field.Language,
+                field.Whole
+            ),
             _ => JsonValue.Create(text.ReplaceLineEndings("\n")),
         };
     }
 
     /// <summary>Reads one value for each part of a field: votes by grade, points by criterion.</summary>
-    private static JsonObject? ReadParts(IEnumerable<string> parts, IFormCollection form, string path)
+    private static JsonObject? ReadParts(FieldView field, IEnumerable<string> parts, IFormCollection form, string path)
     {
         var read = new JsonObject();
         foreach (var part in parts)
@@ -72,7 +77,7 @@ public static class PostedForm
                 {
                     "true" => true,
                     "false" => false,
-                    _ => typed,
+                    _ => FormNumbers.ToSend(typed, field.Language, field.Whole),
                 };
         return read.Count > 0 ? read : null;
     }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Home;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Register;
@@ -100,7 +101,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
             Roles.OrganisationOfficer,
             Roles.ProvincialOrganisationOfficer,
         ]);
-        if (canStartCases && context.Uses(_ => true))
+        if (context.Uses(definition => canStartCases || StartPermissions.MayStart(definition, context)))
             yield return MenuGroup.Of(NewCase);
 
         var papers = OnlyIf(viewer.ManagesPapers(), Papers);

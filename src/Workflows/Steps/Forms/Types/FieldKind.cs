@@ -62,6 +62,7 @@ public abstract class FieldKind
             FieldType.File => new FileFieldKind(),
             FieldType.Repeat => new RepeatFieldKind(),
             FieldType.Scores => new ScoresFieldKind(),
+            FieldType.Money => new MoneyFieldKind(),
         };
 }
 

@@ -1,6 +1,6 @@
 namespace Procedures.Steps;
 
-internal sealed class NumberFieldKind : FieldKind
+internal class NumberFieldKind : FieldKind
 {
     public override Text Name => new("Số", "Number");
 
@@ -13,9 +13,11 @@ internal sealed class NumberFieldKind : FieldKind
 
     internal override JsonNode? Convert(SentValue sent)
     {
-        if (FieldConversion.NumberOf(sent.Json) is not { } number)
-            return sent.Refuse("cần một số.", "enter a number.");
-        if (Math.Abs(number) > (sent.Field.Whole ? int.MaxValue : FieldConversion.MaxNumber))
+        if (Read(sent.Json) is not { } number)
+            return FormNumbers.IsUnclear(sent.Json)
+                ? sent.Refuse(TypedNumber.Advice.Vi, TypedNumber.Advice.En)
+                : sent.Refuse("cần một số.", "enter a number.");
+        if (Math.Abs(number) > LimitOf(sent.Field))
             return sent.Refuse("số này lớn quá, đề nghị kiểm tra lại.", "this number is too large.");
         if (!sent.Field.Whole)
             return FieldConversion.AsPrinted(number);
@@ -47,4 +49,8 @@ internal sealed class NumberFieldKind : FieldKind
 
     internal override JsonNode Invent(Field field, ExampleSources sources) =>
         Math.Min(Math.Max(1, field.Min ?? 1), field.Max ?? decimal.MaxValue);
+
+    protected virtual decimal? Read(JsonElement sent) => FieldConversion.NumberOf(sent);
+
+    protected virtual decimal LimitOf(Field field) => field.Whole ? int.MaxValue : FieldConversion.MaxNumber;
 }

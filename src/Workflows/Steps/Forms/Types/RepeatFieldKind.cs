@@ -4,12 +4,23 @@ namespace Procedures.Steps;
 
 internal sealed class RepeatFieldKind : FieldKind
 {
-    public override Text Name => new("Nhóm lặp lại", "Repeating group");
+    public override Text Name => new("Bảng (nhiều dòng)", "Table");
 
-    public override string Print(Field field, JsonElement value, IFieldNames names) =>
-        value.ValueKind == JsonValueKind.Array
-            ? string.Join("; ", value.EnumerateArray().Select(names.Row).Where(row => row.Length > 0))
-            : "";
+    public override string Print(Field field, JsonElement value, IFieldNames names)
+    {
+        if (value.ValueKind != JsonValueKind.Array)
+            return "";
+        string[] rows = [.. value.EnumerateArray().Select(names.Row).Where(row => row.Length > 0)];
+        string[] totals =
+        [
+            .. field
+                .Fields.Where(column => column.HasTotal)
+                .Select(column => Of(column.Type).Print(column, ColumnTotals.Of(column, value), names)),
+        ];
+        if (rows.Length > 0 && totals.Length > 0)
+            rows = [.. rows, $"{(names.English ? "total" : "tổng cộng")} {string.Join(", ", totals)}"];
+        return string.Join("; ", rows);
+    }
 
     internal override JsonNode? Convert(SentValue sent)
     {
@@ -37,6 +48,8 @@ internal sealed class RepeatFieldKind : FieldKind
             input.Form.CheckRow(input.Field.Fields, row!.AsObject(), input.Values, $"{input.Path}[{index}].");
         foreach (var column in input.Field.Fields.Where(column => column.Unique))
             CheckUnique(column, rows, input);
+        foreach (var column in input.Field.Fields.Where(column => column.TotalEquals is not null))
+            CheckTotal(column, rows, input);
         input.CheckCount(rows.Count, new("dòng", "row"));
     }
 
@@ -48,6 +61,18 @@ internal sealed class RepeatFieldKind : FieldKind
     internal override JsonNode? Fit(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
 
     private static bool IsRow(JsonElement row) => row.ValueKind is JsonValueKind.Object or JsonValueKind.Null;
+
+    private static void CheckTotal(Field column, JsonArray rows, CheckedField input)
+    {
+        var total = ColumnTotals.Of(column, JsonSerializer.SerializeToElement(rows)).GetDecimal();
+        if (column.TotalEquals!.Of(input.Values).Number is not { } expected || expected == total)
+            return;
+        var other = input.NameOf(column.TotalEquals);
+        input.Refuse(
+            $"tổng cộng ({Numbers.Of(total).Vi}) phải bằng {other.Vi} ({Numbers.Of(expected).Vi}).",
+            $"the total ({Numbers.Of(total).En}) must equal {other.En} ({Numbers.Of(expected).En})."
+        );
+    }
 
     private static void CheckUnique(Field column, JsonArray rows, CheckedField input)
     {

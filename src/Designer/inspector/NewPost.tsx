@@ -1,0 +1,71 @@
+import { useContext, useId, useState } from 'react';
+import { addPost } from '../api/vocabulary';
+import { ReloadVocabularyContext } from '../editor/context';
+import { ErrorLine, errorMessageOf } from '../editor/states';
+import { t } from '../words/locale';
+import { useInspector } from './context';
+
+/** Adds a post of the office's own without leaving the step. Any organisation may have it. */
+export function NewPost({ added }: { readonly added: (role: string) => void }) {
+  const { vocabulary, locked } = useInspector();
+  const reloadVocabulary = useContext(ReloadVocabularyContext);
+  const [name, setName] = useState<string>();
+  const [error, setError] = useState<string>();
+  const [isAdded, setAdded] = useState(false);
+  const id = useId();
+
+  const save = async (typed: string): Promise<void> => {
+    try {
+      const role = await addPost(
+        typed,
+        vocabulary.types.map((type) => type.id),
+      );
+      await reloadVocabulary();
+      added(role);
+      setName(undefined);
+      setError(undefined);
+      setAdded(true);
+    } catch (failure) {
+      setError(errorMessageOf(failure));
+    }
+  };
+
+  if (locked) return null;
+  if (name === undefined)
+    return (
+      <p className="hint">
+        <button type="button" className="pick small" onClick={() => setName('')}>
+          {t('Chức danh mới…', 'New post…')}
+        </button>{' '}
+        {isAdded && (
+          <a href="/administration/users" target="_blank">
+            {t('Giao chức danh này cho một người', 'Give this post to a person')}
+          </a>
+        )}
+      </p>
+    );
+  return (
+    <div className="f">
+      <label htmlFor={id}>{t('Tên chức danh mới', 'Name of the new post')}</label>
+      <input
+        id={id}
+        type="text"
+        autoFocus
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') void save(name);
+        }}
+      />
+      <ErrorLine text={error} />
+      <p>
+        <button type="button" className="button small" onClick={() => void save(name)}>
+          {t('Tạo chức danh', 'Create the post')}
+        </button>{' '}
+        <button type="button" className="button small plain" onClick={() => setName(undefined)}>
+          {t('Thôi', 'Cancel')}
+        </button>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,90 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>
+/// Finds a number that is too large for what it sets. This is a check and not a rule of reading, so a version that is already published
+/// keeps running.
+/// </summary>
+internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
+{
+    /// <summary>A rehearsal fills in this many rows at every attempt.</summary>
+    private const int MaxRequiredRows = 200;
+
+    /// <summary>The limit of every number inside a property of this name. Any other number has the limit of a form's number.</summary>
+    private static readonly Dictionary<string, decimal> Limits = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["minItems"] = FormReader.MostRows,
+        ["maxItems"] = FormReader.MostRows,
+        ["addDays"] = 3_660,
+        ["addWorkingDays"] = 1_000,
+        ["addMonths"] = 1_200,
+    };
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    {
+        var file = new Source(JsonSerializer.SerializeToElement(drawing.Document.Json), "", []);
+        var ofSteps = file["root"]["activities"].Items.SelectMany(step => InPart(drawing, step["id"].Text, step));
+        var ofRows = drawing.Steps.SelectMany(step => TooManyRows(step, "fields", step.Fields, outerRows: 1));
+        return [.. InPart(drawing, null, file["customProperties"]["procedure"]), .. ofSteps, .. ofRows];
+    }
+
+    private IEnumerable<DefinitionProblem> InPart(Drawing drawing, string? node, Source part) =>
+        from property in part.Properties
+        where property.Name is not ("metadata" or "customProperties")
+        from found in TooLarge(property.Value.Input, FieldConversion.MaxNumber)
+        let limit = Numbers.Of(found.Limit)
+        select Error(
+            node,
+            property.Name,
+            $"{At(drawing, node).Vi}: số {found.Number} lớn quá. Ở đây nhiều nhất là {limit.Vi}.",
+            $"{At(drawing, node).En}: the number {found.Number} is too large. The limit here is {limit.En}."
+        );
+
+    private static IEnumerable<(string Number, decimal Limit)> TooLarge(Source value, decimal limit) =>
+        value.Json.ValueKind switch
+        {
+            JsonValueKind.Number when !value.Json.TryGetDecimal(out var number) || Math.Abs(number) > limit =>
+            [
+                (value.Json.GetRawText(), limit),
+            ],
+            JsonValueKind.Array => value.Items.SelectMany(item => TooLarge(item, limit)),
+            JsonValueKind.Object => value.Properties.SelectMany(property =>
+                TooLarge(property.Value, LimitIn(property.Name, limit))
+            ),
+            _ => [],
+        };
+
+    /// <summary>A condition inside a formula compares any numbers.</summary>
+    private static decimal LimitIn(string property, decimal outer) =>
+        property is "that" or "when" ? FieldConversion.MaxNumber : Limits.GetValueOrDefault(property, outer);
+
+    /// <summary>The rows of a table inside a table multiply.</summary>
+    private IEnumerable<DefinitionProblem> TooManyRows(
+        HumanStep step,
+        string path,
+        ImmutableArray<Field> fields,
+        decimal outerRows
+    )
+    {
+        foreach (var table in fields.Where(field => field.Type == FieldType.Repeat))
+        {
+            var exampleRows = (table.Example as LiteralTerm)?.Value.Number ?? 0;
+            var rows = Math.Max(Math.Max(1, table.MinItems ?? 1), Math.Abs(exampleRows));
+            var pathOfTable = $"{path}[{table.Id}]";
+            if (exampleRows >= 0 && rows <= MaxRequiredRows / outerRows)
+            {
+                foreach (var problem in TooManyRows(step, $"{pathOfTable}.fields", table.Fields, outerRows * rows))
+                    yield return problem;
+                continue;
+            }
+            yield return Error(
+                step.Id,
+                $"{pathOfTable}.minItems",
+                $"{At(step).Vi}: số dòng tối thiểu và số dòng mẫu của “{table.Label.Vi}” phải từ 0 đến {MaxRequiredRows}.",
+                $"{At(step).En}: “{table.Label.En}” can have 0 to {MaxRequiredRows} required or example rows."
+            );
+        }
+    }
+}

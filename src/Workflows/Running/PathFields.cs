@@ -1,0 +1,78 @@
+using Procedures.Checks;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Describes the value at a path as a field, so that it can be printed by its type.</summary>
+internal static class PathFields
+{
+    /// <summary>Named terms that refer to each other are followed this far.</summary>
+    private const int MaxDepth = 8;
+
+    /// <param name="step">the step whose fields may be named without it</param>
+    /// <returns>null if the value prints well without a field</returns>
+    public static Field? Find(Definition definition, string path, string? step, Roles roles, int depth = 0)
+    {
+        if (SystemPaths.Find(path, roles) is { } system)
+            return OfRegister(system.Type);
+        var own = step is null ? [] : NamedField.FormOf(definition, step);
+        return path.Split('.') switch
+        {
+            ["terms", var name] => OfTerm(definition.Terms.GetValueOrDefault(name)),
+            ["previous" or "row", .. var rest] => At(string.Join('.', rest)),
+            ["from", var name] => definition
+                .Nodes.Values.OfType<HumanStep>()
+                .Select(earlier => earlier.Field(name))
+                .FirstOrDefault(field => field is not null),
+            ["outcome"] when step is not null => At($"{step}.outcome"),
+            [var head, .. var rest] when rest.Length > 0 && OfStep(definition, head, rest) is { } found => found,
+            var names => NamedField.Inside(own, names)
+                ?? NamedField.Inside([.. own.SelectMany(table => table.Fields)], names),
+        };
+
+        Field? At(string other) => depth < MaxDepth ? Find(definition, other, step, roles, depth + 1) : null;
+
+        Field? OfTerm(Term? term) =>
+            term switch
+            {
+                PathTerm alias => At(alias.Path),
+                LatestTerm { Paths: [var first, ..] } => At(first),
+                ValuesTerm { Column: { } column } rows => At($"{rows.Path}.{column}"),
+                ComputedTerm { Parts: [var first, ..] } and (Sum or Least or Greatest or DistinctTerm) => OfTerm(first),
+                _ => null,
+            };
+    }
+
+    private static Field? OfStep(Definition definition, string id, string[] names)
+    {
+        var step = definition.Nodes.GetValueOrDefault(id) as HumanStep;
+        if (step is not null && names is ["outcome"])
+            return new("outcome", FieldType.Choice, step.Label)
+            {
+                Options = [.. step.Outcomes.Select(outcome => new FieldOption(outcome.Id, outcome.Label))],
+            };
+        if (names is ["handler"])
+            return OfRegister(RecordPath.Organisation);
+        return NamedField.Inside(NamedField.FormOf(definition, id), names)
+            ?? OfRegister(TypeOfResult(step, string.Join('.', names)));
+    }
+
+    private static string? TypeOfResult(HumanStep? step, string path)
+    {
+        var results = step?.Paths ?? [];
+        var columns = results.SelectMany(rows =>
+            rows.Columns.Select(column => column with { Path = $"{rows.Path}.{column.Path}" })
+        );
+        return results.Concat(columns).FirstOrDefault(result => result.Path == path)?.Type;
+    }
+
+    private static Field? OfRegister(string? type) =>
+        type switch
+        {
+            RecordPath.Member => new(type, FieldType.Member, new("")),
+            RecordPath.Organisation => new(type, FieldType.Organisation, new("")),
+            _ => null,
+        };
+}

@@ -1,0 +1,36 @@
+namespace Procedures.Steps;
+
+/// <summary>
+/// Carries a typed number between an input and a form's data. The API reads a text in one fixed way, and a person's text depends on their
+/// language. So a page converts the text before it sends it.
+/// </summary>
+public static class FormNumbers
+{
+    /// <summary>Follows a text that could be two different numbers, so that the form refuses it and a draft keeps it.</summary>
+    private const char UnclearMark = '?';
+
+    /// <summary>Longer numbers are easier to check with separators. A year has none.</summary>
+    private const int LeastGrouped = 10_000;
+
+    /// <summary>Returns what to send for a typed text. The text stays as it is, unless the form would read it differently.</summary>
+    public static JsonNode ToSend(string typed, Language language, bool isWhole)
+    {
+        var meant = TypedNumber.Read(typed, language, isWhole);
+        if (meant == FieldConversion.NumberOf(JsonSerializer.SerializeToElement(typed)))
+            return typed;
+        return meant is { } number ? JsonValue.Create(number) : JsonValue.Create(typed + UnclearMark);
+    }
+
+    /// <summary>Returns the text of an input. <see cref="ToSend"/> reads it back.</summary>
+    public static string ToInput(JsonElement value, Language language)
+    {
+        if (value.ValueKind == JsonValueKind.Number && value.TryGetDecimal(out var number))
+            return number.ToString(Math.Abs(number) < LeastGrouped ? "0.##" : "#,0.##", language.NumberFormat());
+        return IsUnclear(value) ? value.GetString()![..^1] : value.ToString();
+    }
+
+    internal static bool IsUnclear(JsonElement sent) =>
+        sent.ValueKind == JsonValueKind.String
+        && FieldConversion.Raw(sent) is [.. var typed, UnclearMark]
+        && FieldConversion.NumberOf(JsonSerializer.SerializeToElement(typed)) is not null;
+}

@@ -1,0 +1,27 @@
+namespace Procedures.Steps;
+
+internal sealed class MoneyFieldKind : NumberFieldKind
+{
+    private const decimal ExampleAmount = 500_000;
+
+    public override Text Name => new("Số tiền", "Money");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names) =>
+        Read(value) is { } amount
+            ? $"{amount.ToString("#,0", names.Numbers)} {(names.English ? "VND" : "đồng")}"
+            : Plain(value);
+
+    internal override void Check(JsonNode value, CheckedField input) =>
+        base.Check(value, input with { Field = input.Field with { Min = input.Field.Min ?? 0 } });
+
+    internal override JsonNode Invent(Field field, ExampleSources sources) =>
+        Math.Min(Math.Max(ExampleAmount, field.Min ?? 0), field.Max ?? decimal.MaxValue);
+
+    /// <summary>An amount has no decimals, so it reads the same in both languages.</summary>
+    protected override decimal? Read(JsonElement sent) =>
+        sent.ValueKind == JsonValueKind.String
+            ? TypedNumber.Read(FieldConversion.Raw(sent) ?? "", Language.Vietnamese, isWhole: true)
+            : base.Read(sent);
+
+    protected override decimal LimitOf(Field field) => FieldConversion.MaxNumber;
+}
