@@ -14,6 +14,7 @@ import { DraftForm } from './forms/draftForm';
 import { offerDefaultAnswers } from './forms/entries';
 import { offerPasskey } from './forms/passkey';
 import { guardPlainForms } from './forms/plainForms';
+import { keepTotals } from './forms/totals';
 import { importEarlierDrafts } from './outbox/earlierDrafts';
 import { showOutbox } from './outbox/list';
 import { loadOutbox } from './outbox/outbox';
@@ -34,6 +35,7 @@ if (form) offerDefaultAnswers(form);
 guardPlainForms();
 guardSignOut();
 offerPasskey();
+keepTotals();
 
 void (draftForm?.ready ?? loading).then(() => {
   showCopyNote();

@@ -18,6 +18,7 @@ import {
 import type { Kinds, Port, StepKind } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import { emptyBranchesOf, Fork, InParallel, pairsAmong, ParallelName, removePair, withJoin } from '../model/parallel';
+import { returningToForm } from '../model/returns';
 import type { Outlet } from '../model/rewiring';
 import {
   connectKeepingMainPath,
@@ -102,6 +103,13 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
     return actions.selectedOutlet() ?? emptyBranchesOf(currentWorkflow(), selected, kinds)[0];
   };
 
+  const isEmptyBranch = (outlet: Outlet | undefined): boolean => {
+    const step = activityOf(currentWorkflow(), outlet?.step ?? '');
+    return (
+      step !== undefined && emptyBranchesOf(currentWorkflow(), step, kinds).some(({ port }) => port === outlet?.port)
+    );
+  };
+
   const addKind = (kind: StepKind | undefined, at?: Outlet, then?: (id: string) => Edit): string | undefined => {
     if (kind === undefined || session.state().lockedBy !== undefined) return undefined;
     const lowest = Math.max(0, ...activitiesOf(currentWorkflow()).map((existing) => positionOf(existing).y));
@@ -120,7 +128,11 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
     addStep: (type, at) =>
       type === InParallel
         ? addKind(renamed(kinds.get(Fork), ParallelName), at, (fork) => withJoin(fork, kinds))
-        : addKind(kinds.get(type), at),
+        : addKind(
+            kinds.get(type),
+            at,
+            isEmptyBranch(at ?? defaultOutlet()) ? (step) => returningToForm(step, kinds) : undefined,
+          ),
 
     addRequest: () =>
       addKind(renamed(kinds.get('Procedures.Intake'), { vi: 'Đề nghị', en: 'Request' }), undefined, (step) =>

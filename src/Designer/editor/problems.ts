@@ -53,13 +53,14 @@ export const errorToFillIn = (problemIndex: ProblemIndex, step: string): Problem
 /** Every draft has these until its main path is complete. */
 const checksOfUnfinishedPath = new Set(['unconnected-outcome', 'no-way-to-an-end']);
 
-/** The problems to mark on the cards. The author is not warned about what they are just about to do. The list still has them all. */
+/** The problems to mark on the cards. What the author is just about to do is not yet marked as an error. The list still has them all. */
 export function problemsToMark(
   index: ProblemIndex,
   justAdded: string | undefined,
   isUnfinished: boolean,
 ): ProblemIndex {
   const isDue = (problem: Problem): boolean =>
-    problem.node !== justAdded && !(isUnfinished && checksOfUnfinishedPath.has(problem.check ?? ''));
+    !(problem.node === justAdded && problem.severity === 'error') &&
+    !(isUnfinished && checksOfUnfinishedPath.has(problem.check ?? ''));
   return { ...index, byStep: new Map([...index.byStep].map(([step, problems]) => [step, problems.filter(isDue)])) };
 }

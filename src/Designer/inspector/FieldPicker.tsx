@@ -20,7 +20,7 @@ export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof P
     activitiesOf(workflow).flatMap((step) => objectsOf(step['fields']).map((field) => field['id'])),
   );
   const rank = ({ id, group }: Choice): number =>
-    group === undefined || formFieldIds.has(id.split('.').at(-1)) ? 0 : 1;
+    group === undefined || formFieldIds.has(id.split('.').at(-1)?.split('-')[0]) ? 0 : 1;
   const named = choices
     .filter((choice) => !readsAnyOf(choice.id, later))
     .toSorted((first, second) => rank(first) - rank(second))

@@ -8,6 +8,7 @@ import { iconOf } from '../icons/kinds';
 import type { JsonObject } from '../model/json';
 import { stringOf, stringsOf } from '../model/json';
 import { outcomesOf } from '../model/kinds';
+import { stepsAfter } from '../model/laterSteps';
 import { textOf } from '../model/text';
 import { activitiesOf, activityOf, labelOf } from '../model/workflow';
 import { ruleOf } from '../words/describe';
@@ -359,6 +360,7 @@ export function StepField({
       ? (others.find((choice) => choice.id === id)?.label ?? describePath(id, inspector.paths))
       : localise(labelOf(activity));
   };
+  const later = back ? stepsAfter(inspector.workflow, inspector.step ?? '', inspector.kinds) : new Set<string>();
   const setIds = (next: readonly string[]) => edits.change(next.length === 0 ? undefined : many ? next : next.at(-1));
   return (
     <Field label={label} path={edits.path} help={help}>
@@ -397,7 +399,10 @@ export function StepField({
               choices={[
                 ...stepChoices(inspector, back ? (type) => inspector.kinds.get(type)?.isHuman === true : undefined),
                 ...others,
-              ].filter((choice) => !ids.includes(choice.id) && (itself || choice.id !== inspector.step))}
+              ].filter(
+                (choice) =>
+                  !later.has(choice.id) && !ids.includes(choice.id) && (itself || choice.id !== inspector.step),
+              )}
               {...(typed ? { customChoice: asTyped } : {})}
               staysOpen={many}
               close={() => setPicking(false)}

@@ -13,11 +13,12 @@ import {
   removePair,
   withJoin,
 } from './parallel';
+import { returningToForm, returnsOf } from './returns';
 import type { Workflow } from './workflow';
 import { activityOf, connectionsOf, lineId } from './workflow';
 
 const join = 'cho-du-cac-nhanh';
-const types: Record<string, string> = { fork: Fork, join: Join, end: 'Elsa.Finish' };
+const types: Record<string, string> = { fork: Fork, join: Join, end: 'Elsa.Finish', check: 'Procedures.Approval' };
 
 /** Draws lines such as "start:Done>fork". A step is a task, unless its name says otherwise. */
 function drawn(...lines: string[]): Workflow {
@@ -76,6 +77,15 @@ it('inserts a join for the parallel lines only', () => {
     'other:done>paper',
     `two:done>${join}`,
   ]);
+});
+
+it('lets a check return the case to the form, and not to the vote before it', () => {
+  const voted = drawn('start:Done>request', 'request:done>vote', 'vote:done>fork', 'fork:a>check');
+  const withForm = withProperty('request', ['fields'], [{ id: 'amount', type: 'money' }])(voted);
+
+  const edited = returningToForm('check', kinds)(withForm);
+
+  expect(returnsOf(edited, activityOf(edited, 'check')!, kinds).map(({ to }) => to)).toEqual(['request']);
 });
 
 it('knows no value of a later step, unless that step sends the case back', () => {

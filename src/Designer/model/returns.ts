@@ -1,6 +1,8 @@
+import type { Edit } from './edits';
+import { withProperty } from './edits';
 import { objectsOf, stringOf, stringsOf } from './json';
 import type { Kinds } from './kinds';
-import { Overdue, goesBack, outcomesOf } from './kinds';
+import { goesBack, outcomesOf, Overdue } from './kinds';
 import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, portOf, unwrapped } from './workflow';
 
@@ -20,8 +22,11 @@ export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): rea
         before.includes(from)
       )
         continue;
-      if (kinds.get(type)?.isHuman === true) before.push(from);
-      else if (type !== 'Elsa.FlowJoin') seen.add(from);
+      const isHuman = kinds.get(type)?.isHuman === true;
+      if (isHuman) before.push(from);
+      // the case may have skipped a step that has a condition
+      const maySkip = activityOf(workflow, from)?.['onlyWhen'] !== undefined;
+      if (type !== 'Elsa.FlowJoin' && (!isHuman || maySkip)) seen.add(from);
     }
   }
   return before;
@@ -51,3 +56,23 @@ export function returnsOf(
   const reroute = stringOf(unwrapped(activity['reroute']));
   return [...explicit, ...implicit, ...(reroute ? [{ port: 'rerouted', to: reroute }] : [])];
 }
+
+/** Lets an approval return the case to the nearest earlier step that has a form, because only there can somebody put it right. */
+export const returningToForm =
+  (id: string, kinds: Kinds): Edit =>
+  (workflow) => {
+    const step = activityOf(workflow, id);
+    const kind = kinds.get(step?.type ?? '');
+    if (step === undefined || kind === undefined) return workflow;
+    const earlier = new Set(stepsBefore(workflow, id, kinds));
+    for (const other of earlier) for (const before of stepsBefore(workflow, other, kinds)) earlier.add(before);
+    const form = [...earlier].find((other) => objectsOf(activityOf(workflow, other)?.['fields']).length > 0);
+    const ports = returnsOf(workflow, step, kinds)
+      .filter(({ to }) => to !== form)
+      .map(({ port }) => port);
+    if (form === undefined || ports.length === 0) return workflow;
+    const outcomes = outcomesOf(step, kind).map((outcome) =>
+      ports.includes(stringOf(outcome['id'])) ? { ...outcome, returnsTo: [form] } : outcome,
+    );
+    return withProperty(id, ['outcomes'], outcomes)(workflow);
+  };

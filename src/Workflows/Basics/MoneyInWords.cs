@@ -3,6 +3,9 @@ namespace Procedures;
 /// <summary>An amount in Vietnamese words, as a decision or a receipt writes it after the figures.</summary>
 public static class MoneyInWords
 {
+    /// <summary>A pattern for the unit that an author may type after a field. An amount already prints with it.</summary>
+    internal const string TypedUnit = @"(?<unit> ?(?:đồng|đ|VND|VNĐ)\b(?! (?:chí|ý|thời)\b))?";
+
     private const long Billion = 1_000_000_000;
 
     private static readonly string[] Digits = ["không", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín"];

@@ -29,10 +29,16 @@ public static partial class Merge
         string Filled(string template, Func<Text, string> language) =>
             Placeholder()
                 .Replace(template, match =>
-                    match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
-                        ? language(inWords(name[Rule.Length..]))
-                        : language(valueAt(name))
-                );
+                {
+                    var name = match.Groups[1].Value;
+                    var words = language(
+                        name.StartsWith(Rule, StringComparison.Ordinal) ? inWords(name[Rule.Length..]) : valueAt(name)
+                    );
+                    var hasUnit =
+                        words.EndsWith(" đồng", StringComparison.Ordinal)
+                        || words.EndsWith(" VND", StringComparison.Ordinal);
+                    return hasUnit ? words : words + match.Groups["unit"].Value;
+                });
     }
 
     /// <summary>The paths and rules that a text merges.</summary>
@@ -47,6 +53,6 @@ public static partial class Merge
                     : Reference.Path(name)
             );
 
-    [GeneratedRegex(@"\{([A-Za-z][\w.-]*)\}", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"\{([A-Za-z][\w.-]*)\}" + MoneyInWords.TypedUnit, RegexOptions.CultureInvariant)]
     private static partial Regex Placeholder();
 }

@@ -14,6 +14,9 @@ public sealed record PaperField(string Path, Text Label, Text Group)
     /// <summary>The columns, if the field is a list of rows. A row without named columns is <c>this</c>.</summary>
     public ImmutableArray<PaperField> Columns { get; init; } = [];
 
+    /// <summary>It prints an amount with its unit.</summary>
+    internal bool IsMoney { get; init; }
+
     /// <summary>The markup of a table, if the field is one. A table cannot stand inside a paragraph.</summary>
     internal string? Table { get; init; }
 

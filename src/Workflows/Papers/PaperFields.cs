@@ -178,17 +178,25 @@ public sealed class PaperFields
         }
         foreach (var column in field.Fields.Where(column => column.HasTotal))
         {
-            var total = OfMoney(PaperWords.TotalOf(path, column), ColumnTotals.LabelOf(field, column), group);
-            foreach (var offered in column.Type == FieldType.Money ? total : total[..1])
+            var total = column with { Label = ColumnTotals.LabelOf(field, column) };
+            foreach (var offered in OfField(PaperWords.TotalOf(path, column), total, group))
                 yield return offered;
         }
     }
 
-    private static PaperField[] OfMoney(string path, Text label, Text group) =>
+    private static PaperField[] OfMoney(string path, Text label, Text group)
+    {
+        var figures = new PaperField(path, label, group) { IsMoney = true };
+        return
         [
-            new(path, label, group),
-            new(path + PaperWords.InWords, new($"{label.Vi}, bằng chữ", $"{label.En}, in words"), group),
+            figures,
+            figures with
+            {
+                Path = path + PaperWords.InWords,
+                Label = new($"{label.Vi}, bằng chữ", $"{label.En}, in words"),
+            },
         ];
+    }
 
     private IEnumerable<PaperField> OfScores(string path, Field field, Text group)
     {

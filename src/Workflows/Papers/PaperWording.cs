@@ -87,7 +87,11 @@ public sealed partial record PaperWording(string Pattern, string About, string B
 
         string Merged(string text) =>
             FieldOrSign()
-                .Replace(text, found => FieldAt(found) is { Table: null } field ? MarkOf(field) : Escaped(found.Value));
+                .Replace(text, found =>
+                    FieldAt(found) is { Table: null } field
+                        ? MarkOf(field) + (field.IsMoney ? "" : found.Groups["unit"].Value)
+                        : Escaped(found.Value)
+                );
 
         PaperField? FieldAt(Match mark) => known.GetValueOrDefault(mark.Groups["path"].Value);
     }
@@ -121,7 +125,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     private static partial Regex FieldMark();
 
     /// <summary>A field, or a sign that means something to HTML or Handlebars.</summary>
-    [GeneratedRegex(FieldPattern + @"|[{}<>&\\]")]
+    [GeneratedRegex(FieldPattern + MoneyInWords.TypedUnit + @"|[{}<>&\\]")]
     private static partial Regex FieldOrSign();
 
     [GeneratedRegex(@"^[-– ]*(Căn cứ|Xét|Theo đề nghị) ", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

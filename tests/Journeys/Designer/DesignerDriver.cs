@@ -44,7 +44,7 @@ internal sealed class DesignerDriver(IPage page)
     /// <summary>A short procedure opens unfolded already.</summary>
     public async Task UnfoldAllAsync()
     {
-        var button = page.Locator(".diagram-tools button");
+        var button = page.Locator(".diagram-tools select + button");
         if (await button.TextContentAsync() == "Mở mọi lối khác")
             await button.ClickAsync();
     }

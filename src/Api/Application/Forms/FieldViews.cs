@@ -108,6 +108,7 @@ internal static class FieldViews
             Max = field.Max,
             Whole = field.Whole,
             Language = context.Language,
+            HasTotal = field.HasTotal,
             MinItems = field.MinItems,
             MaxItems = field.MaxItems,
             Fields = columns,

@@ -66,6 +66,10 @@ public sealed record FieldView
     /// <summary>For a number: only whole numbers are allowed.</summary>
     public bool Whole { get; init; }
 
+    /// <summary>For a column: its table shows a total.</summary>
+    [JsonIgnore]
+    public bool HasTotal { get; init; }
+
     /// <summary>The language in which its numbers are typed.</summary>
     [JsonIgnore]
     public Language Language { get; init; }

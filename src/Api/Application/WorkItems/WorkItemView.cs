@@ -75,6 +75,13 @@ public sealed record WorkItemView
     [JsonIgnore]
     public bool NeedsFacts { get; init; }
 
+    [JsonIgnore]
+    public bool IsAboutMoney { get; init; }
+
+    /// <summary>The facts are beside the form, and not folded away. Nobody may vote on money without seeing the amount.</summary>
+    [JsonIgnore]
+    public bool ShowsFactsFirst => NeedsFacts && (Decides || IsAboutMoney);
+
     /// <summary>The viewer has the task in somebody's place.</summary>
     [JsonIgnore]
     public bool InPlace { get; init; }

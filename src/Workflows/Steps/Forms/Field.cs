@@ -87,6 +87,9 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     /// <summary>Whether the field or one of its columns is <see cref="Private"/> or an <see cref="Identity"/>.</summary>
     public bool HoldsPrivate() => Private || Identity || Fields.Any(column => column.HoldsPrivate());
 
+    /// <summary>Whether the field or one of its columns is money.</summary>
+    public bool HoldsMoney() => Type == FieldType.Money || Fields.Any(column => column.HoldsMoney());
+
     /// <summary>Whether the field starts with a yes, a no or a count that is the same in every case.</summary>
     public bool GuessesAnswer() =>
         this is { Type: FieldType.YesNo or FieldType.Number or FieldType.Money, ReadOnly: false, Prefill: LiteralTerm };
