@@ -93,7 +93,8 @@ export const inForce = (rule: Rule, today: string): RuleValue | undefined =>
   rule.values.find((value) => value.from <= today && (value.to === null || today <= value.to)) ?? rule.values.at(-1);
 
 /** Adds a post to the office's own, and returns its id. */
-export async function addPost(name: string, organisationTypes: readonly string[]): Promise<string> {
-  const typed = { vi: name, at: organisationTypes };
-  return (await post<{ readonly item: { readonly key: string } }>('/api/rules/post', { typed })).item.key;
+export async function addPost(name: string, reason: string, { types, today }: Vocabulary): Promise<string> {
+  const typed = { vi: name, at: types.map((type) => type.id) };
+  return (await post<{ readonly item: { readonly key: string } }>('/api/rules/post', { from: today, typed, reason }))
+    .item.key;
 }

@@ -112,7 +112,7 @@ function AssigneeSettings({
   // the place follows the post, until somebody chooses another place
   const changeRole = (role: Json | undefined): void => {
     const follows = who['of'] === placeOf(stringOf(who['role']));
-    edits.change({ ...who, role, of: follows ? placeOf(stringOf(role)) : who['of'] });
+    edits.change({ ...who, role, of: (follows ? placeOf(stringOf(role)) : undefined) ?? who['of'] });
   };
   const members = (mayNotifyEverybody || everybody) && (
     <div className="f">

@@ -7,7 +7,7 @@ import { useInspector } from './context';
 
 /** Adds a post of the office's own without leaving the step. Any organisation may have it. */
 export function NewPost({ added }: { readonly added: (role: string) => void }) {
-  const { vocabulary, locked } = useInspector();
+  const { vocabulary, workflow, locked } = useInspector();
   const reloadVocabulary = useContext(ReloadVocabularyContext);
   const [name, setName] = useState<string>();
   const [error, setError] = useState<string>();
@@ -16,10 +16,7 @@ export function NewPost({ added }: { readonly added: (role: string) => void }) {
 
   const save = async (typed: string): Promise<void> => {
     try {
-      const role = await addPost(
-        typed,
-        vocabulary.types.map((type) => type.id),
-      );
+      const role = await addPost(typed, `Thêm khi vẽ quy trình “${workflow.name}”`, vocabulary);
       await reloadVocabulary();
       added(role);
       setName(undefined);

@@ -2,11 +2,13 @@ import { withEffectKind } from '../model/effects';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import { outcomesOf } from '../model/kinds';
-import { textOf, uniqueId } from '../model/text';
+import type { Option } from '../model/kinds';
+import { text, textOf, uniqueId } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
 import { describeEffect } from '../words/describe';
 import { localise, t } from '../words/locale';
-import { isRows, rowFieldsOf, withFieldNames, withRow } from '../words/paths';
+import { describePath, isRows, rowFieldsOf, stepGroup, withFieldNames, withRow } from '../words/paths';
+import type { Paths } from '../words/paths';
 import { describeCondition } from '../words/sentences';
 import { gradesOf, valuesOf } from '../words/values';
 import { AssigneesField } from './AssigneeEditor';
@@ -139,7 +141,10 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
           <NamedField
             label={t('Hiện ở trường', 'Show at field')}
             edits={{ ...at(item, 'path'), change: (next, undoGroup) => at(item, 'path').change(next ?? '', undoGroup) }}
-            options={checkPlaces(inspector, listOf(check))}
+            options={[
+              ...checkPlaces(inspector, listOf(check)),
+              ...earlierField(inspector.paths, stringOf(item.value?.['path'])),
+            ]}
           />
           <TextField label={t('Mã', 'ID')} edits={at(item, 'id')} mono />
         </>
@@ -326,3 +331,7 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
     />
   );
 }
+
+/** A warning may be about a field of an earlier step. */
+const earlierField = (paths: Paths, path: string): readonly Option[] =>
+  paths.has(path) && paths.get(path)?.group !== stepGroup ? [{ id: path, label: text(describePath(path, paths)) }] : [];

@@ -2,10 +2,11 @@ import type { Json, JsonObject } from './json';
 import { objectOf, deepEqual, stringOf } from './json';
 import type { Activity } from './workflow';
 
-/** Where a post usually is. */
-export function placeOf(role: string): string {
+/** Where a post usually is. Nothing is known of the office's own posts. */
+export function placeOf(role: string): string | undefined {
   if (role.startsWith('provincial-')) return 'province';
-  return /^(committee|standing|organisation|inspection|propaganda|clerk)/.test(role) ? 'grassroots' : 'cell';
+  if (role === '' || role.startsWith('cell-')) return 'cell';
+  return /^(committee|standing|organisation|inspection|propaganda|clerk)/.test(role) ? 'grassroots' : undefined;
 }
 
 /** Who usually records the vote of a body, and by which rules it is counted. */

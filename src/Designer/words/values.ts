@@ -67,6 +67,11 @@ const unnamedValues: readonly Option[] = [
   { id: 'inside', label: text('Trong đảng bộ', 'Inside the committee') },
   { id: 'outside', label: text('Ngoài tỉnh', 'Outside the province') },
   { id: 'signedOn', label: text('Ngày ký', 'Date signed') },
+  { id: 'announcedOn', label: text('Ngày công bố', 'Date announced') },
+  { id: 'committee', label: text('Cấp ủy', 'Committee') },
+  { id: 'province-for-committee', label: text('Tỉnh ủy, đối với đảng bộ', 'The province, for a committee') },
+  { id: 'new', label: text('Cấp mới', 'Newly issued') },
+  { id: 'brought', label: text('Mang từ nơi khác đến', 'Brought from elsewhere') },
 ];
 
 /** The options, with a name for each fixed value that they lack: that of another option with the same id. */

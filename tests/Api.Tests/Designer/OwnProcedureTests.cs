@@ -143,4 +143,35 @@ public sealed class OwnProcedureTests(AHost host)
         async Task<IEnumerable<string>> OfferedAsync() =>
             (await secretary.GetAsync("/api/procedures").JsonAsync()).Items().Select(row => row.Text("id"));
     }
+
+    [Fact]
+    public async Task Whoever_may_start_a_procedure_has_it_in_the_menu()
+    {
+        await PublishAsync("by-clerk", definition =>
+            definition["customProperties"]!["procedure"]!["start"]!["who"] = JsonNode.Parse(
+                """[{ "role": "clerk", "of": "grassroots" }]"""
+            )
+        );
+
+        var clerk = await PortalSession.SignInAsync(host, host.UserWith("clerk"));
+
+        (await clerk.GetAsync("/cases")).ShouldContain("href=\"/cases/start\"");
+    }
+
+    [Fact]
+    public async Task The_rehearsal_names_a_new_step_that_no_case_came_to()
+    {
+        var administrator = await host.AdministratorAsync();
+        var definition = Editing.SmallDefinition("never-decided");
+        definition.Step("decide")["onlyWhen"] = JsonNode.Parse("""{ "field": "case.number", "op": "is-empty" }""");
+        await administrator.SaveAsync(definition).SavedAsync();
+
+        var rehearsal = await administrator
+            .PostAsJsonAsync("/api/designer/procedures/never-decided/rehearsal", new { place = 0 })
+            .JsonAsync();
+
+        var unreached = rehearsal.Items("unreachedChanges").Select(step => step.GetString()).ToArray();
+        unreached.ShouldContain("decide");
+        unreached.ShouldNotContain("request");
+    }
 }

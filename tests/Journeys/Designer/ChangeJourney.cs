@@ -42,7 +42,7 @@ public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
             await Assertions.Expect(scenarios).ToContainTextAsync("kịch bản đều đúng");
         }
         else
-            await user.FillAsync("Vì sao vẫn công bố khi 5 kịch bản không đúng?", "Sẽ viết lại sau");
+            await user.FillAsync(await page.GetByText("Vì sao vẫn công bố khi").InnerTextAsync(), "Sẽ viết lại sau");
         await user.PressAsync(publish);
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đang chờ người thứ hai duyệt");
 

@@ -60,12 +60,18 @@ public sealed class MoneyJourney(Browser browser)
             await user.FillAsync("Tên bước", name);
         }
 
+        await OpenSectionAsync(user, "Ai xử lý");
+        await user.PressAsync("Chức danh mới…");
+        await user.FillAsync("Tên chức danh mới", "Kế toán");
+        await user.PressAsync("Tạo chức danh");
+        await Assertions.Expect(designer.Inspector.Locator("option:checked").First).ToHaveTextAsync("Kế toán");
+
         await OpenSectionAsync(user, "Chỉ làm khi");
-        var condition = designer.Inspector.Locator("[data-path=onlyWhen]");
-        await user.PressAsync(condition.GetByRole(AriaRole.Button, new() { Name = "Thêm dòng" }).First);
-        await page.Keyboard.TypeAsync("mức chi");
-        await page.Keyboard.PressAsync("Enter");
-        await condition.Locator("select").Last.SelectOptionAsync("at-least");
+        var condition = designer.Inspector.Locator("details[data-path=onlyWhen]");
+        await user.PressAsync(condition.GetByText("Đặt điều kiện"));
+        await user.PressAsync(condition.GetByText("Chọn trường…"));
+        await designer.PickAsync("Mức chi");
+        await condition.GetByLabel("So sánh").SelectOptionAsync("at-least");
         await user.FillAsync("Giá trị", "2.00.000", condition);
         await page.Keyboard.PressAsync("Tab");
         await Assertions.Expect(condition).ToContainTextAsync("Chưa rõ là số nào");

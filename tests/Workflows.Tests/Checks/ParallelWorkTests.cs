@@ -11,12 +11,16 @@ public sealed class ParallelWorkTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    [InlineData(2)]
-    public void The_checks_answer_on_any_draft_and_one_that_passes_never_opens_a_step_twice(int block)
+    public void The_checks_answer_on_any_draft_and_one_that_passes_never_opens_a_step_twice(int block) =>
+        Sweep(block * 200, drafts: 200);
+
+    [Fact, Trait("part", "ways")]
+    public void Many_more_drafts_are_checked_and_walked() => Sweep(firstSeed: 400, drafts: 1_000);
+
+    private static void Sweep(int firstSeed, int drafts)
     {
-        const int Drafts = 200;
         var published = 0;
-        foreach (var seed in Enumerable.Range(block * Drafts, Drafts))
+        foreach (var seed in Enumerable.Range(firstSeed, drafts))
         {
             var dice = new Random(seed);
             var draft = WorkflowDocument.Parse(new RandomDraft(dice).Draw());
@@ -27,7 +31,7 @@ public sealed class ParallelWorkTests
             for (var walks = 0; walks < 6; walks++)
                 Walk(draft.ToDefinition(), dice, seed);
         }
-        published.ShouldBeInRange(Drafts / 5, Drafts * 4 / 5);
+        published.ShouldBeInRange(drafts / 5, drafts * 4 / 5);
     }
 
     [Theory]

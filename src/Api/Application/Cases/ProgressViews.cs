@@ -81,8 +81,12 @@ internal static class ProgressViews
             var completion = entries.LastOrDefault(entry =>
                 entry.Events.OfType<WorkItemCompleted>().Any(done => done.Step == step)
             );
-            var onPaper = completion?.Events.OfType<WorkItemCompleted>().Last(done => done.Step == step).PaperAuthor;
-            return (onPaper?.Role ?? completion?.Role) is { } role ? context.Role(role) : completion?.PersonName;
+            var done = completion?.Events.OfType<WorkItemCompleted>().Last(done => done.Step == step);
+            // whoever entered the form did the step, and a second person only confirmed it
+            var author = entries.LastOrDefault(entry =>
+                entry.Events.OfType<SheetEntered>().Any(entered => entered.WorkItem == done?.WorkItem)
+            ) ?? completion;
+            return (done?.PaperAuthor?.Role ?? author?.Role) is { } role ? context.Role(role) : author?.PersonName;
         }
     }
 

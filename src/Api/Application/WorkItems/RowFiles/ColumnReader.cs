@@ -37,7 +37,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
         };
     }
 
-    private static JsonNode AsNumber(string text) =>
+    private static JsonValue AsNumber(string text) =>
         decimal.TryParse(text, NumberStyles.Float, Vietnamese.Culture, out var number)
             ? JsonValue.Create(number)
             : JsonValue.Create(text);
