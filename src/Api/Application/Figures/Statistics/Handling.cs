@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -38,6 +39,9 @@ public sealed record Handling(
     public const string ByUnit = "unit";
     public const string ByMonth = "month";
 
+    /// <summary>The working days for which it has been open; null if it is done.</summary>
+    public int? OpenDays { get; init; }
+
     /// <summary>Returns the key and name of the bar to which it belongs.</summary>
     public (string Key, string Name) GroupBy(string? by) =>
         by switch
@@ -69,6 +73,19 @@ public sealed record TimeBarView(
     string Address
 )
 {
+    /// <summary>How many of the handlings are open now.</summary>
+    public int Open { get; init; }
+
+    /// <summary>The mean age of the open ones; null if none is open.</summary>
+    public decimal? OpenDays { get; init; }
+
+    /// <summary>The age of the oldest open one; null if none is open.</summary>
+    public int? OldestOpenDays { get; init; }
+
+    /// <summary>A step is as slow as its finished or its open tasks, whichever take longer.</summary>
+    [JsonIgnore]
+    public decimal LongerDays => Math.Max(WaitingDays + WorkingDays ?? 0, OpenDays ?? 0);
+
     /// <summary>Months are in calendar order. Steps and units are sorted with the slowest first.</summary>
     internal static TimeBarView[] Of(IEnumerable<Handling> handlings, string by, StatisticsQuery query)
     {
@@ -77,7 +94,7 @@ public sealed record TimeBarView(
             .OrderBy(group => group.Key.Number)
             .ThenBy(group => group.Key.Step, StringComparer.Ordinal)
             .Select(group => OfOneBar([.. group], by, query));
-        return [.. by == Handling.ByMonth ? bars : bars.OrderByDescending(bar => bar.WaitingDays + bar.WorkingDays)];
+        return [.. by == Handling.ByMonth ? bars : bars.OrderByDescending(bar => bar.LongerDays)];
     }
 
     private static TimeBarView OfOneBar(Handling[] handlings, string by, StatisticsQuery query)
@@ -92,6 +109,11 @@ public sealed record TimeBarView(
             Late: handlings.Count(handling => handling.Time.Late),
             Returns: handlings.Count(handling => handling.Time.ReturnReason is not null),
             Address: query.AddressOf(by, key)
-        );
+        )
+        {
+            Open = handlings.Count(handling => handling.OpenDays is not null),
+            OpenDays = handlings.Average(handling => (decimal?)handling.OpenDays),
+            OldestOpenDays = handlings.Max(handling => handling.OpenDays),
+        };
     }
 }

@@ -46,6 +46,10 @@ public sealed record StepStatisticsView(
     /// <summary>Waiting and working time by "step", "unit" and "month".</summary>
     public required IReadOnlyDictionary<string, TimeBarView[]> Bars { get; init; }
 
+    /// <summary>Where the open tasks have waited most; null if none has waited a working day.</summary>
+    [JsonIgnore]
+    public Bottleneck? Bottleneck => Bottleneck.Of(Handlings);
+
     /// <summary>There may be older cases, which are not counted.</summary>
     public bool IsCut => Cases == StepTimeStore.MostCases;
 
@@ -190,9 +194,12 @@ public sealed class StepStatistics(
         Handling HandlingOf(StepTime time)
         {
             var handling = new Handling(time, names[time.Step], units[time.Case.Organisation], null, null);
-            if (time.DoneOn is not { } done)
-                return handling;
             var calendar = context.Calendars.Province;
+            if (time.DoneOn is not { } done)
+                return handling with
+                {
+                    OpenDays = Math.Max(0, calendar.WorkingDaysBetween(time.OpenedOn, context.Today)),
+                };
             var days = calendar.WorkingDaysBetween(time.OpenedOn, done);
             var working =
                 time.TakenOn is { } startedOn && startedOn < done
