@@ -334,6 +334,7 @@ function summaryOf(
         .map((effect) => describeEffect(effect, vocabulary))
         .join('; ');
     case 'condition':
+      if (input.property === 'onlyWhen' && value === undefined) return '';
       return input.scope === undefined
         ? describeCondition(value, { paths, vocabulary })
         : value === undefined

@@ -25,7 +25,9 @@ const textsOf = (selector: string) => [...document.querySelectorAll(selector)].m
 it('a task shows its main properties, and names the others that it uses', () => {
   show('Procedures.Task', { instructions: 'Đọc kỹ' });
   const lines = textsOf('.inspector-body > .section > summary > span').join(', ');
-  expect(lines).toMatch(/^Ai xử lý, Biểu mẫu, Thời hạn, Kết quả, Xong, Thiết lập khác, Hướng dẫn, Ghi chú$/);
+  expect(lines).toMatch(
+    /^Ai xử lý, Biểu mẫu, Thời hạn, Kết quả, Xong, Chỉ làm khi, Thiết lập khác, Hướng dẫn, Ghi chú$/,
+  );
 });
 
 it.each([

@@ -100,7 +100,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
         IEnumerable<Field> fields = step.Fields;
         foreach (var name in step.Id == names[0] ? names.Skip(1) : names)
         {
-            if (fields.FirstOrDefault(field => field.Id == name) is not { } field)
+            if (NamedField.Inside([.. fields], [name]) is not { } field)
                 return null;
             if (field.Private || field.Identity)
                 return new("là thông tin riêng của cá nhân", "which is personal information");

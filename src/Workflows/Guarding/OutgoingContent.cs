@@ -76,7 +76,7 @@ public static class OutgoingContent
         var inside = step.Fields;
         foreach (var name in path.Split('.').Skip(1))
         {
-            if (inside.FirstOrDefault(field => field.Id == name) is not { } found)
+            if (Checks.NamedField.Inside(inside, [name]) is not { } found)
                 return along;
             along.Add(found);
             inside = found.Fields;

@@ -143,7 +143,7 @@ public sealed class RowImportTests
     [InlineData("0.0\" điểm\"", "72.3333", "72,3 điểm", "72,3")]
     [InlineData("#,##0_);[Red](#,##0)", "1950.4", "1.950", "1950")]
     [InlineData("0%", "0.75", "75%", "75")]
-    [InlineData("General", "7.125", "7,125", "7,125")]
+    [InlineData("General", "7.125", "7,125", "7.125")]
     [InlineData("0.00E+00", "1098000001", "1098000001", "1098000001")]
     public async Task A_number_is_read_as_its_format_shows_it(string format, string stored, string text, string number)
     {
@@ -233,5 +233,19 @@ public sealed class RowImportTests
         }
         file.Position = 0;
         return await RowImport.ReadAsync(List, [], file, new(2027, 3, 1));
+    }
+
+    [Theory]
+    [InlineData("1.250", "1.250")]
+    [InlineData("2,000,000", "2000000")]
+    [InlineData("1,250", "1,250?")]
+    public async Task A_text_cell_with_a_number_is_read_as_it_was_meant_or_left_for_the_form_to_refuse(
+        string cell,
+        string read
+    )
+    {
+        var (imported, _) = await ReadAsync($"Mã;Điểm\n1;{cell}");
+
+        $"{imported!.Rows[0]!["points"]}".ShouldBe(read);
     }
 }

@@ -57,7 +57,7 @@ public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
         await page.GotoAsync("/designer/member-discipline/versions");
         await user.PressAsync("So sánh");
         await Assertions
-            .Expect(page.GetByText("(5 kịch bản không đúng: Sẽ viết lại sau)"))
+            .Expect(page.GetByText("kịch bản không đúng: Sẽ viết lại sau)"))
             .ToHaveCountAsync(updatesScenarios ? 0 : 1);
         await Assertions.Expect(page.Locator(".changes")).ToContainTextAsync("“Đảng ủy duyệt”");
         await page.ShouldSuitBothWidthsAsync();

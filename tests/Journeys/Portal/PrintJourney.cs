@@ -33,7 +33,8 @@ public sealed class PrintJourney(Browser browser, DemoApp app)
         var splitCards = await sheets.EvaluateAllAsync<int>(
             """
             all => [...document.querySelectorAll("#on-desk > .card")].filter(card => {
-              const top = card.transform.baseVal.consolidate().matrix.f, bottom = top + card.querySelector(".box").height.baseVal.value;
+              const top = card.transform.baseVal.consolidate().matrix.f, box = card.querySelector(".box");
+              const bottom = top + (box.points ? Math.max(...[...box.points].map(point => point.y)) : box.height.baseVal.value);
               return !all.some(svg => svg.viewBox.baseVal.y <= top && bottom <= svg.viewBox.baseVal.y + svg.viewBox.baseVal.height);
             }).length
             """

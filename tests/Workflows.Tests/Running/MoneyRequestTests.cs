@@ -75,6 +75,17 @@ public sealed class MoneyRequestTests
     }
 
     [Fact]
+    public void The_total_of_a_private_column_may_not_be_in_an_email()
+    {
+        var draft = Json.Replace("\"totalEquals\"", "\"private\": true, \"totalEquals\"")
+            .Replace("{request.outcome}", "{request.items.cost-total}");
+
+        DefinitionChecks
+            .Errors(WorkflowDocument.Parse(draft), CheckFacts.None)
+            .ShouldContain(error => error.Check == "secret-in-mail");
+    }
+
+    [Fact]
     public void The_rehearsal_steers_to_a_step_that_needs_answers_from_two_forms()
     {
         var draft = new AProcedure()

@@ -61,7 +61,8 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
             .Select(basis => basis.Article is null ? basis.Number : $"{basis.Number}, {basis.Article}");
         if (node is HumanStep { Basis: { } typed } && !context.Rules.Knows(typed))
             cited = cited.Prepend(typed);
-        return new(step.Number, node.Label.Vi, step.IsMain, PathsOf(step))
+        var name = node.OnlyWhen is null ? node.Label.Vi : $"{node.Label.Vi} (chỉ làm khi đúng điều kiện)";
+        return new(step.Number, name, step.IsMain, PathsOf(step))
         {
             Who = node switch
             {

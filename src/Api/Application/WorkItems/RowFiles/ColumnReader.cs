@@ -37,10 +37,13 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
         };
     }
 
-    private static JsonValue AsNumber(string text) =>
-        decimal.TryParse(text, NumberStyles.Float, Vietnamese.Culture, out var number)
-            ? JsonValue.Create(number)
-            : JsonValue.Create(text);
+    /// <summary>The text stays as the cell shows it, unless the page would then read it as another number.</summary>
+    private JsonValue AsNumber(string text)
+    {
+        var isNumber = decimal.TryParse(text, NumberStyles.Float, Vietnamese.Culture, out var number);
+        var isUnclear = isNumber && TypedNumber.Read(text, column.Language, column.Whole) != number;
+        return isUnclear ? JsonValue.Create(number) : JsonValue.Create(text);
+    }
 
     private DateOnly? DayOf(Cell cell) => DayCells.Read(cell, column.Future ? today.AddYears(YearsAhead) : today);
 

@@ -96,12 +96,8 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         if (homes is [var home, ..])
             yield return MenuGroup.Of(home);
         yield return MenuGroup.Of(Work);
-        var canStartCases = viewer.HoldsAny([
-            Roles.CellSecretary,
-            Roles.OrganisationOfficer,
-            Roles.ProvincialOrganisationOfficer,
-        ]);
-        if (context.Uses(definition => canStartCases || StartPermissions.MayStart(definition, context)))
+        var startsOften = StartsCasesOften(viewer);
+        if (context.Uses(definition => startsOften || StartPermissions.MayStart(definition, context)))
             yield return MenuGroup.Of(NewCase);
 
         var papers = OnlyIf(viewer.ManagesPapers(), Papers);
@@ -129,6 +125,9 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
 
     private static MenuEntry[] OnlyIf(bool isShown, MenuEntry entry) => isShown ? [entry] : [];
 
+    private static bool StartsCasesOften(Viewer viewer) =>
+        viewer.HoldsAny([Roles.CellSecretary, Roles.OrganisationOfficer, Roles.ProvincialOrganisationOfficer]);
+
     private static MenuEntry[] BarOf(Viewer viewer, MenuEntry[] entries)
     {
         var first = entries[0];
@@ -137,6 +136,6 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         if (first == Work)
             return [Work, Cases, entries.Contains(Papers) ? Papers : Members, Deadlines];
         var last = first == Overview && entries.Contains(Campaigns) ? Campaigns : Members;
-        return [first, Work, entries.Contains(NewCase) ? NewCase : Cases, last];
+        return [first, Work, StartsCasesOften(viewer) && entries.Contains(NewCase) ? NewCase : Cases, last];
     }
 }

@@ -14,7 +14,7 @@ internal sealed class RepeatFieldKind : FieldKind
         string[] totals =
         [
             .. field
-                .Fields.Where(column => column.HasTotal)
+                .Fields.Where(column => column is { HasTotal: true, Private: false })
                 .Select(column => Of(column.Type).Print(column, ColumnTotals.Of(column, value), names)),
         ];
         if (rows.Length > 0 && totals.Length > 0)
