@@ -147,7 +147,7 @@ internal sealed partial record Answer(int Status, string Text, string Normalised
     private static partial Regex IdSuffix();
 
     [GeneratedRegex(
-        """\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)?|(?<="(?:at|\w+At|came)":)\d{13}|(?<="expiresIn":)\d+|\b\d\d:\d\d\b"""
+        """\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)?|(?<="(?:at|\w+At|came)":)\d{13}|(?<="expiresIn":)\d+|\b\d\d:\d\d\b|\b\d+ giờ(?: \d\d)?(?= ngày \d)"""
     )]
     private static partial Regex Time();
 
