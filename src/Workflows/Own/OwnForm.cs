@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Own;
 
-/// <summary>Reads the form of an override like the form of a step: types, required fields and dependencies between fields.</summary>
+/// <summary>Reads a form outside any case, such as that of an override, as a step's form is read.</summary>
 public static class OwnForm
 {
     public static FormResult Read(ImmutableArray<Field> fields, JsonElement typed, DateOnly today) =>

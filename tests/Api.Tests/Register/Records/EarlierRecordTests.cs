@@ -27,7 +27,7 @@ public abstract class EarlierRecordTests(AHost host)
         page.Type("year", "2091");
         page.Type("grade", "good");
         await page.PressMainAsync();
-        page.Errors!.ShouldContain("không sau năm nay");
+        page.Errors!.ShouldContain("Năm: không được lớn hơn 2026.");
         page.Type("year", "2019");
         await page.PressMainAsync();
         (await RatingsAsync(2, 2019)).ShouldBe(["Hoàn thành tốt nhiệm vụ"]);

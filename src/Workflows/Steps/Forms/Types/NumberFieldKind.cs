@@ -4,12 +4,8 @@ internal class NumberFieldKind : FieldKind
 {
     public override Text Name => new("Số", "Number");
 
-    public override string Print(Field field, JsonElement value, IFieldNames names)
-    {
-        // a year has no thousands separator
-        var isYear = field is { Min: >= 1000, Max: < 10000 };
-        return FieldConversion.NumberOf(value)?.ToString(isYear ? "0" : "#,0.##", names.Numbers) ?? Plain(value);
-    }
+    public override string Print(Field field, JsonElement value, IFieldNames names) =>
+        FieldConversion.NumberOf(value)?.ToString(IsYear(field) ? "0" : "#,0.##", names.Numbers) ?? Plain(value);
 
     internal override JsonNode? Convert(SentValue sent)
     {
@@ -30,9 +26,9 @@ internal class NumberFieldKind : FieldKind
     {
         var number = value.GetValue<decimal>();
         if (input.Field.Min is { } min && number < min)
-            input.Refuse($"không được nhỏ hơn {Numbers.Of(min).Vi}.", $"must be at least {Numbers.Of(min).En}.");
+            input.Refuse($"không được nhỏ hơn {InWords(min).Vi}.", $"must be at least {InWords(min).En}.");
         if (input.Field.Max is { } max && number > max)
-            input.Refuse($"không được lớn hơn {Numbers.Of(max).Vi}.", $"must not be more than {Numbers.Of(max).En}.");
+            input.Refuse($"không được lớn hơn {InWords(max).Vi}.", $"must not be more than {InWords(max).En}.");
         foreach (var term in input.Field.NotBefore)
             if (term.Of(input.Values).Number is { } least && number < least)
                 input.RefuseAsSubject(
@@ -45,7 +41,13 @@ internal class NumberFieldKind : FieldKind
                     $"({Numbers.Of(number).Vi}) không được nhiều hơn {input.NameOf(term).Vi} ({Numbers.Of(most).Vi}).",
                     $"({Numbers.Of(number).En}) must not be more than {input.NameOf(term).En} ({Numbers.Of(most).En})."
                 );
+
+        Text InWords(decimal limit) =>
+            IsYear(input.Field) ? new(limit.ToString("0", CultureInfo.InvariantCulture)) : Numbers.Of(limit);
     }
+
+    /// <summary>A year has no thousands separator.</summary>
+    private static bool IsYear(Field field) => field is { Min: >= 1000, Max: < 10000 };
 
     internal override JsonNode Invent(Field field, ExampleSources sources) =>
         Math.Min(Math.Max(1, field.Min ?? 1), field.Max ?? decimal.MaxValue);

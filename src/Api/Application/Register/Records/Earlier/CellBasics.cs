@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Register.Records.Earlier;
 
@@ -30,7 +31,7 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
 
     private static readonly EarlierKind[] Kinds = [EarlierKinds.MeetingDay, EarlierKinds.Congress];
 
-    public static ImmutableArray<EarlierField> Fields { get; } = [.. Kinds.SelectMany(RequiredOf)];
+    public static ImmutableArray<Field> Fields { get; } = [.. Kinds.SelectMany(RequiredOf)];
 
     /// <summary>The path of one cell's field, in a form and in its errors.</summary>
     public static string PathOf(int cell, string field) => $"cell{cell}.{field}";
@@ -90,8 +91,7 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
         return errors.Count > 0 ? Refusal.Invalid(errors.ToImmutable()) : await records.EnterAsync(by, [.. lists]);
     }
 
-    private static IEnumerable<EarlierField> RequiredOf(EarlierKind kind) =>
-        kind.Fields.Where(field => field.IsRequired);
+    private static IEnumerable<Field> RequiredOf(EarlierKind kind) => kind.Fields.Where(field => field.Required);
 
     private async Task<(EarlierKind Kind, EarlierPlan Plan)[]> PlansAsync(Viewer viewer, IEnumerable<int> cells)
     {
@@ -125,7 +125,7 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
         var stored = StoredValues(row.Subject, kind, plan);
         var values = kind.Fields.ToDictionary(
             field => field.Id,
-            field => field.IsRequired ? row.Values?.GetValueOrDefault(field.Id) : stored.GetValueOrDefault(field.Id)
+            field => field.Required ? row.Values?.GetValueOrDefault(field.Id) : stored.GetValueOrDefault(field.Id)
         );
         return row with { Values = values };
     }

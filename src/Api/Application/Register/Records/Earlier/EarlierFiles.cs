@@ -5,6 +5,8 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
+using Field = Procedures.Steps.Field;
 
 namespace Procedures.Api.Application.Register.Records.Earlier;
 
@@ -139,10 +141,10 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
     private bool CanEdit(Viewer viewer, OrganisationId place) =>
         RegisterRights.MayEditMembersOf(place, viewer.Person, referenceData.Current.Directory, viewer.Today);
 
-    private static string? TextOf(Cell cell, EarlierField input, DateOnly today)
+    private static string? TextOf(Cell cell, Field input, DateOnly today)
     {
-        var latest = input.Type == EarlierFieldType.Day ? today.AddYears(YearsAhead) : today;
-        if (input.IsDay && DayCells.Read(cell, latest) is { } day)
+        var latest = input.Future ? today.AddYears(YearsAhead) : today;
+        if (input.Type == FieldType.Date && DayCells.Read(cell, latest) is { } day)
             return day.ToIso();
         return cell.Text is "" or "-" or "–" ? null : cell.Text;
     }

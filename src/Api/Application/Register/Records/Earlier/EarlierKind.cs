@@ -1,7 +1,10 @@
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Own;
 using Procedures.Running;
+using Procedures.Steps;
+using Field = Procedures.Steps.Field;
 
 namespace Procedures.Api.Application.Register.Records.Earlier;
 
@@ -12,7 +15,7 @@ public sealed record EarlierKind(
     string Id,
     Text Name,
     string Record,
-    ImmutableArray<EarlierField> Fields,
+    ImmutableArray<Field> Fields,
     ImmutableArray<string> Keys
 )
 {
@@ -32,42 +35,51 @@ public sealed record EarlierKind(
     /// <summary>Reads typed values into a record, or says what is wrong with each field.</summary>
     internal Result<RegisterRecord> Read(IReadOnlyDictionary<string, string?> typed, DateOnly today)
     {
-        var values = new JsonObject();
-        var errors = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<Text>>(StringComparer.Ordinal);
-        foreach (var input in Fields)
-        {
-            var text = CellText.Clean(typed.GetValueOrDefault(input.Id) ?? "");
-            if (text is not "" && input.Read(text, today) is { } value)
-                values[input.Id] = value;
-            else if (text is not "" || input.IsRequired)
-                errors[input.Id] =
-                [
-                    new($"{input.Label.Vi}: đề nghị {input.Hint.Vi}.", $"{input.Label.En}: {input.Hint.En}."),
-                ];
-        }
-        if (errors.Count > 0)
-            return Refusal.Invalid(errors.ToImmutable());
+        var form = OwnForm.Read(FieldsOn(today), FormOf(typed), today);
+        if (!form.IsValid)
+            return Refusal.Invalid(ErrorsOf(form));
 
-        var all = JsonSerializer.SerializeToElement(values);
-        var first = FirstDay(all, today);
-        if (
-            Fields.FirstOrDefault(input => input.Type == EarlierFieldType.Day && Value.At(all, input.Id).Day < first) is
-            { } end
-        )
-        {
-            var day = first.Print();
+        var first = FirstDay(form.Data, today);
+        var earlyEnd = Fields.FirstOrDefault(field => field.Future && Value.At(form.Data, field.Id).Day < first);
+        if (earlyEnd is not null)
             return Refusal.Invalid(
-                end.Id,
-                $"{end.Label.Vi}: không được trước {day}.",
-                $"{end.Label.En}: cannot be before {day}."
+                earlyEnd.Id,
+                $"{earlyEnd.Label.Vi}: không được trước {first.Print()}.",
+                $"{earlyEnd.Label.En}: cannot be before {first.Print()}."
             );
-        }
+
+        var values = JsonObject.Create(form.Data)!;
         values.Remove(From);
         values.Remove(To);
         if (Rated is not null)
             values[RatedValue] = Rated;
-        return new RegisterRecord(0, Record, first, Value.At(all, To).Day, JsonSerializer.SerializeToElement(values));
+        var last = Value.At(form.Data, To).Day;
+        return new RegisterRecord(0, Record, first, last, JsonSerializer.SerializeToElement(values));
     }
+
+    /// <summary>An earlier record cannot be of a later year.</summary>
+    private ImmutableArray<Field> FieldsOn(DateOnly today) =>
+        [.. Fields.Select(field => field.Id == Year ? field with { Max = today.Year } : field)];
+
+    private JsonElement FormOf(IReadOnlyDictionary<string, string?> typed)
+    {
+        var form = new JsonObject();
+        foreach (var field in Fields)
+        {
+            var text = CellText.Clean(typed.GetValueOrDefault(field.Id) ?? "");
+            form[field.Id] = text is "" ? null : EarlierValues.AsFormValue(field, text);
+        }
+        return JsonSerializer.SerializeToElement(form);
+    }
+
+    private static ImmutableSortedDictionary<string, ImmutableArray<Text>> ErrorsOf(FormResult form) =>
+        form
+            .Errors.GroupBy(error => error.Path, error => error.Sentence)
+            .ToImmutableSortedDictionary(
+                sentences => sentences.Key,
+                sentences => sentences.ToImmutableArray(),
+                StringComparer.Ordinal
+            );
 
     internal bool Includes(RegisterRecord record) =>
         Rated is null || Value.At(record.Data, RatedValue).Print() == Rated;
@@ -86,7 +98,7 @@ public sealed record EarlierKind(
             select $"{input.Label.In(language)}: {(before == after ? after : $"{OrNone(before)} → {OrNone(after)}")}";
         return string.Join("; ", parts);
 
-        string WordsOf(RegisterRecord shown, EarlierField input)
+        string WordsOf(RegisterRecord shown, Field input)
         {
             var value = ValueOf(shown, input.Id);
             return input.Options.FirstOrDefault(option => option.Id == value)?.Label.In(language) ?? value;

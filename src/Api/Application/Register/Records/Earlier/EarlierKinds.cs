@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
-using static Procedures.Api.Application.Register.Records.Earlier.EarlierFieldType;
 
 namespace Procedures.Api.Application.Register.Records.Earlier;
 
@@ -9,13 +9,15 @@ namespace Procedures.Api.Application.Register.Records.Earlier;
 internal static class EarlierKinds
 {
     private const string GradesRule = "rating.grades";
+    private const int MaxCount = 999;
+    private const int EarliestYear = 1900;
 
-    private static readonly EarlierField OfYear = new(EarlierKind.Year, new("Năm", "Year"), Year);
+    private static readonly Field OfYear = Count(EarlierKind.Year, new("Năm", "Year")) with { Min = EarliestYear };
 
-    private static readonly EarlierField[] Decision =
+    private static readonly Field[] Decision =
     [
-        new("decisionNo", new("Số quyết định", "Decision number"), Words, IsRequired: false),
-        new(EarlierKind.DecisionDate, new("Ngày quyết định", "Decision date"), PastDay, IsRequired: false),
+        Optional(Words("decisionNo", new("Số quyết định", "Decision number"))),
+        Optional(PastDay(EarlierKind.DecisionDate, new("Ngày quyết định", "Decision date"))),
     ];
 
     public static readonly EarlierKind Congress = new(
@@ -23,10 +25,10 @@ internal static class EarlierKinds
         new("Đại hội, nhiệm kỳ", "Congress and term"),
         RecordKinds.Congress,
         [
-            new(EarlierKind.From, new("Ngày đại hội", "Congress date"), PastDay),
-            new("termName", new("Nhiệm kỳ", "Term"), Words),
-            new("termUntil", new("Ngày hết nhiệm kỳ", "Term end date"), Day),
-            new("seats", new("Số cấp ủy viên", "Number of seats"), Count, IsRequired: false),
+            PastDay(EarlierKind.From, new("Ngày đại hội", "Congress date")),
+            Words("termName", new("Nhiệm kỳ", "Term")),
+            LastDay("termUntil", new("Ngày hết nhiệm kỳ", "Term end date")),
+            Optional(Count("seats", new("Số cấp ủy viên", "Number of seats"))),
         ],
         Keys: [EarlierKind.From]
     )
@@ -38,7 +40,7 @@ internal static class EarlierKinds
         "meeting-day",
         new("Ngày họp thường kỳ", "Regular meeting day"),
         RecordKinds.Profile,
-        [new("meetingDay", new("Ngày họp hằng tháng", "Monthly meeting day"), Count) { Max = 31 }],
+        [Count("meetingDay", new("Ngày họp hằng tháng", "Monthly meeting day")) with { Max = 31 }],
         Keys: []
     )
     {
@@ -51,23 +53,23 @@ internal static class EarlierKinds
         RecordKinds.Award,
         [
             OfYear,
-            new("kind", new("Loại khen thưởng", "Award type"), Choice)
-            {
-                Options =
+            Choice(
+                "kind",
+                new("Loại khen thưởng", "Award type"),
                 [
                     new("year", new("Trong năm", "Annual")),
                     new("five-years", new("Năm năm liền", "Five consecutive years")),
-                ],
-            },
-            new("form", new("Hình thức", "Form of award"), Choice)
-            {
-                Options =
+                ]
+            ),
+            Choice(
+                "form",
+                new("Hình thức", "Form of award"),
                 [
                     new("praise", new("Biểu dương", "Formal praise")),
                     new("certificate", new("Giấy khen", "Certificate")),
                     new("diploma", new("Bằng khen", "Certificate of merit")),
-                ],
-            },
+                ]
+            ),
             .. Decision,
         ],
         Keys: [EarlierKind.Year, "kind"]
@@ -78,8 +80,8 @@ internal static class EarlierKinds
         new("Huy hiệu Đảng", "Party badge"),
         RecordKinds.Badge,
         [
-            new("milestone", new("Năm tuổi Đảng", "Years of membership"), Count),
-            new(EarlierKind.From, new("Ngày quyết định", "Decision date"), PastDay),
+            Count("milestone", new("Năm tuổi Đảng", "Years of membership")),
+            PastDay(EarlierKind.From, new("Ngày quyết định", "Decision date")),
         ],
         Keys: ["milestone"]
     );
@@ -89,11 +91,11 @@ internal static class EarlierKinds
         new("Tính lại tuổi Đảng", "Recount of membership years"),
         RecordKinds.Recount,
         [
-            new(EarlierKind.From, new("Ngày quyết định tính lại", "Recount decision date"), PastDay),
-            new("decisionNo", new("Số quyết định", "Decision number"), Words),
-            new("firstDecision", new("Ngày quyết định kết nạp lần đầu", "First admission decision date"), PastDay),
-            new("monthsOut", new("Số tháng không sinh hoạt", "Months outside Party life"), Count),
-            new("daysOut", new("Số ngày lẻ", "Further days"), Count, IsRequired: false),
+            PastDay(EarlierKind.From, new("Ngày quyết định tính lại", "Recount decision date")),
+            Words("decisionNo", new("Số quyết định", "Decision number")),
+            PastDay("firstDecision", new("Ngày quyết định kết nạp lần đầu", "First admission decision date")),
+            Count("monthsOut", new("Số tháng không sinh hoạt", "Months outside Party life")),
+            Optional(Count("daysOut", new("Số ngày lẻ", "Further days"))),
         ],
         Keys: [EarlierKind.From]
     );
@@ -103,9 +105,9 @@ internal static class EarlierKinds
         new("Diện cấp trên quản lý", "Managed by the committee above"),
         RecordKinds.PostManagement,
         [
-            new("by", new("Cấp quản lý", "Managed by"), Words),
-            new(EarlierKind.From, new("Từ ngày", "From"), PastDay),
-            new(EarlierKind.To, new("Đến hết ngày", "Until"), Day, IsRequired: false),
+            Words("by", new("Cấp quản lý", "Managed by")),
+            PastDay(EarlierKind.From, new("Từ ngày", "From")),
+            Optional(LastDay(EarlierKind.To, new("Đến hết ngày", "Until"))),
         ],
         Keys: [EarlierKind.From]
     );
@@ -115,7 +117,7 @@ internal static class EarlierKinds
         var grades = referenceData.Rules.TryAt(GradesRule, today, out var rule, referenceData.Province)
             ? RuleChoices.Of(rule)
             : [];
-        var grade = new EarlierField("grade", new("Xếp loại", "Grade"), Choice) { Options = grades };
+        var grade = Choice("grade", new("Xếp loại", "Grade"), grades);
         var rating = new EarlierKind(
             "rating-of-member",
             new("Xếp loại đảng viên", "Member rating"),
@@ -150,4 +152,24 @@ internal static class EarlierKinds
             ManagedAbove,
         ];
     }
+
+    private static Field Words(string id, Text label) => new(id, FieldType.Text, label) { Required = true };
+
+    private static Field Count(string id, Text label) =>
+        new(id, FieldType.Number, label)
+        {
+            Required = true,
+            Whole = true,
+            Min = 1,
+            Max = MaxCount,
+        };
+
+    private static Field PastDay(string id, Text label) => new(id, FieldType.Date, label) { Required = true };
+
+    private static Field LastDay(string id, Text label) => PastDay(id, label) with { Future = true };
+
+    private static Field Choice(string id, Text label, ImmutableArray<FieldOption> options) =>
+        new(id, FieldType.Choice, label) { Required = true, Options = options };
+
+    private static Field Optional(Field field) => field with { Required = false };
 }
