@@ -13,8 +13,11 @@ public sealed class Drawing
     private readonly Reach reach;
 
     public Drawing(WorkflowDocument document, CheckFacts facts)
+        : this(document, document.ToDefinition(), facts) { }
+
+    private Drawing(WorkflowDocument document, Definition definition, CheckFacts facts)
     {
-        Definition = document.ToDefinition();
+        Definition = definition;
         Document = document;
         Facts = facts;
         next = Edges()
@@ -48,6 +51,9 @@ public sealed class Drawing
     public Definition Definition { get; }
     public WorkflowDocument Document { get; }
     public CheckFacts Facts { get; }
+
+    /// <summary>Returns the same workflow under other rules and templates, without reading its file again.</summary>
+    public Drawing With(CheckFacts facts) => new(Document, Definition, facts);
 
     /// <summary>Every printed paper and where it is defined: at its step, or in the procedure's own list.</summary>
     internal IEnumerable<(string? Node, string Path, PrintedPaper Paper)> Papers =>

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+using System.Text;
 using Procedures.Steps;
 
 namespace Procedures.Definitions;
@@ -62,9 +64,19 @@ internal readonly record struct Source(
         if (Json.TryGetProperty(name, out var value))
             return value;
         foreach (var property in Json.EnumerateObject())
-            if (property.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            if (IsNamed(property, name))
                 return property.Value;
         return default;
+    }
+
+    /// <summary>Ignores case. Most properties that a reader asks for are missing, so a plain name is compared without making a string.</summary>
+    private static bool IsNamed(JsonProperty property, string name)
+    {
+        var written = JsonMarshal.GetRawUtf8PropertyName(property);
+        var isPlain = Ascii.IsValid(written) && !written.Contains((byte)'\\');
+        return isPlain
+            ? Ascii.EqualsIgnoreCase(written, name)
+            : property.Name.Equals(name, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>The same thing without some of its properties.</summary>

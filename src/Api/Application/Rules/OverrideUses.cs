@@ -56,15 +56,22 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
             $"{current.Overrides.Last} {string.Join(' ', definitions.Select(definition => definition.VersionId))}";
         if (cache is { } cached && cached.Version == version)
             return cached;
-        var texts = await versions.JsonAsync(definitions.Select(definition => definition.VersionId), cancel);
         var facts = ReferenceDataCache.CheckFacts(current, null);
+        // a published version never changes, so only new ones are read
+        var drawings = (cache?.Drawings ?? []).ToDictionary(
+            drawing => drawing.Definition.VersionId,
+            drawing => drawing.With(facts)
+        );
+        var unread = definitions.Select(definition => definition.VersionId).Except(drawings.Keys);
+        foreach (var (versionId, json) in await versions.JsonAsync(unread, cancel))
+            drawings[versionId] = new(WorkflowDocument.Parse(json), facts);
         return cache = new(
             version,
             [
                 .. definitions
-                    .Where(definition => texts.ContainsKey(definition.VersionId))
                     .OrderBy(definition => definition.Name.Vi, StringComparer.InvariantCultureIgnoreCase)
-                    .Select(definition => new Drawing(WorkflowDocument.Parse(texts[definition.VersionId]), facts)),
+                    .Select(definition => drawings.GetValueOrDefault(definition.VersionId))
+                    .OfType<Drawing>(),
             ],
             new()
         );
