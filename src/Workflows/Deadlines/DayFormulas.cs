@@ -6,13 +6,6 @@ namespace Procedures.Deadlines;
 /// <summary>Says what the formulas of due dates depend on.</summary>
 public static class DayFormulas
 {
-    private static readonly string[] CalendarOperations =
-    [
-        "\"addWorkingDays\":",
-        "\"lastWorkingDayOnOrBefore\":",
-        "\"firstWorkingDayOnOrAfter\":",
-    ];
-
     /// <summary>Whether a change of the calendar can move a day of this step or span that is not given by a length.</summary>
     public static bool MayFollowCalendar(Definition definition, string stepOrSpan)
     {
@@ -45,12 +38,7 @@ public static class DayFormulas
             .SelectMany(term => term.References)
             .Any(reference => !reference.IsRule && reference.Name.StartsWith($"{head}.", StringComparison.Ordinal));
 
-    // Only the written form shows the operations inside every kind of term and condition.
-    private static bool CountsWorkingDays(Term term)
-    {
-        var json = term.ToJson()?.ToJsonString() ?? "";
-        return CalendarOperations.Any(operation => json.Contains(operation, StringComparison.Ordinal));
-    }
+    private static bool CountsWorkingDays(Term term) => term.UsesWorkingDays || term.Operands.Any(CountsWorkingDays);
 
     private static IEnumerable<Term> WithNamedTerms(Definition definition, Term formula)
     {

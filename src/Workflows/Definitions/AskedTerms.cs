@@ -7,6 +7,8 @@ public sealed record HoldsTerm(Condition Condition) : Term
 {
     public override Value Of(IValues values) => Value.Of(Condition.Holds(values));
 
+    internal override IEnumerable<Term> Operands => Condition.Operands;
+
     public override IEnumerable<Reference> References => Condition.References;
 
     public override JsonNode ToJson() => new JsonObject { ["holds"] = Condition.ToJson() };
@@ -19,6 +21,8 @@ public sealed record CapTerm(string Rule, Term Number) : Term
         values.Rule(Rule) is ObjectValue cap && Number.Of(values).Number is { } number
             ? Value.Of(cap.Json.Deserialize<CapRule>(JsonSerializerOptions.Web)!.Allowed((int)number))
             : Value.Empty;
+
+    internal override IEnumerable<Term> Operands => [Number];
 
     public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Number.References];
 
@@ -37,6 +41,8 @@ public sealed record NeededTerm(string Rule, Term Number) : Term
             )
             : Value.Empty;
 
+    internal override IEnumerable<Term> Operands => [Number];
+
     public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Number.References];
 
     public override JsonNode ToJson() => new JsonObject { ["needed"] = Rule, ["of"] = Number.ToJson() };
@@ -51,6 +57,9 @@ public sealed record FirstTerm(ImmutableArray<(Condition? When, Term Is)> Cases)
     public override Value Of(IValues values) =>
         Cases.Where(@case => @case.When?.Holds(values) != false).Select(@case => @case.Is.Of(values)).FirstOrDefault()
         ?? Value.Empty;
+
+    internal override IEnumerable<Term> Operands =>
+        Cases.SelectMany(@case => (@case.When?.Operands ?? []).Append(@case.Is));
 
     public override IEnumerable<Reference> References =>
         Cases.SelectMany(@case => @case.Is.References.Concat(@case.When?.References ?? []));

@@ -22,6 +22,8 @@ public sealed record CasesTerm(string Procedure, Term Since, ImmutableArray<stri
                 _ => Value.Of(Ended.IsEmpty ? tally.Count : Ended.Sum(result => tally.Ended.GetValueOrDefault(result))),
             };
 
+    internal override IEnumerable<Term> Operands => [Since];
+
     public override IEnumerable<Reference> References => Since.References;
 
     public override JsonNode ToJson()

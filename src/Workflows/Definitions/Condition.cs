@@ -14,6 +14,10 @@ public abstract record Condition
     /// <param name="rows">the repeats whose rows the condition reads, outermost first</param>
     internal abstract IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows);
 
+    /// <summary>The terms that it compares.</summary>
+    internal IEnumerable<Term> Operands =>
+        Comparisons([]).SelectMany(comparison => new[] { comparison.Of.Field, comparison.Of.Value }).OfType<Term>();
+
     /// <summary>Returns the condition as it is written in a definition.</summary>
     public abstract JsonNode ToJson();
 

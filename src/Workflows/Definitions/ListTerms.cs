@@ -14,6 +14,8 @@ internal sealed record RankTerm(string Rule, Term Item) : Term
         return Value.Empty;
     }
 
+    internal override IEnumerable<Term> Operands => [Item];
+
     public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Item.References];
 
     public override JsonNode ToJson() => new JsonObject { ["rank"] = Rule, ["of"] = Item.ToJson() };

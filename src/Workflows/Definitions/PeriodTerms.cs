@@ -116,6 +116,7 @@ public sealed record NextDay(Term Day) : ComputedTerm
 public sealed record FirstWorkingDayOnOrAfter(Term Day) : ComputedTerm
 {
     internal override string Name => "firstWorkingDayOnOrAfter";
+    internal override bool UsesWorkingDays => true;
     internal override ImmutableArray<Term> Parts => [Day];
 
     public override Value Of(IValues values) =>
@@ -159,6 +160,8 @@ public sealed record RunTerm(string Path, string By, Condition That) : Term
                 run++;
         return Value.Of(run);
     }
+
+    internal override IEnumerable<Term> Operands => That.Operands;
 
     public override IEnumerable<Reference> References =>
         [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];

@@ -41,6 +41,8 @@ public sealed record RecordsTerm(
         return isUnanswered ? [] : values.KeptRecords(Kind, member, keeper);
     }
 
+    internal override IEnumerable<Term> Operands => new[] { Member, KeptBy }.OfType<Term>().Concat(Where.Values);
+
     public override IEnumerable<Reference> References =>
         [
             Reference.Rule(OfficeRecords.RuleOf(Kind)),

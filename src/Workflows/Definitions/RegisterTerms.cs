@@ -44,6 +44,8 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
     /// <summary>Whether its rows have the column.</summary>
     internal bool Has(string column) => column == Member || With.ContainsKey(column);
 
+    internal override IEnumerable<Term> Operands => That.Operands.Concat(With.Values).Append(Place).OfType<Term>();
+
     public override IEnumerable<Reference> References =>
         [.. That.References, .. Place?.References ?? [], .. With.Values.SelectMany(column => column.References)];
 
@@ -107,6 +109,8 @@ public sealed record ReachedTerm(string Rule, Term Number) : Term
             is { } reached
             ? Value.Of(reached)
         : Value.Empty;
+
+    internal override IEnumerable<Term> Operands => [Number];
 
     public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Number.References];
 

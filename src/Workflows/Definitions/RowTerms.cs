@@ -27,6 +27,8 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
         return new ObjectValue(JsonSerializer.SerializeToElement(result));
     }
 
+    internal override IEnumerable<Term> Operands => [.. That?.Operands ?? [], .. With.Values];
+
     public override IEnumerable<Reference> References =>
         [
             Reference.Path(Path),

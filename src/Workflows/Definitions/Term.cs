@@ -20,6 +20,12 @@ public abstract record Term
     /// <summary>Every path and rule that the term reads.</summary>
     public abstract IEnumerable<Reference> References { get; }
 
+    /// <summary>The terms that this one is computed from, including those in its conditions.</summary>
+    internal abstract IEnumerable<Term> Operands { get; }
+
+    /// <summary>Whether the term's own operation asks the calendar which days are working days.</summary>
+    internal virtual bool UsesWorkingDays => false;
+
     /// <summary>Returns the term as it is written in a definition.</summary>
     public abstract JsonNode ToJson();
 
@@ -81,6 +87,8 @@ public sealed record PathTerm(string Path) : Term
 {
     public override Value Of(IValues values) => values.At(Path);
 
+    internal override IEnumerable<Term> Operands => [];
+
     public override IEnumerable<Reference> References => [Reference.Path(Path)];
 
     public override JsonNode ToJson() => JsonValue.Create(Path);
@@ -94,6 +102,8 @@ public sealed record LiteralTerm(JsonElement Json) : Term
 
     public override Value Of(IValues values) => Value;
 
+    internal override IEnumerable<Term> Operands => [];
+
     public override IEnumerable<Reference> References => [];
 
     public override JsonNode ToJson() => new JsonObject { ["value"] = Node };
@@ -105,6 +115,8 @@ public sealed record LiteralTerm(JsonElement Json) : Term
 public sealed record RuleTerm(string Id) : Term
 {
     public override Value Of(IValues values) => values.Rule(Id);
+
+    internal override IEnumerable<Term> Operands => [];
 
     public override IEnumerable<Reference> References => [Reference.Rule(Id)];
 
@@ -129,6 +141,8 @@ public sealed record CountTerm(string Path, Condition? That = null) : Term
         }
         return Value.Of(items.Count(item => That?.Holds(values.InRow(Condition.Row(item))) != false));
     }
+
+    internal override IEnumerable<Term> Operands => [.. That?.Operands ?? [], .. Where.Values];
 
     public override IEnumerable<Reference> References =>
         [
@@ -163,6 +177,8 @@ public sealed record FiguresTerm(string Path) : Term
             : Value.Empty;
     }
 
+    internal override IEnumerable<Term> Operands => [];
+
     public override IEnumerable<Reference> References => [Reference.Path(Path)];
 
     public override JsonNode ToJson() => new JsonObject { ["figures"] = Path };
@@ -172,6 +188,8 @@ public sealed record FiguresTerm(string Path) : Term
 public sealed record LatestTerm(ImmutableArray<string> Paths) : Term
 {
     public override Value Of(IValues values) => values.Latest(Paths);
+
+    internal override IEnumerable<Term> Operands => [];
 
     public override IEnumerable<Reference> References => Paths.Select(Reference.Path);
 
@@ -187,6 +205,8 @@ public abstract record ComputedTerm : Term
     /// <summary>The name of the operation in JSON.</summary>
     internal abstract string Name { get; }
     internal abstract ImmutableArray<Term> Parts { get; }
+
+    internal override IEnumerable<Term> Operands => Parts;
 
     public override IEnumerable<Reference> References => Parts.SelectMany(part => part.References);
 
@@ -228,6 +248,7 @@ public sealed record AddDays(Term From, Term Days) : ComputedTerm
 public sealed record AddWorkingDays(Term From, Term Days) : ComputedTerm
 {
     internal override string Name => "addWorkingDays";
+    internal override bool UsesWorkingDays => true;
     internal override ImmutableArray<Term> Parts => [From, Days];
 
     public override Value Of(IValues values) =>
@@ -323,6 +344,7 @@ public sealed record Greatest(ImmutableArray<Term> Among) : ComputedTerm
 public sealed record LastWorkingDayOnOrBefore(Term Day) : ComputedTerm
 {
     internal override string Name => "lastWorkingDayOnOrBefore";
+    internal override bool UsesWorkingDays => true;
     internal override ImmutableArray<Term> Parts => [Day];
 
     public override Value Of(IValues values) =>
