@@ -21,6 +21,7 @@ internal sealed partial class Run
     internal WorkRerouting Rerouting => field ??= new(this);
     internal FormChecks FormChecks => field ??= new(this);
     internal Completion Completion => field ??= new(this);
+    internal Submissions Submissions => field ??= new(this);
     internal AutomaticCompletion AutomaticCompletion => field ??= new(this);
     internal Confirmations Confirmations => field ??= new(this);
     internal LateEntry LateEntry => field ??= new(this);
@@ -69,7 +70,7 @@ internal sealed partial class Run
     internal TakingBack TakingBack => field ??= new(this);
     internal SubjectChanges SubjectChanges => field ??= new(this);
 
-    internal CaseCircle Circle => field ??= new(this);
+    internal CaseAccess Access => field ??= new(this);
     internal Involvement Involvement => field ??= new(this);
 
     internal PendingRegister PendingRegister => field ??= new(this);

@@ -38,7 +38,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     internal void Emit(CaseEvent @event)
     {
         if (State is { Circle: not null })
-            @event = Circle.RestrictRecipients(@event);
+            @event = Access.RestrictRecipients(@event);
         State = @event is CaseOpened opened ? opened.Open() : @event.ApplyTo(State);
         events.Add(@event);
     }
@@ -61,7 +61,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
             return new Accepted(State, [], answer);
         Names.NameSubject();
         Campaigns.RecordProgress();
-        Circle.Update();
+        Access.Update();
         var unseen = rulesUsed.Where(rule => !State.RulesUsed.Contains(rule)).ToImmutableArray();
         if (!unseen.IsEmpty)
             Emit(new RulesApplied(unseen));

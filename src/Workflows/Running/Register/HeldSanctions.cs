@@ -14,7 +14,7 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
     /// <summary>When the case is opened, sets a timer for the last day of each sanction in force.</summary>
     internal void WatchSanctions()
     {
-        if (!Run.Circle.IsReview)
+        if (!Run.Access.IsReview)
             return;
         foreach (
             var last in SanctionsOfSubject
@@ -59,7 +59,7 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
     /// <summary>Ends the sanctions that were kept in force only because of this case.</summary>
     internal void ReleaseSanctions()
     {
-        if (!Run.Circle.IsReview || Concerned is not { } person)
+        if (!Run.Access.IsReview || Concerned is not { } person)
             return;
         RegisterRecord[] held =
         [

@@ -11,7 +11,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
     /// <summary>Returns the person who is barred from this change; null if nobody is. The effects of a review case are never barred.</summary>
     internal PersonId? BarredBy(RegisterEffect effect)
     {
-        if (Run.Circle.IsReview)
+        if (Run.Access.IsReview)
             return null;
         var person = effect.Of ?? (effect is TreeEffect or RecordEffect { Organisation: not null } ? null : Concerned);
         return effect switch

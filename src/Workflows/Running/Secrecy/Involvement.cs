@@ -36,10 +36,10 @@ internal sealed class Involvement(Run run) : RunPart(run)
         Emit(
             new CircleChanged(
                 [
-                    Run.Circle.KnowerOf(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
+                    Run.Access.KnowerOf(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
                     {
                         Id = Run.NextId(),
-                        Until = Run.Circle.EndOf(HeadAccessRule),
+                        Until = Run.Access.EndOf(HeadAccessRule),
                         Why = ask.Reason!.Trim(),
                         By = By.Name,
                     },
@@ -80,7 +80,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
 
     /// <summary>Whether the actor has access to the case. A post that the workflow names for interrupts may raise one without access.</summary>
     internal bool Admits(Command command) =>
-        Run.Circle.HasAccess(command.By.Person)
+        Run.Access.HasAccess(command.By.Person)
         || command is InterruptCommand { By.Person: { } person }
             && !Excluded.Contains(person)
             && NamedBy(Definition.Interrupts, person) is not null;
@@ -138,7 +138,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
             .Concat(Definition.Circle?.Knows.Values.SelectMany(paths => paths) ?? [])
             .Where(path => path.StartsWith($"{step.Id}.", StringComparison.Ordinal))
             .Select(path => path[(step.Id.Length + 1)..])
-            .Concat(CaseCircle.MeetingDuties)
+            .Concat(CaseAccess.MeetingDuties)
             .Append(Confirmations.SecondPerson);
         foreach (var field in named.Distinct().Select(step.Field).OfType<Field>())
         {
@@ -169,7 +169,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
             ImmutableHashSet<PersonId> concerned = Concerned is { } person ? [person] : [];
             return State.Circle is null || Definition.Circle is not { } circle
                 ? concerned
-                : concerned.Union(circle.Never.SelectMany(Run.Circle.PeopleAt));
+                : concerned.Union(circle.Never.SelectMany(Run.Access.PeopleAt));
         }
     }
 }

@@ -10,7 +10,7 @@ internal sealed class Talk(Run run) : RunPart(run)
     {
         if (By.Person is not { } asker)
             return Decision.Refuse(Refusal.NotAllowed);
-        var mayBeAsked = ask.Colleague != asker && ask.Colleague != Concerned && Run.Circle.HasAccess(ask.Colleague);
+        var mayBeAsked = ask.Colleague != asker && ask.Colleague != Concerned && Run.Access.HasAccess(ask.Colleague);
         RefuseUnless(mayBeAsked, TalkRefusals.CannotBeAsked);
         var text = Required(ask.Text, new("Đề nghị viết câu hỏi.", "Enter a question."));
 

@@ -12,7 +12,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             .Periods.Others(null)
             .Where(earlier => earlier.Outcome is null)
             .Select(earlier => Facts.OtherCase(earlier.Id))
-            .Where(other => !other.IsClosed && new Run(other, Definition, Facts, By, Now).Circle.HasAccess(By.Person));
+            .Where(other => !other.IsClosed && new Run(other, Definition, Facts, By, Now).Access.HasAccess(By.Person));
 
     /// <summary>Returns the other cases of this procedure that wait for the actor at a step.</summary>
     /// <param name="step">null: the steps at which this case waits</param>

@@ -6,6 +6,8 @@ namespace Procedures.Running;
 /// <summary>Completing a work item: what was typed is checked as a whole, then written, then the token moves.</summary>
 internal sealed class Completion(Run run) : RunPart(run)
 {
+    private const string MainStepDone = "Bước chính đã xong.";
+
     internal Decision Complete(CompleteWorkItem done)
     {
         var item = Run.WorkItems.Require(done.WorkItem);
@@ -22,81 +24,24 @@ internal sealed class Completion(Run run) : RunPart(run)
             : Enter(item, step, done, how);
     }
 
-    internal Accepted Enter(WorkItem item, HumanStep step, CompleteWorkItem done, string how)
+    internal Accepted Enter(WorkItem item, HumanStep step, CompleteWorkItem sent, string how)
     {
-        if (
-            step.IsComputed
-            && done.Outcome is { } wanted
-            && step.RefusalToChoose(new StepContext(Run, step, item) { Typed = done.Data }, wanted) is { } refusal
-        )
-            throw new RefusedException(refusal);
-        var context = new StepContext(Run, step, item)
-        {
-            Typed = done.Data,
-            Chosen = FormChecks.ChosenIn(step, done.Outcome),
-            Given = step.Issues is { Rows: null } ? done.Given : null,
-        };
-        var typed = done.Data;
-        var unnumbered = done.IsFromPage ? Run.LateEntry.PapersWithoutNumber(context) : [];
-        context = context with { Typed = step.Fill(context) };
-        if (context.Chosen is { DidNotHappen: true })
-            context = context with { Typed = OutcomeFields.Keep(context) };
-        var currentStep = context.Step with { Fields = step.CurrentFields(context) };
-        if (done.IsFromPage)
-            currentStep = Run.LateEntry.WithDayRequired(currentStep);
-        currentStep = SameDayMeetings.WithAnswer(currentStep, done.Data);
-        done = done with { Data = Run.Scores.WithDefaultGrades(currentStep, context.Typed) };
-        context = context with { Typed = done.Data };
-        var data = Run.FormChecks.ReadForm(currentStep, context.Chosen, done, step.DayOfEvent(context), out var errors);
-        foreach (var (path, sentence) in unnumbered)
-            errors.Add(path, sentence);
-        var notOffered = context.Chosen is { } chosen
-            ? Run.FormChecks.RefusalIfNotOffered(currentStep, chosen, data)
-            : null;
-        RefuseUnless(notOffered is null, notOffered!);
-        context = context with { Typed = data };
+        var form = Run.Submissions.Read(item, step, sent);
+        var (currentStep, context, done, _, errors) = form;
         var hasValidDate = currentStep.EventDate is not { } dateField || !errors.Has(dateField);
         if (hasValidDate && Run.Routing.Reroute(item, step, context.On) is { } rerouted)
             return rerouted;
-        var isFormValid = errors.IsEmpty;
-        var wrongFields = errors.Fields;
-        var settled = isFormValid
-            ? step.Settle(context, data, errors)
-            : SettleDespiteErrors(step, context, data, errors);
-        if (!isFormValid)
-            step.ReportMissing(context, data, errors);
-        if (isFormValid && settled is not null)
-            (data, settled) = Run.Scores.WithComputedPoints(currentStep, data, settled);
-        RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
-        if ((done.IsFromPage || done.FromPaper is not null) && isFormValid && settled is not null)
-            Run.SameDayMeetings.RequireAnswer(context, settled, errors);
-        var outcome = settled is null ? context.Chosen : OutcomeOf(context, settled);
-        if (outcome is not null && settled is not { TookPlace: false })
-        {
-            Run.FormChecks.CheckOutcomeRequirements(currentStep, outcome, done, data, errors);
-            // a meeting or a step in parts may yet turn out not to take place, or not to end
-            if (isFormValid || settled is not null || step is { Parts.IsEmpty: true, IsMeeting: false })
-                Run.FormChecks.Check(
-                    currentStep,
-                    outcome,
-                    done,
-                    data,
-                    errors,
-                    ends: settled?.Next is null,
-                    wrongFields
-                );
-        }
+
+        var (settled, data) = Run.Submissions.Settle(step, form);
         Run.Involvement.CheckInvolved(currentStep, data, errors);
         done = done with { Passages = TypedPassages.Read(done.Passages, errors) };
         var second = step.IsConfirmed ? Run.Confirmations.CheckSecondPerson(step, data, errors) : null;
         if (done.FromPaper is { } origin)
-            Run.PaperEntries.Check(context, typed, origin, errors);
+            Run.PaperEntries.Check(context, sent.Data, origin, errors);
         else
             data = Run.Confirmations.WithPaperConfirmation(step, data, mustAnswer: done.IsFromPage, errors);
-        // without members no chair can be chosen and no count is right, so the refusal begins with that cause
-        if (!errors.IsEmpty && EmptyBody.At(context) is { } empty)
-            throw new RefusedException(errors.ToRefusal() with { Sentence = empty.Sentence });
-        RefuseOn(errors);
+        Submissions.RefuseIfWrong(form);
+
         if (second is { } person && Facts.HasAccount(person) && done.FromPaper is null)
             return Run.Confirmations.AskToConfirm(item, done with { Data = data }, person, settled!);
         var author = Run.PaperEntries.AuthorOf(item, done.FromPaper, context.On);
@@ -109,21 +54,6 @@ internal sealed class Completion(Run run) : RunPart(run)
                 AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
             }
         );
-    }
-
-    /// <summary>
-    /// Computes the result of a wrong form, if it does not depend on the wrong fields. So a wrong count is reported together with a
-    /// forgotten teller. The form is refused all the same.
-    /// </summary>
-    private static Settled? SettleDespiteErrors(HumanStep step, StepContext context, JsonElement data, Errors errors)
-    {
-        var wrongFields = errors.Fields;
-        if (!wrongFields.All(step.SettlesWithout))
-            return null;
-        var ofResult = new Errors([]);
-        var settled = StepContext.Try(() => step.Settle(context, data, ofResult), out _);
-        errors.Add(ofResult.Without(path => wrongFields.Contains(Errors.FieldOf(path))));
-        return settled;
     }
 
     /// <summary>Returns the step's outcome. If only a part was finished, that part takes the place of the outcome.</summary>
@@ -152,19 +82,10 @@ internal sealed class Completion(Run run) : RunPart(run)
         var on = Run.EventDateOf(step, data);
         var reason = FormChecks.BreachReason(data, done);
         TickDossier(step, outcome, done, on);
-        var target =
-            settled.Next is not null || outcome.SuspendsUntil is not null
-                ? step.Id
-                : Run.FormChecks.ReturnTarget(step, outcome, done.ReturnTo);
-        var loopsBack = (target ?? OnlyNextNode(step.Id, outcome)) == step.Id;
-        Run.Reminders.EndReminders(item);
-        if (outcome.Supplement)
-            Run.Deadlines.PauseForSupplement(item, on);
-        // a step that loops back keeps its deadline, unless it is put off to another day and counted from there
-        else if (loopsBack && context.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
-            Run.WorkItems.PassOn(item);
-        else
-            Run.Deadlines.EndFor(item, on, reason);
+        var staysAtStep = settled.Next is not null || outcome.SuspendsUntil is not null;
+        var target = staysAtStep ? step.Id : Run.FormChecks.ReturnTarget(step, outcome, done.ReturnTo);
+        var ending = new Ending(item, token, step, outcome, data, on, target, reason, done.Comment);
+        EndTimers(ending, context);
         Emit(
             new WorkItemCompleted(
                 item.Id,
@@ -198,25 +119,63 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Names.FollowRename(step);
         foreach (var @event in settled.Brings)
             Emit(@event);
-        if (settled.Next is not null)
-        {
+        if (settled.Next is null)
+            Leave(ending);
+        else
             OpenNextPart(token, step, outcome, data);
-            return;
-        }
+    }
 
+    /// <summary>How one visit of a step ends.</summary>
+    /// <param name="Target">the step to which the case returns, or this step if the case stays; null: it follows the lines</param>
+    private sealed record Ending(
+        WorkItem Item,
+        Token Token,
+        HumanStep Step,
+        Outcome Outcome,
+        JsonElement Data,
+        DateOnly On,
+        string? Target,
+        string? BreachReason,
+        string? Comment
+    );
+
+    private bool LoopsBack(Ending ending) =>
+        (ending.Target ?? OnlyNextNode(ending.Step.Id, ending.Outcome)) == ending.Step.Id;
+
+    private void EndTimers(Ending ending, StepContext context)
+    {
+        Run.Reminders.EndReminders(ending.Item);
+        // a step that loops back keeps its deadline, unless it is put off to another day and counted from there
+        var isPutOff = ending.Outcome is { ReturnsToItself: true, Unfinished: true };
+        if (ending.Outcome.Supplement)
+            Run.Deadlines.PauseForSupplement(ending.Item, ending.On);
+        else if (LoopsBack(ending) && context.Part?.Due is null && !isPutOff)
+            Run.WorkItems.PassOn(ending.Item);
+        else
+            Run.Deadlines.EndFor(ending.Item, ending.On, ending.BreachReason);
+    }
+
+    /// <summary>Applies the outcome to the spans and the register, and then moves on, unless the register refuses the change.</summary>
+    private void Leave(Ending ending)
+    {
+        var (item, token, step, outcome, data, on, target, breachReason, _) = ending;
         Run.Campaigns.EndConsultationBefore(token);
-        Run.Circle.Disclose(step.Id, outcome.Id);
-        Run.Spans.EndAt(step.Id, on, reason, outcome.Id);
+        Run.Access.Disclose(step.Id, outcome.Id);
+        Run.Spans.EndAt(step.Id, on, breachReason, outcome.Id);
         var values = Values(step, data, outcome.Id);
         Lapse(outcome, target, token);
         Run.Spans.StartAt(step.Id, values);
         var effects = step.Effects.Where(effect => effect.On is null || effect.On == outcome.Id);
-        if (!Run.Effects.ChangeRegister(token, step.Id, effects, Run.ValuesOnDayOf(step, data, outcome.Id)))
-        {
-            Run.CloseSidePaths(item.Id, "Bước chính đã xong.");
-            Run.Settle();
-            return;
-        }
+        if (Run.Effects.ChangeRegister(token, step.Id, effects, Run.ValuesOnDayOf(step, data, outcome.Id)))
+            MoveOn(ending, values);
+        else
+            Run.CloseSidePaths(item.Id, MainStepDone);
+        Run.Settle();
+    }
+
+    private void MoveOn(Ending ending, IValues values)
+    {
+        var (item, token, step, outcome, data, on, target, _, comment) = ending;
         Run.Sequels.Open(step.Id, outcome.Opens, values);
         if (outcome.Joins is { } joined)
             Run.Joining.HandOver(step, joined, data);
@@ -224,16 +183,15 @@ internal sealed class Completion(Run run) : RunPart(run)
             ActOnHost(host, outcome, values);
         if (outcome.MovesTo is { } field && values.At(field).Number is { } moved)
             Run.Moves.Relocate(new OrganisationId((int)moved), on, new(outcome.Label.Vi, IsByHand: false));
-        if (!loopsBack)
-            Run.CloseSidePaths(item.Id, "Bước chính đã xong.");
+        if (!LoopsBack(ending))
+            Run.CloseSidePaths(item.Id, MainStepDone);
         if (outcome.SuspendsUntil is { } until)
         {
             Run.WorkItems.Open(State.Tokens[token.Id] with { From = step.Id }, Definition.Step(step.Id), null);
-            Run.Suspensions.Halt(done.Comment ?? outcome.Label.Vi, on, until.Of(values).Day, byWorkflow: true);
+            Run.Suspensions.Halt(comment ?? outcome.Label.Vi, on, until.Of(values).Day, byWorkflow: true);
         }
         else
-            MoveToken(token.Id, step, outcome, target, done.Comment);
-        Run.Settle();
+            MoveToken(token.Id, step, outcome, target, comment);
     }
 
     /// <summary>Records the user's ticks. A paper that the step itself prints counts as checked.</summary>

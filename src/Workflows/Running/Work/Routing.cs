@@ -55,7 +55,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// <summary>Returns the fallback assignees for a step whose rules find nobody.</summary>
     private ImmutableArray<Assignee> FallbackAssignees(HumanStep step) =>
         Holders(
-            State.Circle is null || Run.Circle.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
+            State.Circle is null || Run.Access.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
             Facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
             own: false,
             step.Class.IsNeedToKnow()

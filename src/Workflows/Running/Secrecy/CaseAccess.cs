@@ -8,7 +8,7 @@ namespace Procedures.Running;
 /// <summary>
 /// Keeps the circle (the people with access to a restricted case) up to date. Every entry records who gains or loses access.
 /// </summary>
-internal sealed class CaseCircle(Run run) : RunPart(run)
+internal sealed class CaseAccess(Run run) : RunPart(run)
 {
     /// <summary>For this long, a person who has just sent something may still see it and take it back.</summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromHours(1);
