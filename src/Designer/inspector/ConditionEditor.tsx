@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
@@ -229,6 +230,17 @@ function rowFields(list: string, outer: InspectorScope['fields'] | undefined): I
 const ordering = ['at-least', 'at-most', 'more-than', 'less-than'];
 const isLength = (term: Json | undefined): boolean => isObject(term) && 'daysBetween' in term;
 
+/** A comparison writes a field as `{field}` and a fixed value bare. A term writes a field bare and a fixed value as `{value}`. */
+function termOf(compared: Json = ''): Json {
+  if (!isObject(compared)) return { value: compared };
+  return 'field' in compared ? (compared['field'] ?? '') : compared;
+}
+
+function comparedValueOf(term: Json | undefined): Json {
+  if (typeof term === 'string') return { field: term };
+  return (isObject(term) && 'value' in term ? term['value'] : term) ?? '';
+}
+
 function Row({
   edits,
   condition,
@@ -290,7 +302,17 @@ function Row({
   // a length is rarely compared with one exact number
   const setField = (next: Json = '', undoGroup?: string) =>
     edits.change({ ...condition, field: next, op: isLength(next) && !isLength(field) ? 'more-than' : op }, undoGroup);
-  const computed = isObject(value);
+  // the list of value types stays after a fixed value is chosen in it, or an arrow key that passes that entry would lose the focus
+  const [keepsList, setKeepsList] = useState(false);
+  const computed = isObject(value) || keepsList;
+  const setTerm = (term: Json | undefined, undoGroup?: string): void => {
+    setKeepsList(true);
+    edits.change({ ...condition, value: comparedValueOf(term) }, undoGroup);
+  };
+  const switchEditor = (): void => {
+    setKeepsList(false);
+    edits.change({ ...condition, value: computed ? '' : { rule: '' } });
+  };
   const switchLabel = computed
     ? t('So với giá trị cố định', 'Compare with a fixed value')
     : t('So với quy định hoặc trường khác', 'Compare with a rule or another field');
@@ -313,27 +335,13 @@ function Row({
       {op !== 'is-empty' && op !== 'is-not-empty' && (
         <div className="row top">
           {computed ? (
-            <Term
-              label={t('Giá trị', 'Value')}
-              edits={{
-                ...put('value'),
-                value: 'field' in value ? (value['field'] ?? '') : value,
-                change: (next, undoGroup) =>
-                  edits.change(
-                    {
-                      ...condition,
-                      value:
-                        typeof next === 'string'
-                          ? { field: next }
-                          : isObject(next) && 'value' in next
-                            ? (next['value'] ?? '')
-                            : (next ?? ''),
-                    },
-                    undoGroup,
-                  ),
-              }}
-              rows={columns}
-            />
+            <WithOptions options={options}>
+              <Term
+                label={t('Giá trị', 'Value')}
+                edits={{ ...put('value'), value: termOf(value), change: setTerm }}
+                rows={columns}
+              />
+            </WithOptions>
           ) : op === 'in' || op === 'not-in' ? (
             <LiteralList label={t('Giá trị', 'Value')} edits={put('value')} options={options} />
           ) : (
@@ -347,13 +355,7 @@ function Row({
             </WithOptions>
           )}
           {!locked && (
-            <button
-              type="button"
-              className="quiet"
-              title={switchLabel}
-              aria-label={switchLabel}
-              onClick={() => edits.change({ ...condition, value: computed ? '' : { rule: '' } })}
-            >
+            <button type="button" className="quiet" title={switchLabel} aria-label={switchLabel} onClick={switchEditor}>
               <Icon name={computed ? 'minus' : 'scale'} size={16} />
             </button>
           )}

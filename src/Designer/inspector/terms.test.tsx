@@ -7,6 +7,7 @@ import { repositoryFile, shipped, shippedKinds } from '../test/shipped';
 import { catalogue } from '../test/catalogue';
 import { pathsFor } from '../words/workflowPaths';
 import { describeTerm } from '../words/sentences';
+import { ConditionField } from './ConditionEditor';
 import { InspectorContext } from './context';
 import { MergeText } from './MergeText';
 import { Term } from './TermEditor';
@@ -46,7 +47,7 @@ const inspector = {
 };
 
 /** Shows an editor, and gives a function that is called with each new value. */
-function edit(first: Json, Editor: typeof Term | typeof MergeText) {
+function edit(first: Json, Editor: typeof Term | typeof MergeText | typeof ConditionField) {
   const changed = vi.fn();
   function Held() {
     const [value, setValue] = useState<Json | undefined>(first);
@@ -113,4 +114,14 @@ it('takes a number in a condition, although the result has options', () => {
   );
   type(screen.getByDisplayValue('x'), '1');
   expect(changed.mock.lastCall?.[0]).toHaveProperty('where.title.holds.field', { value: 1 });
+});
+
+it('keeps the list of a compared value on the page, while arrow keys go up from a rule to a field', () => {
+  edit({ field: 'open-dossier.birthDate', op: 'is', value: { rule: '' } }, ConditionField);
+  const list = screen.getByLabelText<HTMLSelectElement>('Giá trị: cách tính');
+  for (const { value } of [...list.options].slice(0, list.selectedIndex).reverse()) {
+    type(list, value);
+    expect(list.isConnected, value).toBe(true);
+  }
+  expect(list.value).toBe('path');
 });

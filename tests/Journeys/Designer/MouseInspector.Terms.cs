@@ -188,8 +188,13 @@ internal sealed partial class MouseInspector
         if (IsYesOrNo(value) && await right.Locator("> input").CountAsync() > 0)
         {
             await right.Locator("> button.quiet").ClickAsync();
-            await right.Locator("> .term > select").SelectOptionAsync("yesNo");
+            await TermAsync(
+                right.Locator("> .term"),
+                $"{path}.value",
+                new JsonObject { ["value"] = value.DeepClone() }
+            );
         }
-        await LiteralAsync(right, value);
+        else
+            await LiteralAsync(right, value);
     }
 }
