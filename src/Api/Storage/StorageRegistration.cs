@@ -124,7 +124,7 @@ public static class StorageRegistration
         services.AddSingleton<InstanceStore>();
         services.AddSingleton<BulkRegister>();
         services.AddSingleton<CaseStore>();
-        services.AddSingleton<CircleStore>();
+        services.AddSingleton<CaseAccessStore>();
         services.AddSingleton<AccessRequestStore>();
         services.AddSingleton<DeadlineStore>();
         services.AddSingleton<MemberStore>();

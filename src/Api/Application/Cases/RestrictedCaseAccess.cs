@@ -15,13 +15,13 @@ namespace Procedures.Api.Application.Cases;
 /// </summary>
 public sealed class RestrictedCaseAccess(
     CaseStore cases,
-    CircleStore circles,
+    CaseAccessStore circles,
     CaseDryRun dryRuns,
     CaseRunner runner,
     ViewContexts views
 )
 {
-    public async Task<CircleView?> FindAsync(Viewer viewer, CaseId id, string? cursor, Language language)
+    public async Task<CaseAccessView?> FindAsync(Viewer viewer, CaseId id, string? cursor, Language language)
     {
         var scope = viewer.ForReads();
         var found = await cases.FindAsync(scope, id);

@@ -5,7 +5,7 @@ using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
-using Procedures.Api.Application.Reports.Leading.FigureUrgings;
+using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
 namespace Procedures.Api.Application.Registration;
 

@@ -15,14 +15,14 @@ internal sealed class CaseForReader
         $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForSystem} where id = $1:case"
     );
     private static readonly Statement ReadCase = new(
-        $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}",
+        $"select {StoredCases.StateSql("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CaseAccessStatements.Exists}",
         Case,
         Int,
         Str,
         Long
     );
     private static readonly Statement ReadEntries = new(
-        $"select {History.Entries.Columns} from case_events where case_id = $1 and {CircleStatements.Exists} order by number",
+        $"select {History.Entries.Columns} from case_events where case_id = $1 and {CaseAccessStatements.Exists} order by number",
         Case,
         Int,
         Str,
@@ -68,7 +68,7 @@ internal sealed class CaseForReader
     ) => Cached.GetAsync(Key.Of(scope, id), async () =>
         {
             var found = new CaseForReader();
-            object[] forReader = [id, scope.Person, CircleStatements.PostsOf(scope), scope.Now];
+            object[] forReader = [id, scope.Person, CaseAccessStatements.PostsOf(scope), scope.Now];
             var ofCase = scope.IsSystem ? ReadAny.With(id) : ReadCase.With(forReader);
             var ofEntries = scope.IsSystem
                 ? StoredCases.ReadEntries.With(id, int.MaxValue)
@@ -113,6 +113,6 @@ internal sealed class CaseForReader
     private sealed record Key(CaseId Case, PersonId Reader, string Posts, bool IsSystem)
     {
         public static Key Of(ReadScope scope, CaseId id) =>
-            new(id, scope.Person, CircleStatements.PostsOf(scope), scope.IsSystem);
+            new(id, scope.Person, CaseAccessStatements.PostsOf(scope), scope.IsSystem);
     }
 }

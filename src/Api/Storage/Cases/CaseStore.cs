@@ -187,7 +187,7 @@ public sealed class CaseStore(
         CancellationToken cancel
     )
     {
-        if (Circles.StepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
+        if (CaseVisibility.StepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
             return null;
         await AccessLog.WriteAsync(database, found.State.Id, scope, cancel);
         if (steps.Count == 0)
@@ -198,13 +198,13 @@ public sealed class CaseStore(
                 State = found.State with { Class = Confidentiality.B },
                 Definitions = found.Definitions with { ShowsSecrets = false, Only = steps },
             },
-            Circles.VersionsOf(found.State, steps, referenceData.Current.Definitions),
+            CaseVisibility.VersionsOf(found.State, steps, referenceData.Current.Definitions),
             scope.Person
         );
         // a remark or an event may reveal any step
         return redacted with
         {
-            State = Circles.Part(redacted.State, found.State.Class, steps),
+            State = CaseVisibility.Part(redacted.State, found.State.Class, steps),
             Entries =
             [
                 .. redacted.Entries.Where(entry =>
@@ -227,7 +227,10 @@ public sealed class CaseStore(
         var states = await StoredCases.ReadAsync(database.Reader(cancel), visible);
         var shown = new Dictionary<CaseId, CaseState>();
         foreach (var (id, state) in states)
-            if (Circles.VisibleState(state, scope, referenceData.Current.Definitions, known.Contains(id)) is { } part)
+            if (
+                CaseVisibility.VisibleState(state, scope, referenceData.Current.Definitions, known.Contains(id)) is
+                { } part
+            )
                 shown.Add(id, part);
         return shown;
     }
@@ -272,7 +275,7 @@ public sealed class CaseStore(
         // for somebody outside an explicit circle, the engine needs to know only that they are outside
         if (@case.Circle is not null)
             return
-                Circles.VisibleState(@case, Scope(), current.Definitions, whole: true) is { } part
+                CaseVisibility.VisibleState(@case, Scope(), current.Definitions, whole: true) is { } part
                 && !command.FitsIn(part)
                 ? part
                 : null;

@@ -18,7 +18,7 @@ internal static class CaseRows
     /// <summary>A discarded case also bars no new case. It is found only in lists of cases.</summary>
     public const string NotDiscarded = $"(outcome is null or outcome <> '{CaseEnds.Discarded}')";
 
-    /// <summary>For one person. The statement ties every row to that person: by their work, or by <c>CircleStatements.Exists</c>.</summary>
+    /// <summary>For one person. The statement ties every row to that person: by their work, or by <c>CaseAccessStatements.Exists</c>.</summary>
     public const string ForViewer = "cases";
 
     /// <summary>

@@ -78,7 +78,7 @@ public sealed class FollowUpCommands(
     }
 
     /// <summary>Sends a follow-up about figures. It belongs to no case.</summary>
-    internal async Task<Refusal?> SendAsync(Urging followUp, string receiverName, Instant now)
+    internal async Task<Refusal?> SendAsync(FollowUp followUp, string receiverName, Instant now)
     {
         if (ValidateMessage(followUp.Asks, followUp.Message) is { } invalid)
             return invalid;
@@ -134,11 +134,17 @@ public sealed class FollowUpCommands(
 
     private IEnumerable<Call> RowsOf(AssigneeTasks assigned, FollowUpRequest request, ViewContext context)
     {
-        var followUp = new Urging(assigned.Person, context.Today, context.Viewer.Name, request.Asks!, request.Message!);
+        var followUp = new FollowUp(
+            assigned.Person,
+            context.Today,
+            context.Viewer.Name,
+            request.Asks!,
+            request.Message!
+        );
         return RowsOf(followUp, assigned.Assignee.Name, assigned.Items, context.Now);
     }
 
-    private IEnumerable<Call> RowsOf(Urging followUp, string name, IReadOnlyList<OverdueItem> items, Instant now)
+    private IEnumerable<Call> RowsOf(FollowUp followUp, string name, IReadOnlyList<OverdueItem> items, Instant now)
     {
         var key = $"urging/{followUp.Person}/{followUp.Day:yyyyMMdd}";
         var count = items.Count + followUp.Figures.Count;
@@ -176,7 +182,7 @@ public sealed class FollowUpCommands(
         return TooLong(message, "message");
     }
 
-    private static Refusal? Validate(Urging answered, DateOnly today)
+    private static Refusal? Validate(FollowUp answered, DateOnly today)
     {
         if (answered.PromisedDay < today || answered is { Asks: FollowUpReplyKinds.NewDay, PromisedDay: null })
             return Refusal.Invalid("day", "Đề nghị hẹn một ngày từ hôm nay trở đi.", "Choose today or a later date.");

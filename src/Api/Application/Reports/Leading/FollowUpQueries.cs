@@ -6,14 +6,14 @@ namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>A recipient of a follow-up, with the tasks that it covers.</summary>
 /// <param name="IsHead">the recipient heads a unit, so the tasks may be assigned to others</param>
-public sealed record UrgingReceiver(LateHolderView Holder, IReadOnlyList<LateRowView> Items, bool IsHead);
+public sealed record FollowUpReceiver(LateHolderView Holder, IReadOnlyList<LateRowView> Items, bool IsHead);
 
 /// <param name="IsCut">there are more overdue tasks than one follow-up can cover</param>
-public sealed record UrgingPreview(IReadOnlyList<UrgingReceiver> Receivers, bool IsCut);
+public sealed record FollowUpPreview(IReadOnlyList<FollowUpReceiver> Receivers, bool IsCut);
 
 /// <summary>A follow-up as its recipient sees it, with the work that is still late and still theirs or their unit's.</summary>
 /// <param name="OthersHoldSome">some tasks are assigned to people whom the recipient leads</param>
-public sealed record OwnUrging(Urging Urging, IReadOnlyList<LateRowView> Items, bool OthersHoldSome);
+public sealed record ReceivedFollowUp(FollowUp Urging, IReadOnlyList<LateRowView> Items, bool OthersHoldSome);
 
 public sealed class FollowUpQueries(
     OverdueQueries late,
@@ -26,7 +26,7 @@ public sealed class FollowUpQueries(
     /// <summary>The most cases in one transaction, because other writers wait for it.</summary>
     public const int MaxTasks = 200;
 
-    public async Task<UrgingPreview> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
+    public async Task<FollowUpPreview> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
         var work = await late.CachedAsync(filter.Unit);
@@ -38,7 +38,7 @@ public sealed class FollowUpQueries(
 
         var assignees = await late.AssigneesAsync(shown, filter, work, context);
         var receivers = assignees.Zip(shown, (assignee, assigned) =>
-            new UrgingReceiver(
+            new FollowUpReceiver(
                 assignee,
                 [.. assigned.Items.Select(item => OverdueQueries.Row(item, work, context))],
                 assigned.IsHead
@@ -48,10 +48,10 @@ public sealed class FollowUpQueries(
     }
 
     /// <summary>The latest first. Work that was followed up twice is listed under the later follow-up.</summary>
-    public async Task<IReadOnlyList<OwnUrging>> ReceivedAsync(Viewer viewer, Language language)
+    public async Task<IReadOnlyList<ReceivedFollowUp>> ReceivedAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        var own = new List<OwnUrging>();
+        var own = new List<ReceivedFollowUp>();
         var seen = new HashSet<(CaseId, int)>();
         foreach (var followUp in await followUps.OpenAsync(viewer.Person))
         {

@@ -35,7 +35,7 @@ public static class FollowUpWords
         };
 
     /// <param name="followUps">the latest first</param>
-    internal static IEnumerable<string> Latest(IEnumerable<Urging> followUps, OverdueItem item, ViewContext context)
+    internal static IEnumerable<string> Latest(IEnumerable<FollowUp> followUps, OverdueItem item, ViewContext context)
     {
         foreach (var ofPerson in followUps.GroupBy(followUp => followUp.Person))
         {
@@ -67,7 +67,7 @@ public static class FollowUpWords
     internal static string Remark(IEnumerable<string> names, string asks, string message) =>
         $"Đôn đốc {string.Join(", ", names)}: {message} ({ReplyKindLabel(asks).Vi})";
 
-    internal static string Answer(Urging followUp, Language language)
+    internal static string Answer(FollowUp followUp, Language language)
     {
         var title = new Text("Trả lời đôn đốc:", "Reply:");
         Text? promise = followUp.PromisedDay is { } day

@@ -41,7 +41,7 @@ internal static class Leadership
         item.IsAssignedTo(context.Viewer.Person)
         || item.Subject != context.Viewer.Person && context.Leads(item.Case.Organisation);
 
-    public static bool IsResponsibleFor(this ViewContext context, UrgedFigure figure) =>
+    public static bool IsResponsibleFor(this ViewContext context, FollowedUpFigure figure) =>
         context.Organisations.Find(new(figure.Unit)) is not null && context.Leads(new(figure.Unit));
 
     /// <summary>The items with only those assignees on whom the viewer may act. Items without any are left out.</summary>

@@ -75,9 +75,9 @@ public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, 
     }
 
     /// <param name="history">by case and deadline, the latest first</param>
-    private static string? FollowUpOf(OverdueGroup step, ILookup<(CaseId, int), Urging> history, ViewContext context)
+    private static string? FollowUpOf(OverdueGroup step, ILookup<(CaseId, int), FollowUp> history, ViewContext context)
     {
-        Urging[] latest = [.. step.Items.SelectMany(item => history[(item.Case.Id, item.Deadline)].Take(1))];
+        FollowUp[] latest = [.. step.Items.SelectMany(item => history[(item.Case.Id, item.Deadline)].Take(1))];
         if (latest.Length == 0)
             return null;
         var day = latest.Max(followUp => followUp.Day);

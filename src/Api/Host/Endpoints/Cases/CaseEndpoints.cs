@@ -31,7 +31,7 @@ internal static class CaseEndpoints
             .Describe("GetCaseFlowchart", "Get the diagram and the path a case has taken");
         cases.MapActs();
         cases.MapPost("{id}/verify", Verify).Describe("VerifyCase", "Verify a case's hash chain");
-        cases.MapCircle();
+        cases.MapCaseAccess();
         var corrections = cases.MapGroup("").WithTags("Corrections");
         corrections.MapUndoing();
         corrections.MapCorrections();

@@ -6,8 +6,12 @@ using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Operation.Setup;
+using Procedures.Api.Application.Reports.Leading;
+using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Host.Endpoints.Reports.Leading;
 using Procedures.Api.Host.Endpoints.Rules;
+using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Host.Http.OpenApi;
 
@@ -24,6 +28,7 @@ internal static class SchemaNames
         [nameof(BulkCompletionRowView)] = "TogetherRowView",
         [nameof(BulkCompletionView)] = "TogetherView",
         [nameof(BulkLineView)] = "TogetherLineView",
+        [nameof(CaseAccessView)] = "CircleView",
         [nameof(ContentFieldView)] = "ToldFieldView",
         [nameof(ContentFileView)] = "ToldFileView",
         [nameof(ContentRoundView)] = "ToldRoundView",
@@ -31,7 +36,17 @@ internal static class SchemaNames
         [nameof(ContentStepView)] = "ToldStepView",
         [nameof(ContentSubjectView)] = "ToldSubjectView",
         [nameof(ContentValueView)] = "ToldValueView",
+        [nameof(FigureFollowUpPreview)] = "FigureUrgingPreview",
+        [nameof(FigureFollowUpRequest)] = "FigureUrgingRequest",
         [nameof(FlowchartNote)] = "FlowchartTold",
+        [nameof(FollowUp)] = "Urging",
+        [nameof(FollowUpPreview)] = "UrgingPreview",
+        [nameof(FollowUpReceiver)] = "UrgingReceiver",
+        [nameof(FollowUpTally)] = "UrgingTally",
+        [nameof(FollowedUpFigure)] = "UrgedFigure",
+        [nameof(OverdueTaskEndpoints.FollowUpReplyRequest)] = "AnswerUrgingRequest",
+        [nameof(OverdueTaskEndpoints.FollowUpsSentView)] = "UrgedView",
+        [nameof(OverdueTaskEndpoints.OverdueFollowUpRequest)] = "UrgeRequest",
         [nameof(OverrideCaseView)] = "OwnCaseView",
         [nameof(OverrideChangedView)] = "OwnChangedView",
         [nameof(OverrideDetailView)] = "OwnThingView",
@@ -49,6 +64,7 @@ internal static class SchemaNames
         [nameof(OverrideTableView)] = "OwnTableView",
         [nameof(OverrideUseView)] = "OwnUseView",
         [nameof(OverridesImported)] = "OwnTaken",
+        [nameof(ReceivedFollowUp)] = "OwnUrging",
         [nameof(SetupStepView)] = "BeginLineView",
     };
 

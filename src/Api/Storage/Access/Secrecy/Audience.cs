@@ -48,7 +48,7 @@ public sealed class Audience
         var scope = ReadScope.Of(person, reference.Directory, now.Day) with { Now = now };
         if (state.Circle is not null)
         {
-            var steps = Circles.StepsOf(state, scope, reference.Definitions);
+            var steps = CaseVisibility.StepsOf(state, scope, reference.Definitions);
             return steps is not null && (steps.Count == 0 || step is null || steps.Contains(step));
         }
         var secrets = Secrets.Of(state, Redaction.VersionsOf(state, reference.Definitions));

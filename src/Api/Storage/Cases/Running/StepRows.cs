@@ -183,7 +183,7 @@ internal sealed class StepRows(DataCipher cipher)
                         assignee.Returned
                     )
             );
-        calls.AddRange(CircleStatements.Of(after, rows, cipher));
+        calls.AddRange(CaseAccessStatements.Of(after, rows, cipher));
         // the undo of a closing in bulk brings the work back with its drafts
         var keepsDrafts = entry.Events is [ClosedInBulk, ..];
         foreach (var item in rows.WorkItems)
@@ -331,7 +331,7 @@ internal sealed class StepRows(DataCipher cipher)
             return;
         if (StoredSubject(before) != StoredSubject(after))
             calls.Add(StepStatements.SetSubjectPerson.With(after.Id, StoredSubject(after)));
-        calls.AddRange(CircleStatements.FollowingClass(before, after, cipher));
+        calls.AddRange(CaseAccessStatements.FollowingClass(before, after, cipher));
     }
 
     private PersonId? StoredSubject(CaseState @case) =>

@@ -125,7 +125,7 @@ public sealed record MorningMail(
 public sealed record MorningCause(CaseId Case, Text News);
 
 /// <summary>A leader follows up with the receiver about some overdue work.</summary>
-public sealed record FollowUpMail(Urging Urging, int Count) : MailModel;
+public sealed record FollowUpMail(FollowUp Urging, int Count) : MailModel;
 
 /// <param name="News">whether the task is new or returned; null if the receiver already knows of it</param>
 public sealed record MorningTask(

@@ -15,7 +15,7 @@ public sealed record Brief(string Unit, string Week, string Headline, string AsO
     public IReadOnlyList<NewsLine> News { get; init; } = [];
 
     /// <summary>The results of recent follow-ups. Null if there were none.</summary>
-    public UrgingTally? Urged { get; init; }
+    public FollowUpTally? Urged { get; init; }
 
     /// <summary>The saved views that the reader has in the brief. Null if there are none.</summary>
     public BriefPart? Reports { get; init; }

@@ -13,15 +13,15 @@ public static class FollowUpReplyKinds
 /// <summary>A figure of a unit, as it was when a leader followed it up.</summary>
 /// <param name="Words">in Vietnamese: "Đảng bộ xã A: 12/19 chi bộ chưa họp từ tháng 10/2026"</param>
 /// <param name="Address">the page that shows it as it is today</param>
-public sealed record UrgedFigure(int Unit, string Words, string Address);
+public sealed record FollowedUpFigure(int Unit, string Words, string Address);
 
 /// <summary>A leader's follow-up. The API and the tables call it an urging.</summary>
 /// <param name="Person">who was followed up</param>
 /// <param name="Asks">nothing, reason or new-day</param>
-public sealed record Urging(PersonId Person, DateOnly Day, string LeaderName, string Asks, string Message)
+public sealed record FollowUp(PersonId Person, DateOnly Day, string LeaderName, string Asks, string Message)
 {
     /// <summary>All of one unit. Empty if the follow-up is about overdue work.</summary>
-    public IReadOnlyList<UrgedFigure> Figures { get; init; } = [];
+    public IReadOnlyList<FollowedUpFigure> Figures { get; init; } = [];
 
     public string? Answer { get; init; }
 
@@ -69,9 +69,9 @@ public sealed class FollowUpStore(IDatabase database)
     );
 
     /// <summary>By case and deadline, the latest first.</summary>
-    public async Task<ILookup<(CaseId, int), Urging>> OfAsync(IEnumerable<OverdueItem> items)
+    public async Task<ILookup<(CaseId, int), FollowUp>> OfAsync(IEnumerable<OverdueItem> items)
     {
-        var found = new List<((CaseId, int) Key, Urging Urging)>();
+        var found = new List<((CaseId, int) Key, FollowUp Urging)>();
         var queries = ReadOfCases.Of(items.Select(item => item.Case.Id), row =>
             found.Add(((row.Case(8), row.Int(9)), Read(row)))
         );
@@ -80,7 +80,7 @@ public sealed class FollowUpStore(IDatabase database)
     }
 
     /// <summary>A person's follow-ups about figures, and those whose deadlines have not all ended, the latest first.</summary>
-    public Task<List<Urging>> OpenAsync(PersonId person) => database.ListAsync(ReadOpen.With(person), Read);
+    public Task<List<FollowUp>> OpenAsync(PersonId person) => database.ListAsync(ReadOpen.With(person), Read);
 
     /// <summary>Those of these people who were followed up on the day.</summary>
     public async Task<HashSet<PersonId>> FollowedUpOnAsync(
@@ -96,7 +96,7 @@ public sealed class FollowUpStore(IDatabase database)
         return followedUp;
     }
 
-    public static IEnumerable<Call> Adding(Urging followUp, IEnumerable<OverdueItem> items) =>
+    public static IEnumerable<Call> Adding(FollowUp followUp, IEnumerable<OverdueItem> items) =>
         [
             Insert.With(
                 followUp.Person,
@@ -109,17 +109,17 @@ public sealed class FollowUpStore(IDatabase database)
             .. items.Select(item => InsertWork.With(followUp.Person, followUp.Day, item.Case.Id, item.Deadline)),
         ];
 
-    public static Call Answering(Urging followUp) =>
+    public static Call Answering(FollowUp followUp) =>
         SetAnswer.With(followUp.Person, followUp.Day, followUp.Answer, followUp.PromisedDay);
 
-    internal static Urging Read(Row row) =>
+    internal static FollowUp Read(Row row) =>
         new(row.Person(0), row.Day(1), row.Text(2), row.Text(3), row.Text(4))
         {
             Answer = row.TextOrNull(5),
             PromisedDay = row.DayOrNull(6),
-            Figures = row.TextOrNull(7) is { } json ? JsonSerializer.Deserialize<UrgedFigure[]>(json)! : [],
+            Figures = row.TextOrNull(7) is { } json ? JsonSerializer.Deserialize<FollowedUpFigure[]>(json)! : [],
         };
 
-    private static string? FiguresJson(Urging followUp) =>
+    private static string? FiguresJson(FollowUp followUp) =>
         followUp.Figures.Count == 0 ? null : JsonSerializer.Serialize(followUp.Figures);
 }

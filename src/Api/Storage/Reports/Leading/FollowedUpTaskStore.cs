@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Reports.Leading;
 /// <summary>A follow-up, as far as it was about the work of one organisation.</summary>
 /// <param name="Name">of the person who was followed up</param>
 /// <param name="IsLate">that work is still overdue today; always true for figures</param>
-public sealed record FollowedUpTask(Urging Urging, string Name, string UnitPath, bool IsLate);
+public sealed record FollowedUpTask(FollowUp Urging, string Name, string UnitPath, bool IsLate);
 
 /// <summary>Reads follow-ups by the unit whose work they were about. Restricted work is never among it.</summary>
 public sealed class FollowedUpTaskStore(IDatabase database)
@@ -37,7 +37,7 @@ public sealed class FollowedUpTaskStore(IDatabase database)
     );
 
     /// <summary>The follow-ups about figures, in all units, that were sent or are promised from a date on.</summary>
-    public Task<List<(Urging Urging, string Name)>> OfFiguresAsync(DateOnly since) =>
+    public Task<List<(FollowUp Urging, string Name)>> OfFiguresAsync(DateOnly since) =>
         database.ListAsync(ReadOfFigures.With(since), row => (FollowUpStore.Read(row), row.Text(8)));
 
     /// <summary>The follow-ups from a date on, and older ones whose work is still overdue.</summary>

@@ -32,7 +32,7 @@ public sealed record NewsLine(Signal Signal, string Lead, string Detail, string 
 /// <summary>The results of the follow-ups in a unit. It counts people.</summary>
 /// <param name="Answered">includes those who then missed their promise</param>
 /// <param name="Words">"Đã đôn đốc 11 người, 7 đã trả lời, 1 lỡ hẹn"</param>
-public sealed record UrgingTally(int Urged, int Answered, int Missed, string Words, string Address)
+public sealed record FollowUpTally(int Urged, int Answered, int Missed, string Words, string Address)
 {
     /// <summary>The answers to the latest follow-ups that are still open, one on each line. Null if there is none.</summary>
     public string? LatestAnswers { get; init; }

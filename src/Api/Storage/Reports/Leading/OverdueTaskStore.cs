@@ -89,7 +89,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
     }
 
     /// <summary>Returns the work of a follow-up that is still overdue.</summary>
-    public Task<List<OverdueItem>> FollowedUpAsync(Urging followUp, DateOnly today) =>
+    public Task<List<OverdueItem>> FollowedUpAsync(FollowUp followUp, DateOnly today) =>
         ReadAsync(ReadFollowedUp.With(today, followUp.Person, followUp.Day), today, default);
 
     /// <summary>A cheap number that changes when overdue work ends.</summary>

@@ -24,11 +24,11 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
 
     /// <param name="Latest">the person's latest follow-up; one whose work is still late comes before the others</param>
     /// <param name="Promise">the latest follow-up that was answered with a day, if its work is still late</param>
-    private sealed record Result(FollowedUpTask Latest, Urging? Promise, State State);
+    private sealed record Result(FollowedUpTask Latest, FollowUp? Promise, State State);
 
     private readonly ILookup<string, FollowedUpTask> byPath = UnitPaths.RollUp(all, task => task.UnitPath);
 
-    public UrgingTally? TallyOf(OrganisationId unit)
+    public FollowUpTally? TallyOf(OrganisationId unit)
     {
         Result[] results = [.. ResultsIn(unit).DistinctBy(result => result.Latest.Urging.Person)];
         if (results.Length == 0)

@@ -27,7 +27,7 @@ internal sealed class Situation
             FollowUps
         );
 
-    public UrgingTally? FollowUpTally => FollowUps.TallyOf(Top.Unit);
+    public FollowUpTally? FollowUpTally => FollowUps.TallyOf(Top.Unit);
 
     private MeetingIndicator Meetings => new(Top, Duties.Use);
     private AdmissionIndicator Admissions => new(Top, Duties.Use);

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 /// <param name="Tiles">all units, in the order of the tree</param>
 public sealed record SituationView(
     IReadOnlyList<NewsLine> News,
-    UrgingTally? Urged,
+    FollowUpTally? Urged,
     HeatTableView Heat,
     IReadOnlyList<TileView> Tiles
 )
@@ -73,7 +73,7 @@ public sealed record FollowUpPersonView(
     string? Answer
 )
 {
-    public IReadOnlyList<UrgedFigure> Figures { get; init; } = [];
+    public IReadOnlyList<FollowedUpFigure> Figures { get; init; } = [];
 
     /// <summary>Set if the answer belongs to an earlier follow-up: the day of that one.</summary>
     public DateOnly? EarlierDay { get; init; }
@@ -86,6 +86,6 @@ public sealed record FollowUpPersonView(
 /// <param name="People">missed promises first</param>
 public sealed record FollowUpListView(
     OrganisationReference Unit,
-    UrgingTally? Tally,
+    FollowUpTally? Tally,
     IReadOnlyList<FollowUpPersonView> People
 );

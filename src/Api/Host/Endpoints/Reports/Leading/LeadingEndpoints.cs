@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Reports.Leading;
-using Procedures.Api.Application.Reports.Leading.FigureUrgings;
+using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Reports.Leading;
@@ -38,7 +38,7 @@ internal static class LeadingEndpoints
 
     /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
-    private static async Task<Results<Ok<FigureUrgingPreview>, ProblemHttpResult>> PreviewFollowUp(
+    private static async Task<Results<Ok<FigureFollowUpPreview>, ProblemHttpResult>> PreviewFollowUp(
         int id,
         string? figure,
         string? period,
@@ -52,7 +52,7 @@ internal static class LeadingEndpoints
         int id,
         string? figure,
         string? period,
-        FigureUrgingRequest body,
+        FigureFollowUpRequest body,
         Caller caller,
         FigureFollowUps followUps
     ) => caller.NoContentOrRefuse(await followUps.SendAsync(caller.Viewer, new(id, figure, period), body));

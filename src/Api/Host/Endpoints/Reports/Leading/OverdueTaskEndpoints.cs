@@ -43,11 +43,11 @@ internal static class OverdueTaskEndpoints
 
     /// <param name="People">the IDs of recipients from the preview</param>
     /// <param name="Asks">"nothing", "reason" or "new-day"</param>
-    public sealed record UrgeRequest([Required] int[]? People, string? Message, string? Asks);
+    public sealed record OverdueFollowUpRequest([Required] int[]? People, string? Message, string? Asks);
 
-    public sealed record UrgedView(int Urged);
+    public sealed record FollowUpsSentView(int Urged);
 
-    public sealed record AnswerUrgingRequest(string? Answer, string? PromisedDay);
+    public sealed record FollowUpReplyRequest(string? Answer, string? PromisedDay);
 
     /// <param name="To">the new assignee's ID or username</param>
     public sealed record HandOverLateWorkRequest(JsonElement To, string? Reason);
@@ -66,7 +66,7 @@ internal static class OverdueTaskEndpoints
         api.MapPost("late/hand-over", HandOver).Describe("HandOverLateWork", "Reassign a person's overdue work items");
     }
 
-    private static async Task<Results<Ok<UrgingPreview>, ProblemHttpResult>> PreviewFollowUp(
+    private static async Task<Results<Ok<FollowUpPreview>, ProblemHttpResult>> PreviewFollowUp(
         [AsParameters] LateWorkQuery query,
         Caller caller,
         OverdueQueries overdue,
@@ -76,9 +76,9 @@ internal static class OverdueTaskEndpoints
             ? TypedResults.Ok(await followUps.PreviewAsync(caller.Viewer, filter, caller.Language))
             : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<UrgedView>, ProblemHttpResult>> FollowUp(
+    private static async Task<Results<Ok<FollowUpsSentView>, ProblemHttpResult>> FollowUp(
         [AsParameters] LateWorkQuery query,
-        UrgeRequest body,
+        OverdueFollowUpRequest body,
         Caller caller,
         OverdueQueries overdue,
         FollowUpCommands commands
@@ -88,16 +88,18 @@ internal static class OverdueTaskEndpoints
             return caller.Refuse(Refusals.NotFound);
         var people = (body.People ?? []).Select(id => new PersonId(id)).ToHashSet();
         var recipientCount = await commands.FollowUpAsync(caller.Viewer, new(filter, people, body.Asks, body.Message));
-        return caller.OkOrRefuse(recipientCount.Map(count => new UrgedView(count)));
+        return caller.OkOrRefuse(recipientCount.Map(count => new FollowUpsSentView(count)));
     }
 
-    private static async Task<Ok<Page<OwnUrging>>> ListOwn(Caller caller, FollowUpQueries followUps) =>
-        TypedResults.Ok(new Page<OwnUrging>(await followUps.ReceivedAsync(caller.Viewer, caller.Language), null));
+    private static async Task<Ok<Page<ReceivedFollowUp>>> ListOwn(Caller caller, FollowUpQueries followUps) =>
+        TypedResults.Ok(
+            new Page<ReceivedFollowUp>(await followUps.ReceivedAsync(caller.Viewer, caller.Language), null)
+        );
 
     /// <param name="day">the date of the follow-up</param>
     private static async Task<Reply> Answer(
         DateOnly day,
-        AnswerUrgingRequest body,
+        FollowUpReplyRequest body,
         Caller caller,
         FollowUpCommands commands
     ) => caller.NoContentOrRefuse(await commands.AnswerAsync(caller.Viewer, day, body.Answer, body.PromisedDay));

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Reports.Leading;
 using Procedures.Running;
 
-namespace Procedures.Api.Application.Reports.Leading.FigureUrgings;
+namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
 /// <summary>A leader follows up figures of a unit with one of its leaders. No work needs to be late.</summary>
 public sealed class FigureFollowUps(
@@ -31,7 +31,7 @@ public sealed class FigureFollowUps(
     }
 
     /// <summary>Null for a unit that the viewer does not lead.</summary>
-    public async Task<FigureUrgingPreview?> PreviewAsync(Viewer viewer, FigureFollowUpQuery query, Language language)
+    public async Task<FigureFollowUpPreview?> PreviewAsync(Viewer viewer, FigureFollowUpQuery query, Language language)
     {
         var context = views.Context(viewer, language);
         if (LedUnit(query, context) is not { } unit)
@@ -46,15 +46,15 @@ public sealed class FigureFollowUps(
         );
     }
 
-    public async Task<Refusal?> SendAsync(Viewer viewer, FigureFollowUpQuery query, FigureUrgingRequest request)
+    public async Task<Refusal?> SendAsync(Viewer viewer, FigureFollowUpQuery query, FigureFollowUpRequest request)
     {
         if (await PreviewAsync(viewer, query, Language.Vietnamese) is not { } preview)
             return Refusals.NotFound;
-        UrgedFigure[] figures =
+        FollowedUpFigure[] figures =
         [
             .. from choice in preview.Figures
             where request.Figures?.Contains(choice.Id) == true
-            select new UrgedFigure(query.Unit, $"{preview.Unit.Name}: {choice.Words}", choice.Address),
+            select new FollowedUpFigure(query.Unit, $"{preview.Unit.Name}: {choice.Words}", choice.Address),
         ];
         if (figures.Length == 0)
             return Refusal.At(
@@ -66,7 +66,13 @@ public sealed class FigureFollowUps(
             return Refusal.At("person", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
 
         var now = views.Context(viewer, Language.Vietnamese).Now;
-        var followUp = new Urging(new(receiver.Person), now.Day, viewer.Name, request.Asks ?? "", request.Message ?? "")
+        var followUp = new FollowUp(
+            new(receiver.Person),
+            now.Day,
+            viewer.Name,
+            request.Asks ?? "",
+            request.Message ?? ""
+        )
         {
             Figures = figures,
         };

@@ -7,11 +7,11 @@ using Procedures.Running;
 namespace Procedures.Api.Host.Endpoints.Cases;
 
 /// <summary>The people with access to a restricted case. The routes call them its "circle".</summary>
-internal static class CircleEndpoints
+internal static class CaseAccessEndpoints
 {
     public sealed record AskRequest(string? Reason);
 
-    public static void MapCircle(this RouteGroupBuilder cases)
+    public static void MapCaseAccess(this RouteGroupBuilder cases)
     {
         cases
             .MapGet("{id}/circle", Get)
@@ -22,7 +22,7 @@ internal static class CircleEndpoints
             .Idempotent();
     }
 
-    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Get(
+    private static async Task<Results<Ok<CaseAccessView>, ProblemHttpResult>> Get(
         string id,
         string? cursor,
         Caller caller,
@@ -33,7 +33,7 @@ internal static class CircleEndpoints
             ? TypedResults.Ok(circle)
             : caller.Refuse(Refusal.NoSuchCase);
 
-    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> RequestAccess(
+    private static async Task<Results<Ok<CaseAccessView>, ProblemHttpResult>> RequestAccess(
         string id,
         AskRequest request,
         Caller caller,

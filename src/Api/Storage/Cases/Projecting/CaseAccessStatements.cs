@@ -12,7 +12,7 @@ namespace Procedures.Api.Storage.Cases.Projecting;
 /// The SQL that writes circles (the people with access to a case) with a step, and the one condition that decides
 /// whether a person may know of a case.
 /// </summary>
-internal static class CircleStatements
+internal static class CaseAccessStatements
 {
     /// <summary>
     /// The condition that the person $2, who holds the posts $3, may know of the case $1 at the moment $4. A statement that uses it reads

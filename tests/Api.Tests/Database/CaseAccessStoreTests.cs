@@ -12,7 +12,7 @@ using static Procedures.Api.Tests.Database.StoreUnderTest;
 namespace Procedures.Api.Tests.Database;
 
 /// <summary>Access to a restricted case in lists, counts and reads, on both databases.</summary>
-public abstract class CircleStoreTests(StoreUnderTest store)
+public abstract class CaseAccessStoreTests(StoreUnderTest store)
 {
     private const string Procedure = """
         { "id": "restricted-1", "definitionId": "restricted", "name": "Xem xét", "version": 1, "isLatest": true, "isPublished": true, "variables": [], "inputs": [], "outputs": [], "outcomes": [], "options": {},
@@ -129,7 +129,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
             await store.Get<CaseStore>().FindAsync(ScopeOf(Inspector), @case.Id);
         await store.Get<CaseStore>().FindAsync(ScopeOf(Clerk), @case.Id);
 
-        var page = await store.Get<CircleStore>().AccessLogAsync(@case.Id);
+        var page = await store.Get<CaseAccessStore>().AccessLogAsync(@case.Id);
         page.Items.Select(look => (look.Person, look.Times)).ShouldBe([(Inspector.Person!.Value, 3)]);
     }
 
@@ -149,11 +149,11 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     }
 }
 
-public sealed class SqliteCircleStoreTests(SqliteUnderTest store)
-    : CircleStoreTests(store),
+public sealed class SqliteCaseAccessStoreTests(SqliteUnderTest store)
+    : CaseAccessStoreTests(store),
         IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresCircleStoreTests(PostgresUnderTest store)
-    : CircleStoreTests(store),
+public sealed class PostgresCaseAccessStoreTests(PostgresUnderTest store)
+    : CaseAccessStoreTests(store),
         IClassFixture<PostgresUnderTest>;

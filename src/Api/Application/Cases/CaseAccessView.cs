@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Cases;
 /// <param name="Inside">the viewer may open the case itself</param>
 /// <param name="Looks">the access log, for the head of the body that handles the case; null for everybody else</param>
 /// <param name="MayAsk">the viewer can get access by giving a reason</param>
-public sealed record CircleView(
+public sealed record CaseAccessView(
     string Case,
     string Number,
     bool Inside,

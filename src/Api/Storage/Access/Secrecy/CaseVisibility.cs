@@ -5,7 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Access.Secrecy;
 
 /// <summary>Determines what a person may know of a case whose workflow defines a circle: a list of people with access.</summary>
-internal static class Circles
+internal static class CaseVisibility
 {
     /// <summary>
     /// Returns the steps that the reader needs to know. Empty means all steps. Null means that the reader is outside the circle.

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Figures;
 using Procedures.Records;
 
-namespace Procedures.Api.Application.Reports.Leading.FigureUrgings;
+namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
 /// <summary>Lists the figures to follow up. Sanctions and restricted records never go into an email.</summary>
 public sealed class FigureChoices(FigureQueries board, RecordQueries records, ReferenceDataCache referenceData)

@@ -3,7 +3,7 @@ using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Reports.Leading;
 
-namespace Procedures.Api.Application.Reports.Leading.FigureUrgings;
+namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 
 /// <summary>The unit that a leader follows up, and the figure from which they came.</summary>
 /// <param name="Figure">a figure of the unit's page, "board/proposals" or "records/regulation/0"; null: what is wrong</param>
@@ -32,7 +32,7 @@ public sealed record FigureReceiver(int Person, string Name, string Post, bool I
 
 /// <param name="Receivers">the unit's leaders, the most suitable first</param>
 /// <param name="Below">in the viewer's own unit: the same follow-up for each unit directly below, the weakest first</param>
-public sealed record FigureUrgingPreview(
+public sealed record FigureFollowUpPreview(
     OrganisationReference Unit,
     IReadOnlyList<FigureChoice> Figures,
     IReadOnlyList<FigureReceiver> Receivers,
@@ -42,7 +42,7 @@ public sealed record FigureUrgingPreview(
 /// <param name="Asks">"nothing", "reason" or "new-day"</param>
 /// <param name="Figures">ids from the preview</param>
 /// <param name="Person">one of the preview's recipients</param>
-public sealed record FigureUrgingRequest(
+public sealed record FigureFollowUpRequest(
     [Required] IReadOnlyList<string>? Figures,
     int? Person,
     string? Message,
