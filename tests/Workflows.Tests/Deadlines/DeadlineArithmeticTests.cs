@@ -65,6 +65,13 @@ public sealed class DeadlineArithmeticTests
     }
 
     [Theory]
+    [InlineData("10-03-2023", 1, "10-03-2024")] // over a leap day
+    [InlineData("29-02-2024", 1, "28-02-2025")]
+    [InlineData("10-03-2026", 5, "10-03-2031")]
+    public void A_limit_in_years_ends_on_the_same_day_of_the_year(string from, int years, string expected) =>
+        DeadlineArithmetic.Due(Day(from), new(years, DeadlineUnit.Years), Calendar).ShouldBe(Day(expected));
+
+    [Theory]
     [InlineData("29-02-2024", 12, "28-02-2025")]
     [InlineData("29-02-2024", 48, "29-02-2028")]
     [InlineData("31-01-2026", 1, "28-02-2026")]

@@ -18,6 +18,16 @@ public sealed class LadderTests
         reminders[4].Rung.To.ShouldBe(["handler", "head", "organisation-officer@above"]);
     }
 
+    [Theory]
+    [InlineData("09-03-2026", "10-03-2026")]
+    [InlineData("10-03-2026", "10-04-2026")]
+    public void A_reminder_on_a_day_of_the_month_comes_after_the_due_date_and_never_on_it(string due, string expected)
+    {
+        var onTheTenth = new LadderRung(1, DeadlineUnit.Days, ["handler"]) { OnDay = 10 };
+
+        new Ladder("", [onTheTenth]).Reminders(Day(due), Calendar).Single().On.ShouldBe(Day(expected));
+    }
+
     [Fact]
     public void An_overdue_reminder_repeats_every_five_working_days() =>
         Of("ladder.statutory")

@@ -383,4 +383,20 @@ public sealed class DeadlineTests
         @case.OpenSteps.ShouldBe("a");
         @case.State.Deadlines.Values.ShouldHaveSingleItem().Passed.ShouldBeTrue();
     }
+
+    [Fact]
+    public void A_deadline_can_be_extended_on_its_last_day()
+    {
+        const string spans = """
+            [{"id":"all","vi":"Cả việc","rule":"admission.decide","from":"today","until":"a",
+              "extension":"decide.extension","extendedBy":[{"role":"cell-secretary","of":"cell"}]}]
+            """;
+        var @case = ACase.Of(new WorkflowBuilder().Task("a").Finish("done").Lines("a > done").With("spans", spans));
+        var deadline = @case.DeadlineOf("all");
+
+        @case.On(deadline.Due.ToString("dd-MM-yyyy", null));
+        @case.Does(new ExtendDeadline(deadline.Id, WorkingDays: 1, "Chờ xác minh") { By = ACase.Secretary });
+
+        @case.DeadlineOf("all").Due.ShouldBeGreaterThan(deadline.Due);
+    }
 }

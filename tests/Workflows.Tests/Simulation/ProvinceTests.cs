@@ -10,11 +10,11 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>The simulated province itself: it does what the host does around the engine.</summary>
 public sealed class ProvinceTests
 {
-    private static SimulatedProvince Province() =>
+    private static SimulatedProvince Province(DateOnly? today = null) =>
         new(
             SceneTree.Build(new ScenarioScene(), Shipped.Tables),
             Shipped.Definitions,
-            Instant.StartOf(new(2026, 1, 5)) + TimeSpan.FromHours(8)
+            Instant.StartOf(today ?? new(2026, 1, 5)) + TimeSpan.FromHours(8)
         );
 
     private static SimulatedCase Opened(SimulatedProvince province, int number) =>
@@ -58,7 +58,7 @@ public sealed class ProvinceTests
     [Fact]
     public void Case_numbers_run_through_the_year_and_a_refused_opening_takes_none()
     {
-        var province = Province();
+        var province = Province(new(2026, 12, 28));
         Opened(province, 1).State.Number.ShouldBe("KN 2026/0001");
         province
             .Open(
