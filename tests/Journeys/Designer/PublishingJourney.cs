@@ -172,10 +172,10 @@ public sealed class PublishingJourney(Browser browser)
             .Filter(new() { HasText = "Đang dùng" })
             .GetByRole(AriaRole.Link, new() { NameRegex = new Regex("^Thời gian xử lý theo phiên bản") })
             .ClickAsync();
-        await Assertions.Expect(designer.Page.Locator("main")).ToContainTextAsync("Tính trên 2 hồ sơ");
+        await Assertions.Expect(designer.Page.Locator("main")).ToContainTextAsync("trong số 2 hồ sơ");
         var row = designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
         await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["2", "1"]);
-        await Assertions.Expect(designer.Page.Locator(".chart .often").First).ToContainTextAsync("50 % trễ");
+        await Assertions.Expect(designer.Page.Locator(".chart .often").First).ToContainTextAsync("2 đang chờ");
         await Assertions.Expect(designer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
         await ShouldSuitBothWidthsAsync(designer);
     }

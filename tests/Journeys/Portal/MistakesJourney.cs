@@ -107,6 +107,7 @@ public sealed class MistakesJourney(Browser browser)
         await Page.GetByLabel("Lý do").FillAsync("Báo nhầm người.");
         await PressAsync("Tiếp tục");
         await PressAsync("Ghi vào sổ");
+        await ApproveAsync();
         await Page.GotoAsync($"/members/{member.Id}/edit");
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Ghi từ trần hoặc ra khỏi Đảng" }))
             .ToBeVisibleAsync();
@@ -125,6 +126,13 @@ public sealed class MistakesJourney(Browser browser)
         await Page.GotoAsync($"/members?organisation={Cell}");
         await Expect(Page.Locator($"main a[href='/members/{original.Id}']")).ToBeVisibleAsync();
         await Expect(Page.Locator($"main a[href='/members/{duplicate.Id}']")).ToHaveCountAsync(0);
+    }
+
+    /// <summary>A change to who could vote on a past day waits for a second person.</summary>
+    private async Task ApproveAsync()
+    {
+        await official.ApproveAsAsync("bithu.xa01");
+        await official.SignInAsync(Officer);
     }
 
     private async Task FollowAsync(string link)

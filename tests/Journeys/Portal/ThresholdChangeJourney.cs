@@ -28,6 +28,8 @@ public sealed class ThresholdChangeJourney(Browser browser)
                 new() { Name = "Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành" }
             )
             .ClickAsync();
+        await page.WaitUntilLoadedAsync();
+        var rule = page.Url;
         await page.GetByRole(AriaRole.Link, new() { Name = "Nhập nội dung mới" }).ClickAsync();
         await page.GetByLabel("Số phần", new() { Exact = true }).FillAsync("3");
         await page.GetByLabel("Trên tổng số phần", new() { Exact = true }).FillAsync("4");
@@ -48,7 +50,10 @@ public sealed class ThresholdChangeJourney(Browser browser)
             await Assertions.Expect(preview).ToContainTextAsync(applicant);
         await page.ShouldBeAccessibleAsync();
         await official.PressAsync("Xác nhận, ghi nội dung mới");
-        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi");
+        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("chưa có hiệu lực");
+        await official.ApproveAsAsync();
+        await official.SignInAsync(Accounts.Administrator);
+        await page.GotoAsync(rule);
         await Assertions.Expect(page.Locator("main table").First).ToContainTextAsync("300-QĐ/TW");
 
         // a week later, both meetings are recorded

@@ -86,11 +86,15 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
         }
         SeedingProgress(file).ShouldBe("whole");
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
-        Count(
-                file,
-                "select count(distinct case when period is null then procedure || organisation || subject_name else procedure || period || coalesce('p' || subject_person, organisation) end) from cases"
-            )
-            .ShouldBe(await CasesAsync(), "nobody has a case twice, and no cell a month");
+        // a cell may visit several sick members, but on different days
+        const string distinctCases = """
+            select count(distinct case
+                when procedure = 'sick-visit' then procedure || organisation || '/' || (opened_at / 86400000)
+                when period is null then procedure || organisation || subject_name
+                else procedure || period || coalesce('p' || subject_person, organisation) end)
+            from cases
+            """;
+        Count(file, distinctCases).ShouldBe(await CasesAsync(), "nobody has a case twice, and no cell a month");
 
         await using (var third = await AppProcess.StartAsync(settings))
             third.Output.ShouldNotContain(line => line.Contains("Creating past cases", StringComparison.Ordinal));
