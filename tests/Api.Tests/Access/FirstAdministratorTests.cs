@@ -129,6 +129,7 @@ public sealed class SqliteFirstAdministratorTests : FirstAdministratorTests, IDi
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresFirstAdministratorTests(PostgresServer server) : FirstAdministratorTests
 {
     private protected override async Task<Dictionary<string, string?>> DatabaseAsync() =>

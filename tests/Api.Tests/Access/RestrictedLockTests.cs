@@ -19,6 +19,7 @@ namespace Procedures.Api.Tests.Access;
 /// The keeper of a restricted case loses their password. Nobody can use account recovery on their own to read the case.
 /// </summary>
 [Collection<WithReachableHost>]
+[Trait("speed", "slow")]
 public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
 {
     private const string Keeper = AccessAttempts.Insider;

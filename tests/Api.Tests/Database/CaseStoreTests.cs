@@ -1233,6 +1233,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 public sealed class SqliteCaseStoreTests(SqliteUnderTest store) : CaseStoreTests(store), IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresCaseStoreTests(PostgresUnderTest store)
     : CaseStoreTests(store),
         IClassFixture<PostgresUnderTest>;

@@ -15,7 +15,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
 
     private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
-    public static IEnumerable<TheoryDataRow<string>> Formats => StoredDatabases.SampledFormats;
+    public static IEnumerable<TheoryDataRow<string>> Formats => StoredDatabases.Sample(StoredDatabases.ReleasedFormats);
 
     public void Dispose() => folder.Dispose();
 

@@ -10,6 +10,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
+[Trait("speed", "slow")]
 public sealed class CheckCommandTests : IDisposable
 {
     private const string Workflow = "room-request/workflow.json",

@@ -12,6 +12,7 @@ namespace Procedures.Api.Tests.Operation;
 
 /// <summary>PostgreSQL as offices have it: slow, in another encoding, with few connections, behind PgBouncer.</summary>
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresOperationTests(PostgresServer postgres)
 {
     private const string ShortTimeout = ";Command Timeout=3";

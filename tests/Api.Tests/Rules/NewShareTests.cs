@@ -111,6 +111,7 @@ public abstract class NewShareTests(AHost host)
     }
 }
 
+[Trait("speed", "slow")]
 public sealed class NewShareOnSqliteTests(AHost host) : NewShareTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]

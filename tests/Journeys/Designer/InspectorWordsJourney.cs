@@ -52,8 +52,10 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp sharedDemo)
         async (steps, every) => {
           const all = selector => [...document.querySelectorAll(`.inspector ${selector}`)];
           const folded = () => all('.item-open[aria-expanded=false]');
-          const textOf = element => {
-            if (/^Mã|^Từ để tìm|tiếng Anh$/.test(element.labels?.[0]?.textContent)) return '';
+          // laying out an unfolded inspector takes long, and only its texts matter here
+            document.querySelector('.inspector').style.display = 'none';
+            const textOf = (element, labels) => {
+                if (/^Mã|^Từ để tìm|tiếng Anh$/.test(labels.get(element))) return '';
             if (element.matches('select')) return element.selectedOptions[0]?.text ?? '';
             if (element.matches('input[type=text], textarea')) return element.value;
             return [...element.childNodes].map(node => node.nodeValue).join('');
@@ -65,7 +67,9 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp sharedDemo)
             while (folded().length > 0) await Promise.all(folded().map(row => row.click()));
             while (document.querySelector('.inspector[aria-busy=true], .inspector [aria-busy=true]'))
               await new Promise(requestAnimationFrame);
-            for (const element of all(':not(option)')) texts.add(textOf(element));
+            // an element's own `labels` searches the whole page
+                const labels = new Map(all('label').reverse().map(label => [label.control, label.textContent]));
+                for (const element of all(':not(option)')) texts.add(textOf(element, labels));
           };
           for (const step of steps.filter((_, index) => index % every === 0)) await read(step);
           await read(all('.inspector-acts button')[0]);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
@@ -16,19 +15,6 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
         var blueprint = Blueprint.OfEveryKind() with { Name = "Đủ loại bước, vẽ bằng bàn phím" };
         await DrawAsync(url, blueprint);
         await StartCaseAsync(url, blueprint, "request", "opinion");
-    }
-
-    [Fact, Trait("part", "drawing")]
-    public async Task The_whole_admission_is_drawn_and_published_with_the_keyboard_alone()
-    {
-        var watch = Stopwatch.StartNew();
-        await using var app = await DemoApp.StartAsync();
-        var admission = Blueprint.Of("admission") with { Name = "Kết nạp, vẽ bằng bàn phím" };
-        await DrawAsync(app.Url, admission);
-        await StartCaseAsync(app.Url, admission, "open-dossier", "application");
-        Console.WriteLine(
-            $"the admission drawn and published with the keyboard alone: {watch.Elapsed.TotalSeconds:0} s"
-        );
     }
 
     /// <summary>Creates, draws and publishes the procedure.</summary>

@@ -11,6 +11,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Access.Secrecy;
 
+[Trait("speed", "slow")]
 public sealed class SqliteTwoPersonTests : TwoPersonTests
 {
     protected override AHost Host { get; } = new();

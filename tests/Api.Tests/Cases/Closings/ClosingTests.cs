@@ -245,6 +245,7 @@ public abstract class ClosingTests(AHost host)
     }
 }
 
+[Trait("speed", "slow")]
 public sealed class SqliteClosingTests(SqliteClosingTests.Host host)
     : ClosingTests(host),
         IClassFixture<SqliteClosingTests.Host>

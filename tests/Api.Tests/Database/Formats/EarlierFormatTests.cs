@@ -19,7 +19,8 @@ namespace Procedures.Api.Tests.Database.Formats;
 /// <summary>A database of an earlier release opens intact, and its cases can continue.</summary>
 public sealed class EarlierFormatTests(PostgresServer postgres)
 {
-    public static TheoryData<string> Formats => StoredDatabases.Formats;
+    public static IEnumerable<TheoryDataRow<string>> Formats => StoredDatabases.ReleasedFirst;
+    public static TheoryData<string> ReleasedFormats => StoredDatabases.ReleasedFormats;
     public static IEnumerable<TheoryDataRow<string>> SampledFormats => StoredDatabases.SampledFormats;
 
     [Theory, MemberData(nameof(Formats))]
@@ -40,7 +41,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await ShouldOpenAsync(HostOn.Postgres(database), format);
     }
 
-    [Theory, MemberData(nameof(Formats)), Trait("part", "storage")]
+    [Theory, MemberData(nameof(ReleasedFormats)), Trait("part", "storage")]
     public async Task Papers_of_an_earlier_format_are_frozen_as_issued_despite_later_changes(string format)
     {
         using var folder = new TemporaryFolder();

@@ -24,15 +24,22 @@ internal static class StoredDatabases
 
     public static string Folder { get; } = Path.Combine(Repository.Root, "tests", "Fixtures");
 
+    /// <summary>The formats of the numbered releases, and the newest one.</summary>
+    private static string[] Released => ["format-1", "format-4", "format-13", "format-19", "format-21", Newest];
+
+    private static string Newest => $"format-{Formats.Count}";
+
+    public static TheoryData<string> ReleasedFormats => [.. Released];
+
+    /// <summary>Every format. A plain run takes the released ones, and leaves the others to <c>--rest</c>.</summary>
+    public static IEnumerable<TheoryDataRow<string>> ReleasedFirst =>
+        Formats.Select(row => Released.Contains(row.Data) ? row : row.WithTrait("speed", "slow"));
+
     /// <summary>Every run takes the oldest format, which passes all migrations, and the newest. The part "storage" takes the others.</summary>
-    public static IEnumerable<TheoryDataRow<string>> SampledFormats
-    {
-        get
-        {
-            string[] sample = ["format-1", $"format-{Formats.Count}"];
-            return Formats.Select(row => sample.Contains(row.Data) ? row : row.WithTrait("part", "storage"));
-        }
-    }
+    public static IEnumerable<TheoryDataRow<string>> Sample(TheoryData<string> formats) =>
+        formats.Select(row => row.Data == "format-1" || row.Data == Newest ? row : row.WithTrait("part", "storage"));
+
+    public static IEnumerable<TheoryDataRow<string>> SampledFormats => Sample(Formats);
 
     public static TheoryData<string> Formats =>
         [

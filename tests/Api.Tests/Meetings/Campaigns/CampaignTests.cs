@@ -849,6 +849,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 }
 
+[Trait("speed", "slow")]
 public sealed class SqliteCampaignTests(SharedScenes scenes, TemporaryFolder folder)
     : CampaignTests(scenes),
         IClassFixture<TemporaryFolder>

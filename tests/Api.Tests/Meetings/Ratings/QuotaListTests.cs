@@ -334,6 +334,7 @@ public abstract class QuotaListTests : IAsyncDisposable
     }
 }
 
+[Trait("speed", "slow")]
 public sealed class SqliteQuotaListTests : QuotaListTests
 {
     private protected override Task<string?> DatabaseAsync() => Task.FromResult<string?>(null);

@@ -15,6 +15,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Meetings.Sittings;
 
+[Trait("speed", "slow")]
 public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) : AtACommittee(office)
 {
     private static readonly VoteProcedure Secret = new("secret") { More = "\"forms\": [\"secret-ballot\"]," };

@@ -5,6 +5,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation.Demo;
 
+[Trait("speed", "slow")]
 public sealed class RobotTests(AHost host) : IClassFixture<AHost>
 {
     [Fact]

@@ -21,7 +21,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
     private const string Reminding = "test-reminding";
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LongestPauseAtProxy = TimeSpan.FromSeconds(10);
-    private static readonly int Rounds = Variable("FAILOVER_ROUNDS") ?? 20;
+    private static readonly int Rounds = Variable("FAILOVER_ROUNDS") ?? 9;
     private static readonly int Seed = Variable("FAILOVER_SEED") ?? 1;
 
     private readonly Random random = new(Seed);

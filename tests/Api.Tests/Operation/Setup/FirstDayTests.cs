@@ -9,6 +9,7 @@ using Procedures.Api.Tests.Reminders.Timers;
 namespace Procedures.Api.Tests.Operation.Setup;
 
 /// <summary>From which day on procedures open cases by themselves.</summary>
+[Trait("speed", "slow")]
 public sealed class FirstDayTests
 {
     private const string Recognition = "recognition";

@@ -15,6 +15,7 @@ using static Procedures.Api.Tests.Operation.Systems.ConnectedHost;
 
 namespace Procedures.Api.Tests.Operation.Systems;
 
+[Trait("speed", "slow")]
 public sealed class SqliteServiceAccountTests(ConnectedHost host)
     : ServiceAccountTests(host),
         IClassFixture<ConnectedHost>;

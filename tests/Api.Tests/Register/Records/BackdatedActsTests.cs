@@ -11,6 +11,7 @@ using static Procedures.Api.Tests.Register.Records.TheRecords;
 namespace Procedures.Api.Tests.Register.Records;
 
 /// <summary>Backdated register changes and their corrections, in a seeded random order.</summary>
+[Trait("speed", "slow")]
 public sealed class BackdatedActsTests : IAsyncLifetime
 {
     private const int Days = 120,

@@ -188,6 +188,7 @@ public abstract partial class CorrectionTests(AHost host)
         ];
 }
 
+[Trait("speed", "slow")]
 public sealed class SqliteCorrectionTests(SqliteCorrectionTests.Host host)
     : CorrectionTests(host),
         IClassFixture<SqliteCorrectionTests.Host>

@@ -13,6 +13,7 @@ namespace Procedures.Api.Tests.Register.Records;
 
 /// <summary>The demo with the cases of some months.</summary>
 [Collection<WithLivedInDemo>]
+[Trait("speed", "slow")]
 public sealed class LivedInRecordsTests(LivedInHost host)
 {
     [Fact, Trait("part", "storage")]

@@ -374,6 +374,7 @@ public abstract class UndoingTests(AHost host)
         ];
 }
 
+[Trait("speed", "slow")]
 public sealed class SqliteUndoingTests(SqliteUndoingTests.Host host)
     : UndoingTests(host),
         IClassFixture<SqliteUndoingTests.Host>

@@ -10,6 +10,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Reminders.Timers;
 
+[Trait("speed", "slow")]
 public class ClockAdvanceTests
 {
     private static readonly DateOnly LastDayBeforeTet = new(2026, 2, 13);

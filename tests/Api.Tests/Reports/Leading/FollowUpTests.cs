@@ -8,9 +8,11 @@ using Procedures.Api.Tests.Shared.Portal;
 
 namespace Procedures.Api.Tests.Reports.Leading;
 
+[Trait("speed", "slow")]
 public sealed class SqliteFollowUpTests(LivedInHost host) : FollowUpTests(host), IClassFixture<LivedInHost>;
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresFollowUpTests(LivedInPostgresHost host)
     : FollowUpTests(host),
         IClassFixture<LivedInPostgresHost>;

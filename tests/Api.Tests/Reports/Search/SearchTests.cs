@@ -9,6 +9,7 @@ using Procedures.Api.Tests.Shared.Portal;
 namespace Procedures.Api.Tests.Reports.Search;
 
 [Collection<WithLivedInDemo>]
+[Trait("speed", "slow")]
 public sealed class SqliteSearchTests(LivedInHost host) : SearchTests(host);
 
 [Trait("needs", "postgres"), Trait("part", "province")]

@@ -10,6 +10,11 @@ namespace Procedures.Api.Tests.WholeSystem.Storms;
 public sealed class StormTests(PostgresServer postgres)
 {
     private const int ShortStorm = 800;
+    private const int ActsOfYear = 6_250;
+
+    /// <summary>A year reaches the same code on both databases, and takes three times as long on PostgreSQL.</summary>
+    private const int ActsOfQuarter = 1_600;
+
     private const int LongestScriptToShrink = 1_000;
 
     private static readonly string KeptFolder = Path.Combine(
@@ -102,8 +107,10 @@ public sealed class StormTests(PostgresServer postgres)
 
         await Parallel.ForEachAsync(Enumerable.Range(first, count), async (seed, _) =>
         {
-            await using var office = await OpenAsync(seed, onPostgres: seed < first + onPostgres);
-            if (await RunStormAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 6_250)) is { } failure)
+            var isOnPostgres = seed < first + onPostgres;
+            var acts = Setting("ACTS", isOnPostgres ? ActsOfQuarter : ActsOfYear);
+            await using var office = await OpenAsync(seed, isOnPostgres);
+            if (await RunStormAsync(await Desk.OfAsync(office), seed, acts) is { } failure)
                 failures.Add(failure);
         });
 
