@@ -174,7 +174,8 @@ public sealed class PublishingJourney(Browser browser)
             .ClickAsync();
         await Assertions.Expect(designer.Page.Locator("main")).ToContainTextAsync("trong số 2 hồ sơ");
         var row = designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
-        await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["2", "1"]);
+        // one task still waits, and the other one was completed late
+        await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["1", "1"]);
         await Assertions.Expect(designer.Page.Locator(".chart .often").First).ToContainTextAsync("2 đang chờ");
         await Assertions.Expect(designer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
         await ShouldSuitBothWidthsAsync(designer);

@@ -123,6 +123,7 @@ public sealed class MistakesJourney(Browser browser)
         await Page.GetByLabel("Lý do").FillAsync("Ghi hai lần.");
         await PressAsync("Tiếp tục");
         await PressAsync("Ghi vào sổ");
+        await ApproveAsync();
         await Page.GotoAsync($"/members?organisation={Cell}");
         await Expect(Page.Locator($"main a[href='/members/{original.Id}']")).ToBeVisibleAsync();
         await Expect(Page.Locator($"main a[href='/members/{duplicate.Id}']")).ToHaveCountAsync(0);
