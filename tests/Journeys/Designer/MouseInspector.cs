@@ -339,7 +339,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
                     case "consequence" or "otherwise" or "neutral":
                         await FillTextObjectAsync($"{item}.{name}", property);
                         break;
-                    case "commentRequired" or "supplement" or "unfinished" or "final" or "closesHost":
+                    case "commentRequired" or "supplement" or "unfinished" or "didNotHappen" or "final" or "closesHost":
                         await SetCheckedAsync($"{item}.{name}", property);
                         break;
                     case "returnsTo":
