@@ -24,7 +24,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
     private static readonly ConditionalWeakTable<Definition, FieldsOfVersion> ByVersion = [];
 
     /// <param name="Hidden">the paths of private fields, and of all fields of restricted steps</param>
-    private sealed record FieldsOfVersion(ReportField[] Shown, HashSet<string> Hidden);
+    private sealed record FieldsOfVersion(ReportField[] Shown, HashSet<string> Hidden, bool HidesAge);
 
     /// <summary>The fields of one version, in the order of its workflow.</summary>
     public static IReadOnlyList<ReportField> Of(Definition version) => ByVersion.GetValue(version, Classify).Shown;
@@ -33,7 +33,9 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
         ByVersion.GetValue(version, Classify).Hidden.Contains(path);
 
     /// <summary>Whether a private field begins with the subject's date of birth. The age would give it away.</summary>
-    public static bool HidesAge(Definition version) =>
+    public static bool HidesAge(Definition version) => ByVersion.GetValue(version, Classify).HidesAge;
+
+    private static bool HasPrivateBirthDate(Definition version) =>
         version
             .Nodes.Values.OfType<HumanStep>()
             .SelectMany(step => step.Fields)
@@ -86,7 +88,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
                 else
                     shown.Add(candidate);
         }
-        return new([.. shown], hidden);
+        return new([.. shown], hidden, HasPrivateBirthDate(version));
     }
 
     private static IEnumerable<ReportField> CandidatesOf(HumanStep step, Field field)

@@ -6,6 +6,9 @@ namespace Procedures.Api.Application.Access.Viewing;
 /// <summary>Tells apart the people of one list who have the same name.</summary>
 public sealed class Namesakes(PersonStore register, ViewContexts views)
 {
+    /// <summary>One visit asks about the same cell several times.</summary>
+    private static readonly Recent<string, string> Spellings = new(places: 4_096, SameWords.Of);
+
     /// <param name="people">everybody whom one page lists; a person may occur several times</param>
     public async Task<DistinctNames> AmongAsync(
         IEnumerable<(PersonId Person, string Name)> people,
@@ -15,7 +18,7 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
     {
         var groups = people
             .DistinctBy(entry => entry.Person)
-            .GroupBy(entry => SameWords.Of(entry.Name), entry => entry.Person)
+            .GroupBy(entry => Spellings.Of(entry.Name), entry => entry.Person)
             .Where(group => group.Count() > 1)
             .ToArray();
         if (groups.Length == 0)

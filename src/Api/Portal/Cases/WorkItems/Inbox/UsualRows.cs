@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
@@ -8,6 +9,9 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 /// <summary>Gives the usual answer to the rows of a sheet that have none.</summary>
 internal static class UsualRows
 {
+    /// <summary>Every line of a sheet asks for them, and finding them reads every line.</summary>
+    private static readonly ConditionalWeakTable<BulkCompletionView, FieldView[]> EmptyChoicesBySheet = [];
+
     /// <summary>From the most exact count to the least.</summary>
     private static readonly string[] BallotCounts =
     [
@@ -27,6 +31,9 @@ internal static class UsualRows
 
     /// <summary>The required choices below the rows that several rows still lack. They are asked once, above the rows.</summary>
     public static IEnumerable<FieldView> EmptyChoices(BulkCompletionView sheet) =>
+        EmptyChoicesBySheet.GetValue(sheet, view => [.. FindEmptyChoices(view)]);
+
+    private static IEnumerable<FieldView> FindEmptyChoices(BulkCompletionView sheet) =>
         from choice in RequiredChoices(sheet)
         where choice.Field.Value is null
         group choice.Field by choice.Field.Id into lacking

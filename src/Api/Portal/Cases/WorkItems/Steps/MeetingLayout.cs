@@ -18,7 +18,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 
     /// <summary>The fields that a meeting needs only when it takes the votes of other cases.</summary>
     public IReadOnlyList<FieldView> OfVotes =>
-        Fields.Any(input => input is { Id: MeetingFields.SecondPerson, Required: false })
+        field ??= Fields.Any(input => input is { Id: MeetingFields.SecondPerson, Required: false })
             ?
             [
                 .. Fields.Where(input =>
