@@ -24,7 +24,7 @@ public sealed class FirstMonthTests(WalkedRealOffice office) : IClassFixture<Wal
         page.Type("cell0.termName", "2025-2027");
         page.Type("cell0.termUntil", "30/6/2027");
         await page.PressAsync(page.Find("form button.main")!);
-        page.Errors.ShouldNotBeNull().ShouldContain("từ 1 đến 31");
+        page.Errors.ShouldNotBeNull().ShouldContain("không được lớn hơn 31");
         page.Type("cell0.meetingDay", "5");
         await page.PressAsync(page.Find("form button.main")!);
 
