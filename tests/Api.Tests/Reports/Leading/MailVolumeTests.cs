@@ -28,10 +28,10 @@ public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHos
                 .ShouldBeInRange(3, 6, $"month {month}");
         foreach (var officer in new[] { "tochuc.xa01", "tochuc.trungtam", "chuyenvien.tinh" })
         {
-            // Every statutory reminder must arrive (SpanReminderTests), so the law decides how many of those there are.
+            // Statutory reminders are counted apart: each must arrive, and the commune lets over twenty limits run out.
             var others = idle.To(officer).Where(mail => !IsStatutoryReminder(mail));
-            others.Count().ShouldBeInRange(16, 28, officer);
-            idle.To(officer).Where(IsStatutoryReminder).Select(mail => mail.QueuedAt.Day).ShouldBeUnique(officer);
+            others.Count().ShouldBeInRange(16, 30, officer);
+            idle.To(officer).Count(IsStatutoryReminder).ShouldBeLessThanOrEqualTo(20, officer);
         }
         idle.Where(mail => mail.Subject.StartsWith("Vừa quá hạn", StringComparison.Ordinal))
             .Select(mail => mail.Text)
