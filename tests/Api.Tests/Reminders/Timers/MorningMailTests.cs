@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Cases;
@@ -261,6 +262,29 @@ public abstract class MorningMailTests
         mail.Subject.ShouldMatch("^Quá hạn 1 ngày làm việc: Lễ kết nạp – Người xin vào Đảng 014 ");
         mail.Text.ShouldContain($"Chi bộ thôn 1: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc");
         mail.Text.ShouldContain($"Xem: https://quytrinh.example/late?organisation={DemoProvince.MainCell}");
+    }
+
+    [Fact]
+    public async Task A_leader_who_is_behind_reads_of_further_internal_deadlines_in_the_brief()
+    {
+        await using var host = await StartAsync();
+        var workflow = JsonNode.Parse(SmallProcedures.CeremonyJson().Replace(SmallProcedures.Ceremony, "internal"))!;
+        workflow["customProperties"]!["procedure"]!["prefix"] = "TN";
+        var step = workflow["root"]!["activities"]!.AsArray().Single(node => (string?)node!["id"] == "ceremony")!;
+        step["who"] = JsonNode.Parse("""[{ "role": "organisation-officer", "of": "grassroots" }]""");
+        step["deadline"] = JsonNode.Parse(
+            """{ "lasts": { "amount": 2, "unit": "working-days" }, "ladder": "ladder.internal" }"""
+        );
+        await host.Get<DefinitionStore>().ImportAsync(workflow.ToJsonString(), publish: true);
+
+        // Both tasks arrive on a Monday, are due on Wednesday, and are left undone.
+        await host.OpenCeremonyAsync(ReceivedOn, procedure: "internal");
+        await host.MoveToAsync("2026-01-12T07:00");
+        await host.OpenCeremonyAsync(ReceivedOn, "Người xin vào Đảng 017", "internal");
+        await host.MoveToAsync("2026-01-19T08:00");
+
+        var days = TimesSentTo(await MorningsAsync(host), TimersHost.Officer).Select(time => time[..5]);
+        days.SkipWhile(day => day != "07/01").ShouldBe(["07/01", "08/01", "12/01", "19/01"]);
     }
 
     [Fact]

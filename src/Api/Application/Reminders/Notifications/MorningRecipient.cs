@@ -37,6 +37,9 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
     public bool MayHaveNews =>
         IsBriefDue || !Waiting.IsEmpty || !Unsent.IsEmpty || Lines.Any(line => IsNews(line) || line.Item.Due == Today);
 
+    /// <summary>An email has reported their own overdue work, and it is still not done.</summary>
+    private bool IsBehind => Lines.Any(line => !line.Item.Secret && IsOwn(line) && IsLate(line) && !IsNewlyLate(line));
+
     /// <summary>Ordinary and restricted work are judged separately, so that the email about one reveals nothing about the other.</summary>
     public bool WantsMail(IEnumerable<OwnWork> own, bool restricted)
     {
@@ -95,12 +98,14 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
     {
         if (line is not { IsNews: true, Consequence: not Consequence.DueSoon, Item.ComesRound: false })
             return false;
-        return BriefUnit is null || line.Item.IsParked || (IsOwn(line) && IsNewlyLate(line));
+        if (BriefUnit is null || line.Item.IsParked)
+            return true;
+        return IsOwn(line) && IsNewlyLate(line) && (line.Item.Statutory || !IsBehind);
     }
 
     /// <summary>
     /// A preset reminder causes no email to a leader if the brief comes before the due date. Otherwise it does if the
-    /// deadline is statutory, or if it is about own work that is not overdue yet.
+    /// deadline is statutory, or if it is about own work that is not overdue yet and the leader is not behind.
     /// </summary>
     private bool WaitsForBrief(CaseNews news, OwnWork[] tasks)
     {
@@ -108,7 +113,7 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
             return false;
         if (NextBriefDay < reminder.Due)
             return true;
-        return !news.IsImportant && (reminder.Due < Today || !tasks.Any(news.IsAbout));
+        return !news.IsImportant && (IsBehind || reminder.Due < Today || !tasks.Any(news.IsAbout));
     }
 
     private bool IsOwn(DigestLine line) => line.Item.Handlers.Contains(Person);
