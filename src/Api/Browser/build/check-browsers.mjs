@@ -1,4 +1,5 @@
-// Fails if the portal's scripts or compiled styles use something that one of the browsers in package.json lacks.
+// Fails if the portal's scripts or compiled styles use something that one of the browsers in package.json lacks,
+// or a selector that makes pages slow.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
@@ -17,6 +18,8 @@ const allowed = load('./allowed.json');
 
 /** Chrome 80 takes only one simple selector inside :not(). */
 const NEW_SELECTOR = /:(is|has|where)\(|:focus-visible|:not\([^)]+[,.:[ >]/;
+
+const COMMON_ELEMENT_AFTER_HAS = /:has\(.*([>~+]|[ >~+](\*|div|span) *(::?[a-z-]+)?)$/;
 
 /** @typedef {import('@mdn/browser-compat-data').Identifier} Feature */
 
@@ -92,9 +95,28 @@ async function problemsOfStyles(file) {
   return problems;
 }
 
+/**
+ * After any change of the page, Chromium styles again every element that a selector names after a `:has()`.
+ * @type {(file: string) => string[]}
+ */
+function slowSelectorsOf(file) {
+  /** @type {string[]} */
+  const selectors = [];
+  postcss.parse(readFileSync(file, 'utf8')).walkRules((rule) => void selectors.push(...rule.selectors));
+  const withoutAddedSpecificity = selectors.map((selector) => selector.replaceAll(':not(#\\#)', ' ').trim());
+  return withoutAddedSpecificity.filter((selector) => COMMON_ELEMENT_AFTER_HAS.test(selector));
+}
+
+const styles = '../Host/wwwroot/portal-app/portal.css';
+const slowSelectors = slowSelectorsOf(styles);
+if (slowSelectors.length > 0) {
+  console.error(['These make every page slow. Name a class after :has():', ...slowSelectors].join('\n'));
+  process.exitCode = 1;
+}
+
 const problems = new Set([
   ...['tsconfig.json', 'worker/tsconfig.json'].flatMap(problemsOfScripts),
-  ...(await problemsOfStyles('../Host/wwwroot/portal-app/portal.css')),
+  ...(await problemsOfStyles(styles)),
 ]);
 if (problems.size > 0) {
   console.error(['An older browser lacks these. Avoid them, or explain them in allowed.json:', ...problems].join('\n'));
