@@ -172,7 +172,7 @@ internal sealed record StepContext
                 ?? Case.Organisation;
 
     /// <summary>Whether the competence table knows the matter, on whatever day.</summary>
-    private bool IsInTable => !run.Facts.Competence.Parties(run.Definition.Matter, null).IsEmpty;
+    private bool IsInTable => run.Facts.Competence.Knows(run.Definition.Matter);
 
     /// <summary>The share that a vote of the body must reach: of the rule, or of the competence table where the rule is called <see cref="VotingBody.OfCompetence"/>.</summary>
     public RuleValue Threshold(string rule, VotingBody body) => run.Bodies.ThresholdOf(rule, body, On);

@@ -16,6 +16,7 @@ public sealed class CompetenceTable
         UnmappedMemberHandling = System.Text.Json.Serialization.JsonUnmappedMemberHandling.Disallow,
     };
     private readonly CompetenceFile file;
+    private readonly ILookup<string, CompetenceRow> shippedRowsByMatter;
     private readonly OwnLayer overrides;
     private readonly FrozenDictionary<int, CompetenceOverride> overridesByNumber;
 
@@ -23,6 +24,11 @@ public sealed class CompetenceTable
     {
         this.file = file;
         this.overrides = overrides;
+        shippedRowsByMatter = (
+            from row in file.Rows
+            from matter in row.Matters.Distinct()
+            select (matter, row)
+        ).ToLookup(pair => pair.matter, pair => pair.row);
         overridesByNumber = overrides
             .Entries.Where(entry => entry is { Kind: CompetenceOverride.Kind, Content: not null })
             .ToFrozenDictionary(entry => entry.Number, entry => CompetenceOverride.Read(entry.Content!.Value));
@@ -52,7 +58,7 @@ public sealed class CompetenceTable
     /// <summary>Returns the shipped rows of a matter, split into periods in which they do not change.</summary>
     internal ImmutableArray<(DateOnly From, DateOnly? To, ImmutableArray<CompetenceRow> Rows)> ShippedOf(string matter)
     {
-        var rows = file.Rows.Where(row => row.Matters.Contains(matter)).ToArray();
+        var rows = shippedRowsByMatter[matter].ToArray();
         DateOnly[] days =
         [
             .. rows.SelectMany(row => new[] { row.From ?? DateOnly.MinValue, row.To?.AddDays(1) })
@@ -80,7 +86,17 @@ public sealed class CompetenceTable
     private IEnumerable<CompetenceRow> RowsOf(string matter, DateOnly on) =>
         overrides.At(CompetenceOverride.Kind, matter, on) is { } entry
             ? overridesByNumber[entry.Number].Rows
-            : file.Rows;
+            : shippedRowsByMatter[matter];
+
+    /// <summary>Returns the shipped rows of a matter and those of its overrides, whatever their days.</summary>
+    private IEnumerable<CompetenceRow> AllRowsOf(string matter) =>
+        shippedRowsByMatter[matter]
+            .Concat(
+                overridesByNumber.Values.SelectMany(entry => entry.Rows).Where(row => row.Matters.Contains(matter))
+            );
+
+    /// <summary>Whether some body decides the matter, on whatever day.</summary>
+    internal bool Knows(string matter) => AllRowsOf(matter).Any(row => row.Refused is null);
 
     private Matter CustomMatter(string key) =>
         overrides.Standing(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
@@ -168,14 +184,8 @@ public sealed class CompetenceTable
     /// </summary>
     public ImmutableArray<CompetentParties> Parties(string matter, DateOnly? on) =>
         [
-            .. (
-                on is { } date
-                    ? RowsOf(matter, date)
-                    : [.. file.Rows, .. overridesByNumber.Values.SelectMany(entry => entry.Rows)]
-            )
-                .Where(row =>
-                    row.Refused is null && (on is { } day ? row.AppliesTo(matter, day) : row.Matters.Contains(matter))
-                )
+            .. (on is { } day ? RowsOf(matter, day).Where(row => row.AppliesTo(matter, day)) : AllRowsOf(matter))
+                .Where(row => row.Refused is null)
                 .Select(row => new CompetentParties(
                     [
                         .. row.Named.SelectMany(party =>
@@ -195,12 +205,7 @@ public sealed class CompetenceTable
 
     /// <summary>Returns the ids of the thresholds that votes on a matter must reach, on any day.</summary>
     public IEnumerable<string> RulesOf(string matter) =>
-        file
-            .Rows.Concat(overridesByNumber.Values.SelectMany(entry => entry.Rows))
-            .Where(row => row.Matters.Contains(matter))
-            .SelectMany(row => row.Named)
-            .Select(party => party.Rule)
-            .Distinct();
+        AllRowsOf(matter).SelectMany(row => row.Named).Select(party => party.Rule).Distinct();
 
     private CompetenceRow? FindRow(
         string matter,

@@ -20,8 +20,8 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
             PlaceOfMatter(),
             on,
             Facts.Organisations,
-            target => IsTarget(target, on),
-            TermOf
+            TargetTestOn(on),
+            TermReader()
         );
         return table.IsByGrade ? table.After(LastVoted) : table;
     }
@@ -41,8 +41,8 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
                 PlaceOfMatter(),
                 on,
                 Facts.Organisations,
-                target => IsTarget(target, categoryDay),
-                TermOf
+                TargetTestOn(categoryDay),
+                TermReader()
             )
             ?.After(LastVoted);
     }
@@ -53,9 +53,15 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
             ? CompetenceTargets.Of(person, Facts.Member(person, on)?.State, IsManagedAbove(on), on, Facts.Organisations)
             : null;
 
-    // a member of the provincial committee may also hold a post that the level above manages
-    internal bool IsTarget(string target, DateOnly on) =>
-        target == CompetenceTargets.ManagedAbove ? IsManagedAbove(on) : target == TargetOn(on);
+    /// <summary>Returns a test of the subject's category, for one search of the table. It reads the register once for all rows.</summary>
+    internal Func<string, bool> TargetTestOn(DateOnly on)
+    {
+        var category = new Lazy<string?>(() => TargetOn(on), LazyThreadSafetyMode.None);
+        bool? isManagedAbove = null;
+        // a member of the provincial committee may also hold a post that the level above manages
+        return target =>
+            target == CompetenceTargets.ManagedAbove ? isManagedAbove ??= IsManagedAbove(on) : target == category.Value;
+    }
 
     private bool IsManagedAbove(DateOnly on) =>
         Concerned is { } person
@@ -74,6 +80,13 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
         return named is { } id && Facts.Organisations.Find(new OrganisationId(id)) is { } place
             ? place.Id
             : State.Organisation;
+    }
+
+    /// <summary>Returns the terms for one search of the table. Each is evaluated once for all rows.</summary>
+    private Func<string, Value> TermReader()
+    {
+        var known = new Dictionary<string, Value>();
+        return name => known.TryGetValue(name, out var value) ? value : known[name] = TermOf(name);
     }
 
     /// <summary>Evaluates a term that a row of the table needs. A term that reads the table itself is empty here.</summary>

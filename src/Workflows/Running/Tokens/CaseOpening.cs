@@ -87,8 +87,12 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             )
         );
         if (
-            Facts.Competence.Refusal(Definition.Matter, open.Organisation, Today, Facts.Organisations, target =>
-                Run.Competence.IsTarget(target, Today)
+            Facts.Competence.Refusal(
+                Definition.Matter,
+                open.Organisation,
+                Today,
+                Facts.Organisations,
+                Run.Competence.TargetTestOn(Today)
             ) is
             { } elsewhere
         )

@@ -537,11 +537,14 @@ public sealed class MergeFieldBuilder(
     private string? Rule(string used) => vietnamese.Rules.Find(used) is { } rule ? WithSource(rule) : null;
 
     /// <summary>A graded ballot and an election record the sentence of their rule, not its id.</summary>
-    private string RuleFromStoredSentence(string sentence) =>
-        vietnamese.Rules.All.FirstOrDefault(rule => rule.Cited.Vi == LegalBasis.WithoutSuccessor(sentence))
-            is { } matching
-            ? WithSource(matching)
-            : sentence;
+    private string RuleFromStoredSentence(string sentence)
+    {
+        var cited = LegalBasis.WithoutSuccessor(sentence);
+        var matching = vietnamese
+            .Rules.All.Where(rule => cited.StartsWith(rule.Vi, StringComparison.Ordinal))
+            .FirstOrDefault(rule => rule.Cited.Vi == cited);
+        return matching is null ? sentence : WithSource(matching);
+    }
 
     private string WithSource(RuleValue rule)
     {
