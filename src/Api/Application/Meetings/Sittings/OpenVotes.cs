@@ -70,11 +70,10 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
 
     private async Task<IEnumerable<(OpenVote Vote, Seat Seat)>> InOwnCasesAsync(OrganisationId organisation)
     {
-        var scope = views.ReaderOf(organisation).ForReads();
-        var ids = await store.WaitingInAsync(scope, organisation);
+        var ids = await store.WaitingInAsync(organisation);
         if (ids.Count == 0)
             return [];
-        var states = await cases.StatesAsync(scope, [.. ids]);
+        var states = await cases.StatesAsync(views.ReaderOf(organisation).ForReads(), [.. ids]);
         return await WithSeatsAsync(In(states.Values).Where(vote => vote is { Step: Vote, IsRestricted: false }));
     }
 

@@ -316,7 +316,10 @@ internal static class StepStatements
 
     public static readonly Statement ReadEarlierOfPlace = new(
         $"select id, period, outcome from {CaseRows.ForSystem} where unit_path = $1:text and subject_kind = 'organisation' and procedure = $2:text and {Earlier}"
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     /// <summary>Reads the other cases that wait for a person at a step, oldest first.</summary>
     public static readonly Statement ReadWaiting = new(

@@ -97,7 +97,10 @@ public sealed class CampaignStore(IDatabase database)
     );
     private static readonly Statement ReadAnswers = new(
         "select s.organisation, p.name, s.shown, s.person from sub_cases s left join persons p on p.id = s.person where s.parent = $1:case and s.step = $2:text and s.state in ('open', 'done', 'ended') and s.shown is not null order by s.\"row\""
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
     private static readonly Statement ReadAny = new("select 1 from campaigns where state <> 'ended' limit 1");
     private static readonly Statement ReadOne = new(
         $"select {Columns} from campaigns where case_id = $1:case order by step"

@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Running;
 using Procedures.Steps;
@@ -11,6 +12,16 @@ namespace Procedures.Api.Storage.Meetings.Sittings;
 /// <summary>Finds the cases that a sitting may deal with. It gives ids only; their states are read through the gate.</summary>
 public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache referenceData)
 {
+    private static readonly Statement ReadOpenSteps = new(
+        $"""
+        select c.id, c.definition_version, w.step from {CaseRows.ForAnybody} c join work_items w on w.case_id = c.id
+        where c.organisation = $1:int and c.status = 'running' and w.state = 'open'
+        """
+    )
+    {
+        KeepsPlan = true,
+    };
+
     /// <summary>Running cases with an open vote of a committee, the oldest first.</summary>
     /// <param name="committee">limits the votes on shared sheets to this committee, and to as many as an agenda takes</param>
     public async Task<IReadOnlyList<CaseId>> WaitingAsync(ReadScope scope, OrganisationId committee)
@@ -36,22 +47,12 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
         ];
     }
 
-    /// <summary>The organisation's own running cases that have an open vote for or against.</summary>
-    public async Task<IReadOnlyList<CaseId>> WaitingInAsync(ReadScope scope, OrganisationId organisation)
+    /// <summary>The organisation's own running cases that have an open vote for or against, without restricted cases.</summary>
+    public async Task<IReadOnlyList<CaseId>> WaitingInAsync(OrganisationId organisation)
     {
-        await using var db = database.Open();
-        var open = await (
-            from row in db.CasesVisibleTo(scope)
-            where row.Organisation == organisation && row.Status == CaseStatus.Running
-            join item in db.WorkItems on row.Id equals item.CaseId
-            where item.State == WorkItemRow.Open
-            select new
-            {
-                row.Id,
-                row.DefinitionVersion,
-                item.Step,
-            }
-        ).ToListAsync();
+        var open = await database.ListAsync(ReadOpenSteps.With(organisation), row =>
+            (Id: row.Case(0), DefinitionVersion: row.Text(1), Step: row.Text(2))
+        );
         var definitions = referenceData.Current.Definitions;
         var votes = open.Where(work =>
             definitions.Find(work.DefinitionVersion)?.Nodes.GetValueOrDefault(work.Step) is Vote
