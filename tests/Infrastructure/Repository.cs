@@ -7,10 +7,19 @@ namespace Procedures.Tests;
 public static class Repository
 {
     private const int FirstPort = 20_000,
-        Ports = 12_000;
+        PortsPerBlock = 1_000,
+        Blocks = 12;
 
-    // two runs on one machine begin apart
-    private static int lastPort = Environment.ProcessId % 24 * 500;
+    /// <summary>Test programs run side by side. Each takes a block of ports, and listens on its first one to keep the others away.</summary>
+    private static readonly Lazy<TcpListener> OwnBlock = new(() =>
+        Enumerable
+            .Range(0, Blocks)
+            .Select(block => TryListen(FirstPort + block * PortsPerBlock))
+            .OfType<TcpListener>()
+            .First()
+    );
+
+    private static int portsTaken;
 
     public static string Root { get; } = FindRoot();
     public static string Workflows => Path.Combine(Root, "workflows");
@@ -25,19 +34,29 @@ public static class Repository
     /// </summary>
     public static int FreePort()
     {
+        var first = ((IPEndPoint)OwnBlock.Value.LocalEndpoint).Port;
         while (true)
         {
-            var port = FirstPort + Interlocked.Increment(ref lastPort) % Ports;
-            try
-            {
-                using var listener = new TcpListener(IPAddress.Loopback, port);
-                listener.Start();
+            var port = first + Interlocked.Increment(ref portsTaken) % PortsPerBlock;
+            using var listener = TryListen(port);
+            if (listener is not null)
                 return port;
-            }
-            catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AddressAlreadyInUse)
-            {
-                // another program has it
-            }
+        }
+    }
+
+    /// <summary>Returns null if another program has the port.</summary>
+    private static TcpListener? TryListen(int port)
+    {
+        var listener = new TcpListener(IPAddress.Loopback, port);
+        try
+        {
+            listener.Start();
+            return listener;
+        }
+        catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AddressAlreadyInUse)
+        {
+            listener.Dispose();
+            return null;
         }
     }
 
