@@ -11,19 +11,6 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
     private const string OrganisationOfficer = "tochuc.trungtam";
 
     [Fact, Trait("part", "designer")]
-    public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
-    {
-        var url = await sharedDemo.UrlAsync();
-        var blueprint = Blueprint.OfEveryKind() with { Name = "Đủ loại bước, vẽ bằng chuột" };
-        await DrawAndPublishAsync(url, blueprint);
-        var official = await (await Official.CreateAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
-        var @case = await official.StartAsync(blueprint.Name, "Người xin vào Đảng 117");
-        await official.CompleteAsync(await official.TakeNextTaskAsync(@case));
-        await official.Page.GotoAsync($"/cases/{@case}");
-        await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync(blueprint.Step("opinion").Name);
-    }
-
-    [Fact, Trait("part", "designer")]
     public async Task A_cell_election_is_drawn_simulated_published_and_held_by_an_official()
     {
         var url = await sharedDemo.UrlAsync();

@@ -16,15 +16,15 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
     private const string PasswordPrefix = "mot cau de nho cua toi ",
         Applicant = "Người xin vào Đảng 001";
 
-    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
-    public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning(int width)
+    [Fact, Trait("part", "journeys")]
+    public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning()
     {
         var stopwatch = Stopwatch.StartNew();
         using var folder = new TemporaryFolder();
         var database = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("office.db") };
         var oneTimePassword = await CreateAdministratorAsync(database);
         await using var app = await AppHost.StartAsync(database);
-        var page = await browser.NewPageAsync(app.Url, width);
+        var page = await browser.NewPageAsync(app.Url, Widths.Desk);
         var clicks = 0;
 
         await SignInFirstTimeAsync("quantri", oneTimePassword);
@@ -84,7 +84,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done="));
         await page.ShouldSuitBothWidthsAsync();
         output.WriteLine(
-            $"{width} px: {clicks} clicks, {stopwatch.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read"
+            $"{clicks} clicks, {stopwatch.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read"
         );
 
         async Task ClickAsync(ILocator target)

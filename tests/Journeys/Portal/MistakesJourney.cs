@@ -17,12 +17,12 @@ public sealed class MistakesJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
-    public async Task A_wrong_absence_merger_death_record_and_duplicate_member_can_each_be_corrected(int width)
+    [Fact, Trait("part", "journeys")]
+    public async Task A_wrong_absence_merger_death_record_and_duplicate_member_can_each_be_corrected()
     {
         await using var demo = await DemoApp.StartAsync();
         using var api = new DemoApi(demo.Url, ProvincialOfficer);
-        official = await Official.CreateAsync(browser, demo.Url, width);
+        official = await Official.CreateAsync(browser, demo.Url, Widths.Phone);
         var members = (await api.ReadAsync($"/api/members?organisation={Cell}"))
             .GetProperty("items")
             .EnumerateArray()

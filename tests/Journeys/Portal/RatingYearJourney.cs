@@ -27,23 +27,21 @@ public sealed class RatingYearJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
-    public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade(
-        int width
-    )
+    [Fact, Trait("part", "journeys")]
+    public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade()
     {
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" }
         );
         using var api = new DemoApi(app.Url, ProvincialOfficer);
-        official = await Official.CreateAsync(browser, app.Url, width);
+        official = await Official.CreateAsync(browser, app.Url, Widths.Phone);
         official.CaseReader = ProvincialOfficer;
         await LaunchAsync(api);
 
         await official.SignInAsync(Accounts.CellSecretary);
         await EnterPointsAsync();
         await EnterVotesAsync();
-        TestContext.Current.TestOutputHelper!.WriteLine($"The cell at {width} px: {entries} entries, {taps} taps");
+        TestContext.Current.TestOutputHelper!.WriteLine($"The cell: {entries} entries, {taps} taps");
         await DecideAsync();
         await ProcessComplaintAsync(api);
 

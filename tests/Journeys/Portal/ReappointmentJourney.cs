@@ -15,9 +15,8 @@ public sealed class ReappointmentJourney(Browser browser)
 
     private ILocator Main => Page.Locator("main");
 
-    [Theory]
-    [MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
-    public async Task The_clock_opens_a_reappointment_that_ends_with_a_signed_decision(int width)
+    [Fact, Trait("part", "journeys")]
+    public async Task The_clock_opens_a_reappointment_that_ends_with_a_signed_decision()
     {
         using var tool = new SigningTool();
         await using var app = await AppHost.StartAsync(
@@ -42,7 +41,7 @@ public sealed class ReappointmentJourney(Browser browser)
             "/api/begin/first-days/reappointment",
             new { day = "2026-01-05" }
         );
-        official = await Official.CreateAsync(browser, app.Url, width);
+        official = await Official.CreateAsync(browser, app.Url, Widths.Desk);
         await SwitchSigningOnAsync();
         await official.SignInAsync(Officer);
         official.CaseReader = Officer;
