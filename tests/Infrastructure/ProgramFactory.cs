@@ -22,6 +22,8 @@ internal sealed class ProgramFactory(
     {
         // hundreds of hosts need not watch their files of settings
         builder.UseSetting("hostBuilder:reloadConfigOnChange", "false");
+        // the test server cannot limit the size of a body, and would warn of that at every upload form
+        builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing.EndpointRoutingMiddleware", "Error");
         foreach (var (name, value) in settings)
             builder.UseSetting(name, value);
         builder.ConfigureTestServices(services =>

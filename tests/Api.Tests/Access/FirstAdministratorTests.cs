@@ -118,6 +118,7 @@ public abstract class FirstAdministratorTests
     }
 }
 
+[Trait("speed", "slow")]
 public sealed class SqliteFirstAdministratorTests : FirstAdministratorTests, IDisposable
 {
     private readonly TemporaryFolder folder = new();

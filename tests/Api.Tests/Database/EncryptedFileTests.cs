@@ -4,6 +4,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Database;
 
+[Trait("speed", "slow")]
 public sealed class EncryptedFileTests : IDisposable
 {
     private const string Key = "một khóa đủ dài để thử 0123456789";

@@ -6,6 +6,7 @@ using Procedures.Workflows.Tests.Simulation;
 
 namespace Procedures.Workflows.Tests.Checks;
 
+[Trait("speed", "slow")]
 public sealed class ParallelWorkTests
 {
     [Theory]

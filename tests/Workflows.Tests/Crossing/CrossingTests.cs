@@ -7,6 +7,7 @@ using Procedures.Workflows.Tests.Scenarios;
 namespace Procedures.Workflows.Tests.Crossing;
 
 /// <summary>No dead end: the four main procedures in every kind of cell, by every opener, at every level, under every generation of rules.</summary>
+[Trait("speed", "slow")]
 public sealed class CrossingTests(ITestOutputHelper output)
 {
     private static readonly DateOnly DayOfDemo = new(2026, 1, 5);

@@ -10,6 +10,7 @@ using Procedures.Workflows.Tests.Scenarios;
 namespace Procedures.Workflows.Tests.Formats;
 
 /// <summary>The schemas in the folder "workflows" say what the readers read.</summary>
+[Trait("speed", "slow")]
 public sealed partial class FileSchemaTests
 {
     private static readonly string OfProcedures = SchemaWriter.Write("Procedure", ProcedureFormat.File);

@@ -19,6 +19,7 @@ public sealed class SqliteLogTests(AHost shared) : LogTests(shared);
 
 [Trait("needs", "postgres")]
 [Collection<WithOwnBooksOnPostgres>]
+[Trait("speed", "slow")]
 public sealed class PostgresLogTests(APostgresHost shared, PostgresServer server) : LogTests(shared)
 {
     protected override AHost NewHost() => new APostgresHost(server);

@@ -5,6 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Access.Secrecy;
 
+[Trait("speed", "slow")]
 public sealed class RestrictedExportTests
 {
     [Fact]

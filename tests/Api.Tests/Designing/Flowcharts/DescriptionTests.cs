@@ -10,6 +10,7 @@ namespace Procedures.Api.Tests.Designing.Flowcharts;
 
 /// <summary>A procedure as a Word file and a PDF file.</summary>
 [Collection<WithOwnProcedures>]
+[Trait("speed", "slow")]
 public sealed class DescriptionTests(AHost host)
 {
     private Task<HttpClient> SecretaryAsync() => host.AsAsync(host.UserWith("cell-secretary"));

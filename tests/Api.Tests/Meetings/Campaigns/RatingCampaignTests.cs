@@ -173,6 +173,7 @@ public sealed class SqliteRatingCampaignTests(SharedScenes scenes) : RatingCampa
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresRatingCampaignTests(SharedScenes scenes, PostgresServer server)
     : RatingCampaignTests(scenes)
 {

@@ -3,6 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Operation.Demo;
 
+[Trait("speed", "slow")]
 public class DemoProvinceTests
 {
     private static readonly Lazy<DemoProvince> SmallOnce = new(DemoProvince.Small);

@@ -13,6 +13,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation.Setup;
 
 /// <summary>How the rollout settings affect automatic cases, reminders and suggestions.</summary>
+[Trait("speed", "slow")]
 public sealed class RolloutDaysTests(PostgresServer server)
 {
     private const string Suggested = "select place from suggestions";

@@ -10,6 +10,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation.Setup;
 
 /// <summary>An office with its lists and one administrator gets its officials, through the pages alone.</summary>
+[Trait("speed", "slow")]
 public sealed class StaffingTests : IAsyncLifetime
 {
     private static readonly OrganisationId Province = SampleRegister.At("52");

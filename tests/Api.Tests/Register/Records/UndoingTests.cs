@@ -383,4 +383,5 @@ public sealed class SqliteUndoingTests(SqliteUndoingTests.Host host)
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresUndoingTests(APostgresHost host) : UndoingTests(host), IClassFixture<APostgresHost>;

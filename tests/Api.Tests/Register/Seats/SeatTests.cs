@@ -13,6 +13,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Register.Seats;
 
+[Trait("speed", "slow")]
 public sealed class SqliteSeatTests(AHost host) : SeatTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres"), Trait("part", "storage")]

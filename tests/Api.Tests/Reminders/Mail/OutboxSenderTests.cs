@@ -215,6 +215,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public class TwoSendersTests(PostgresServer postgres)
 {
     [Fact]

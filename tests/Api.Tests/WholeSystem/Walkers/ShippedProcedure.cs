@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
@@ -19,6 +20,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
 
     private static readonly DateOnly DemoBegins = new(2025, 7, 1);
 
+    private readonly ConcurrentDictionary<(string Step, string Value), bool> valuesRead = [];
     private readonly string json = File.ReadAllText(Path.Combine(Root, id, "workflow.json"));
     private readonly Scenario[] scenarios =
     [
@@ -149,5 +151,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
 
     /// <summary>Whether a condition of the workflow reads a value of a step.</summary>
     public bool Reads(string step, string value) =>
-        Regex.IsMatch(json, $"\"{step}\\.{value}\"|\"field\": \"(?!outcome){value}\"");
+        valuesRead.GetOrAdd((step, value), _ =>
+            Regex.IsMatch(json, $"\"{step}\\.{value}\"|\"field\": \"(?!outcome){value}\"")
+        );
 }
