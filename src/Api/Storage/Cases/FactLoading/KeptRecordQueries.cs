@@ -18,16 +18,10 @@ internal static class KeptRecordQueries
     // The databases have no JSON operator in common. The pattern narrows the rows, and the code compares the number.
     private static readonly Statement ReadKept = new(
         $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.data like $2:text"
-    )
-    {
-        KeepsPlan = true,
-    };
+    );
     public static readonly Statement ReadWithin = new(
         $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and r.unit_path >= $3:text and r.unit_path < $4:text"
-    )
-    {
-        KeepsPlan = true,
-    };
+    );
     private static readonly ManyStatement ReadOfPeople = new($"{OfKind} and r.person in ($keys:int)");
     private static readonly ManyStatement ReadOfPlaces = new($"{OfKind} and r.organisation in ($keys:int)");
 
