@@ -107,7 +107,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
     /// <summary>A row that must refer to an earlier row needs no answer if there is only one.</summary>
     private static JsonElement WithOnlyOptions(JsonElement form, HumanStep step, Offer offer)
     {
-        var filled = JsonNode.Parse(form.GetRawText())!.AsObject();
+        var filled = JsonObject.Create(form)!;
         foreach (var list in step.Fields)
         foreach (var column in list.Fields.Where(column => column is { Type: FieldType.Choice, Required: true }))
         {

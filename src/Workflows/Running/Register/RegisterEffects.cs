@@ -302,7 +302,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var change = (RecordChanged)effect;
         if ((change.Which is { } which ? all.FirstOrDefault(row => row.Id == which) : latest) is not { } before)
             return change;
-        var values = JsonNode.Parse(before.Data.GetRawText())!.AsObject();
+        var values = JsonObject.Create(before.Data)!;
         if (change.Values is { } given)
             foreach (var value in given.EnumerateObject())
                 values[value.Name] = JsonNode.Parse(value.Value.GetRawText());

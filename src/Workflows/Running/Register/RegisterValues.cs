@@ -64,7 +64,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
 
     private static ObjectValue NewRow(RegisterRecord record)
     {
-        var row = JsonNode.Parse(record.Data.GetRawText())!.AsObject();
+        var row = JsonObject.Create(record.Data)!;
         row["id"] ??= record.Id;
         row["from"] ??= record.From.ToIso();
         if (record.To is { } to)

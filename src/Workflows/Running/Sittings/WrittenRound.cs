@@ -49,7 +49,7 @@ public sealed record WrittenRound(
     {
         var agreeing = Members.Count(member => member.Answer == Agree);
         var disagreeing = Members.Count(member => member.Answer == Disagree);
-        var sheet = JsonNode.Parse(Form.GetRawText())!.AsObject();
+        var sheet = JsonObject.Create(Form)!;
         sheet.Remove(VoteSheetFields.Excluded);
         sheet.Remove(VoteSheetFields.AlsoPresent);
         sheet[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();

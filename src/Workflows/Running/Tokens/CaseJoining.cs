@@ -117,7 +117,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
         )
             return Accept(Nothing);
         var step = Definition.Step(alike.Step);
-        var data = JsonNode.Parse(alike.Data.GetRawText())!.AsObject();
+        var data = JsonObject.Create(alike.Data)!;
         // a file belongs to its case
         foreach (var file in step.Fields.Where(field => field.Type == FieldType.File))
             data.Remove(file.Id);

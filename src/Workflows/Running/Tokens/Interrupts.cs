@@ -91,9 +91,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         OrganisationId? organisation = null
     )
     {
-        var data = given is { ValueKind: JsonValueKind.Object } form
-            ? JsonNode.Parse(form.GetRawText())!.AsObject()
-            : [];
+        var data = given is { ValueKind: JsonValueKind.Object } form ? JsonObject.Create(form)! : [];
         if (!string.IsNullOrWhiteSpace(reason))
             data["reason"] = reason.Trim();
         data["on"] = on.ToIso();

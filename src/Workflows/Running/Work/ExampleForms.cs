@@ -15,7 +15,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         var currentStep = Run.Offers.Offer(item, typed, isLike: true).Step!;
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
         var ofKind = step.Example(context);
-        var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
+        var data = JsonObject.Create(context.Typed)!;
         outcome ??= step.Outcomes.FirstOrDefault()?.Id;
         // an example's counts fit only the example's own way of voting, so its choices replace the typed ones
         foreach (
@@ -52,7 +52,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         var ofKind = Definition.Step(currentStep.Id).Example(context);
         if (ofKind.Count == 0 && currentStep.Fields.All(field => field.Scores is null))
             return usual;
-        var data = JsonNode.Parse(usual.GetRawText())!.AsObject();
+        var data = JsonObject.Create(usual)!;
         StepContext.Try(() => Run.Scores.ScoreExample(currentStep, data), out _);
         foreach (var (field, value) in ofKind)
             if (value is null)

@@ -16,7 +16,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
     {
         if (step.Outcomes is not [var mainOutcome, ..])
             return [];
-        var doneToday = JsonNode.Parse(form.GetRawText())!.AsObject();
+        var doneToday = JsonObject.Create(form)!;
         if (step.EventDate is { } eventDate)
             doneToday[eventDate] = Value.Of(Today).ToJson();
         var values = Values(step, JsonSerializer.SerializeToElement(doneToday), mainOutcome.Id);

@@ -17,7 +17,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
         )
         {
             var scores = field.Scores!;
-            var form = JsonNode.Parse(data.GetRawText())!.AsObject();
+            var form = JsonObject.Create(data)!;
             var sheet = Sheet(step, scores, data);
             var given = data.GetProperty(field.Id).GetProperty(Scores.Given);
             foreach (var line in sheet.Lines)
@@ -68,8 +68,8 @@ internal sealed class FormScores(Run run) : RunPart(run)
         {
             if (field.ShownWhen?.Holds(Values(step, data)) == false)
                 continue;
-            var form = JsonNode.Parse(data.GetRawText())!.AsObject();
-            var formWithResult = JsonNode.Parse(data.GetRawText())!.AsObject();
+            var form = JsonObject.Create(data)!;
+            var formWithResult = JsonObject.Create(data)!;
             foreach (var property in record.EnumerateObject().Where(property => !form.ContainsKey(property.Name)))
                 formWithResult[property.Name] = JsonNode.Parse(property.Value.GetRawText());
             var sheet = SheetToStore(step, field.Scores!, JsonSerializer.SerializeToElement(formWithResult));
@@ -249,7 +249,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             var sheet = Sheet(step, field.Scores, typed);
             if (sheet.SumOf(given) is not { } sum || sheet.Ceiling(sheet.Barred(sum)) is not { } best)
                 continue;
-            var form = JsonNode.Parse(typed.GetRawText())!.AsObject();
+            var form = JsonObject.Create(typed)!;
             form[field.Scores.Chosen!] = best.Id;
             typed = JsonSerializer.SerializeToElement(form);
         }

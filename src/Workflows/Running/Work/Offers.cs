@@ -159,7 +159,7 @@ internal sealed class Offers(Run run) : RunPart(run)
     {
         if (typed.ValueKind == JsonValueKind.Object && !step.Fields.Any(IsComputed))
             return typed;
-        var form = typed.ValueKind == JsonValueKind.Object ? JsonNode.Parse(typed.GetRawText())!.AsObject() : [];
+        var form = typed.ValueKind == JsonValueKind.Object ? JsonObject.Create(typed)! : [];
         foreach (var field in step.Fields.Where(IsComputed))
         {
             if (field.Prefill!.Of(Values(step, JsonSerializer.SerializeToElement(form))) is { IsEmpty: false } computed)
@@ -192,7 +192,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var item = context.Item!;
         if (item.Pending is { } pending)
             return JsonElement.Parse(pending.Data);
-        var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
+        var data = JsonObject.Create(context.Typed)!;
         var wholeStep = Definition.Step(step.Id);
         foreach (var (field, value) in row ? wholeStep.PrefillOfRow(context) : wholeStep.Prefill(context))
             data[field] = value?.DeepClone();

@@ -49,9 +49,7 @@ internal static class FormExamples
         new([
             .. rows.Items.Select(
                 (row, index) =>
-                    row is ObjectValue given
-                        ? Row(group, index, sources, JsonNode.Parse(given.Json.GetRawText())!.AsObject())
-                        : row.ToJson()
+                    row is ObjectValue given ? Row(group, index, sources, JsonObject.Create(given.Json)!) : row.ToJson()
             ),
         ]);
 

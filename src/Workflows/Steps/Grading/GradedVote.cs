@@ -242,7 +242,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
-        var typed = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
+        var typed = JsonObject.Create(context.Typed)!;
         var before = VoteSheetFields.Present;
         foreach (var count in (string[])[VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid])
         {

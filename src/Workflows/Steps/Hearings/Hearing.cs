@@ -161,7 +161,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         var lacksStatement = isPostponed || context.Chosen is { Id: Declined or Absent };
         if (!lacksStatement || context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
-        var typed = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
+        var typed = JsonObject.Create(context.Typed)!;
         foreach (var field in isPostponed ? HearingFields.OfHearing : HearingFields.OfStatement)
             typed.Remove(field);
         return JsonSerializer.SerializeToElement(typed);

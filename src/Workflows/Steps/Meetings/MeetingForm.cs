@@ -213,7 +213,7 @@ internal static class MeetingForm
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
-        var typed = (JsonObject)JsonNode.Parse(context.Typed.GetRawText())!;
+        var typed = JsonObject.Create(context.Typed)!;
         var rest = Value.TextAt(context.Typed, MeetingFields.Rest);
         if (typed[MeetingFields.Roll] is JsonArray || rest is not null)
         {

@@ -25,7 +25,7 @@ public static partial class VoteSheetFields
     {
         if (step is not Vote)
             return data;
-        var sheet = JsonNode.Parse(data.GetRawText())!.AsObject();
+        var sheet = JsonObject.Create(data)!;
         sheet[NoOpinion] ??= 0;
         sheet[Issued] ??= sheet[Present]?.DeepClone();
         sheet[Collected] ??= sheet[Issued]?.DeepClone();

@@ -111,7 +111,7 @@ public sealed class BulkCommands(WorkItemCommands commands)
             return shared;
         if (shared is not { ValueKind: JsonValueKind.Object } sharedFields)
             return own;
-        var data = JsonNode.Parse(sharedFields.GetRawText())!.AsObject();
+        var data = JsonObject.Create(sharedFields)!;
         foreach (var field in ownFields.EnumerateObject())
             data[field.Name] = JsonNode.Parse(field.Value.GetRawText());
         return JsonSerializer.SerializeToElement(data);

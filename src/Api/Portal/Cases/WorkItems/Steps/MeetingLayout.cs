@@ -33,21 +33,28 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 
     /// <summary>The first required choice with only a few options, such as how long the meeting took.</summary>
     public FieldView? Quick =>
-        Fields.FirstOrDefault(input =>
+        field ??= Fields.FirstOrDefault(input =>
             input
                 is { Type: FieldType.Choice, Required: true, Shown: true, OnlyWith: null, Options.Count: > 1 and <= 4 }
         );
 
-    private IEnumerable<FieldView> Plain =>
-        Fields.Where(input =>
-            input is { Shown: true, OnlyWith: null }
-            && input.Id
-                is not (MeetingFields.Roll or MeetingFields.Rest or MeetingFields.Motions or MeetingFields.OwnMotions)
-            && !OfVotes.Contains(input)
-            && !IsOfHead(input)
-            && input != Quick
-            && !IsTicked(input)
-        );
+    private IReadOnlyList<FieldView> Plain =>
+        field ??= [
+            .. Fields.Where(input =>
+                input is { Shown: true, OnlyWith: null }
+                && input.Id
+                    is not (
+                        MeetingFields.Roll
+                        or MeetingFields.Rest
+                        or MeetingFields.Motions
+                        or MeetingFields.OwnMotions
+                    )
+                && !OfVotes.Contains(input)
+                && !IsOfHead(input)
+                && input != Quick
+                && !IsTicked(input)
+            ),
+        ];
 
     private FieldView? MainText =>
         Plain.FirstOrDefault(input => input is { Type: FieldType.LongText, Id: not MeetingFields.Dissent });
