@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Npgsql;
 using Procedures.Tests;
 
@@ -10,7 +11,7 @@ internal sealed class PostgresDatabases(string? runningServer) : Databases
     private readonly List<string> temporary = [];
 
     /// <summary>A session that has ended keeps the time at which it was last seen.</summary>
-    private readonly Dictionary<(string Database, int Process), TimeSpan> sessions = [];
+    private readonly ConcurrentDictionary<(string Database, int Process), TimeSpan> sessions = [];
     private Database? maintenance;
     private int postmaster;
 

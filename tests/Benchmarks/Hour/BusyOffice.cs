@@ -22,8 +22,6 @@ internal sealed class BusyOffice(Databases databases, Database database, IStore 
 
     private TimeSpan HostsCpu => TimeSpan.FromTicks(hosts.Sum(host => host.Cpu.Ticks));
 
-    private TimeSpan SessionsCpu => databases.CpuOfSessions(database);
-
     private Instant Now => BusyMorning.Begins + clock.Elapsed;
 
     /// <param name="earlierProgram">null: this build</param>
@@ -58,8 +56,8 @@ internal sealed class BusyOffice(Databases databases, Database database, IStore 
 
     public Task ResumeTimersAsync() => BusyMorning.ResumeAsync(store, Now);
 
-    /// <param name="neighbour">another office on the same server. The time of its sessions does not count</param>
-    public async Task<Trial> TryAsync(int rate, TimeSpan length, BusyOffice? neighbour = null)
+    /// <param name="sharesServer">another office uses the database server too, so only the time of our own sessions counts</param>
+    public async Task<Trial> TryAsync(int rate, TimeSpan length, bool sharesServer = false)
     {
         var visits = await crowd.PlanAsync((int)(rate * length.TotalSeconds));
         var hostsBefore = HostsCpu;
@@ -67,7 +65,7 @@ internal sealed class BusyOffice(Databases databases, Database database, IStore 
         var tally = await crowd.ArriveAsync(visits, rate);
         return new(tally, length, OfOneVisit(HostsCpu - hostsBefore), OfOneVisit(DatabaseCpu() - databaseBefore));
 
-        TimeSpan DatabaseCpu() => databases.Cpu() - (neighbour?.SessionsCpu ?? TimeSpan.Zero);
+        TimeSpan DatabaseCpu() => sharesServer ? databases.CpuOfSessions(database) : databases.Cpu();
 
         double OfOneVisit(TimeSpan ofAll) => ofAll.TotalMilliseconds / visits.Length;
     }

@@ -2,16 +2,16 @@ namespace Procedures.Benchmarks.Hour;
 
 /// <summary>
 /// Compares the processor time of a visit in two builds. A virtual machine's speed changes by a third within minutes, so both builds run
-/// side by side and get their visits in turns.
+/// side by side and get the same visits at the same time. In turns, a job that runs once a minute would count for one build only.
 /// </summary>
 internal static class HourComparison
 {
     private const int UncountedPairs = 2;
-    private const int CountedPairs = 8;
+    private const int CountedPairs = 12;
 
     public static async Task RunAsync(Databases databases, string earlierProgram, int rate, TimeSpan length)
     {
-        var table = await Trial.NewTableAsync($"{databases.Name}, two builds in turns");
+        var table = await Trial.NewTableAsync($"{databases.Name}, two builds side by side");
         await using var earlier = await BusyOffice.StartAsync(databases, hosts: 1, earlierProgram);
         await using var current = await BusyOffice.StartAsync(databases, hosts: 1, earlierProgram: null);
         await Task.WhenAll(earlier.WarmUpAsync(), current.WarmUpAsync());
@@ -34,11 +34,13 @@ internal static class HourComparison
 
         async Task<(Trial, Trial)> TryBothAsync(string remark)
         {
-            var ofEarlier = await earlier.TryAsync(rate, length, neighbour: current);
-            ofEarlier.Print(table, $"{rate}, the earlier build{remark}");
-            var ofCurrent = await current.TryAsync(rate, length, neighbour: earlier);
-            ofCurrent.Print(table, $"{rate}, this build{remark}");
-            return (ofEarlier, ofCurrent);
+            var trials = await Task.WhenAll(
+                earlier.TryAsync(rate, length, sharesServer: true),
+                current.TryAsync(rate, length, sharesServer: true)
+            );
+            trials[0].Print(table, $"{rate}, the earlier build{remark}");
+            trials[1].Print(table, $"{rate}, this build{remark}");
+            return (trials[0], trials[1]);
         }
     }
 
