@@ -267,7 +267,47 @@ public abstract class MorningMailTests
     [Fact]
     public async Task A_leader_who_is_behind_reads_of_further_internal_deadlines_in_the_brief()
     {
+        await using var server = await SmtpPeer.StartAsync();
+        await using var host = await StartAsync(server.Settings());
+        await OpenOverdueAndNewTaskAsync(host);
+
+        await host.MoveToAsync("2026-01-19T08:00");
+
+        (await MailDaysSinceMondayAsync(host)).ShouldBe(["12/01", "19/01"]);
+        var sent = await server.MailsAsync((await host.EnvelopesAsync()).Count(mail => mail.State == "accepted"));
+        var brief = sent.Last(mail => mail.To[0].Name == TimersHost.Officer.Name);
+        brief.Text.ShouldContain("Người xin vào Đảng 017");
+    }
+
+    [Theory]
+    [InlineData("completed")]
+    [InlineData("suspended")]
+    public async Task A_leader_who_is_no_longer_behind_gets_emails_about_internal_deadlines_again(string how)
+    {
         await using var host = await StartAsync();
+        var overdue = await OpenOverdueAndNewTaskAsync(host);
+
+        if (how == "completed")
+            await host.CompleteAsync(
+                overdue,
+                "ceremony",
+                "held",
+                new { ceremonyDate = "2026-01-12" },
+                by: TimersHost.Officer
+            );
+        else
+        {
+            var suspension = new Suspend("Chờ xác minh", host.Clock.Today) { By = TimersHost.Secretary };
+            (await host.Runner.RunAsync(overdue.Id, suspension)).ShouldBeOfType<RunResult.Done>();
+        }
+        await host.MoveToAsync("2026-01-19T08:00");
+
+        (await MailDaysSinceMondayAsync(host)).ShouldBe(["12/01", "14/01", "15/01", "19/01"]);
+    }
+
+    /// <summary>Gives the officer a task on two Mondays, 5 and 12 January. Each is due on Wednesday. Returns the first case.</summary>
+    private static async Task<CaseState> OpenOverdueAndNewTaskAsync(TimersHost host)
+    {
         var workflow = JsonNode.Parse(SmallProcedures.CeremonyJson().Replace(SmallProcedures.Ceremony, "internal"))!;
         workflow["customProperties"]!["procedure"]!["prefix"] = "TN";
         var step = workflow["root"]!["activities"]!.AsArray().Single(node => (string?)node!["id"] == "ceremony")!;
@@ -277,14 +317,17 @@ public abstract class MorningMailTests
         );
         await host.Get<DefinitionStore>().ImportAsync(workflow.ToJsonString(), publish: true);
 
-        // Both tasks arrive on a Monday, are due on Wednesday, and are left undone.
-        await host.OpenCeremonyAsync(ReceivedOn, procedure: "internal");
+        var first = await host.OpenCeremonyAsync(ReceivedOn, procedure: "internal");
         await host.MoveToAsync("2026-01-12T07:00");
         await host.OpenCeremonyAsync(ReceivedOn, "Người xin vào Đảng 017", "internal");
-        await host.MoveToAsync("2026-01-19T08:00");
+        await host.MoveToAsync("2026-01-12T08:00");
+        return await host.StateAsync(first.Id);
+    }
 
+    private static async Task<string[]> MailDaysSinceMondayAsync(TimersHost host)
+    {
         var days = TimesSentTo(await MorningsAsync(host), TimersHost.Officer).Select(time => time[..5]);
-        days.SkipWhile(day => day != "07/01").ShouldBe(["07/01", "08/01", "12/01", "19/01"]);
+        return [.. days.SkipWhile(day => day != "12/01")];
     }
 
     [Fact]

@@ -166,7 +166,8 @@ internal sealed class TimersHost : IAsyncDisposable
         string step,
         string? outcome,
         object data,
-        string? comment = null
+        string? comment = null,
+        Actor? by = null
     )
     {
         var item = @case.WorkItems.Values.Single(task => task.Step == step);
@@ -180,7 +181,7 @@ internal sealed class TimersHost : IAsyncDisposable
             null
         )
         {
-            By = Secretary,
+            By = by ?? Secretary,
         };
         var result = await Runner.RunAsync(@case.Id, command);
         if (result is RunResult.Refused refused)
