@@ -371,9 +371,12 @@ internal static class DefinitionEndpoints
     /// <summary>Saves the workflow, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
     private static async Task<IResult> Save(Caller caller, DefinitionCommands commands)
     {
-        var (model, publish, refusal) = await ReadAsync(caller.Http);
-        if (refusal is not null || !IncomingDefinition.TryRead(model, imported: false, out var incoming, out refusal))
-            return ElsaProblems.Of(refusal!, caller.Http);
+        var request = await ReadAsync(caller.Http);
+        if (request.IsRefused)
+            return ElsaProblems.Of(request.Refusal, caller.Http);
+        var (model, publish) = request.Value;
+        if (!IncomingDefinition.TryRead(model, imported: false, out var incoming, out var refusal))
+            return ElsaProblems.Of(refusal, caller.Http);
         var saved = await commands.SaveAsync(incoming, SeenRevision(caller.Http), caller.Viewer);
         if (saved.Stored is { } draft && publish)
         {
@@ -392,10 +395,10 @@ internal static class DefinitionEndpoints
     }
 
     /// <summary>Reads the body {model, publish}. The model stays text, so that nothing in it is lost or duplicated.</summary>
-    private static async Task<(string Model, bool Publish, Refusal? Refusal)> ReadAsync(HttpContext http)
+    private static async Task<Result<(string Model, bool Publish)>> ReadAsync(HttpContext http)
     {
         if (await BodyOfAsync(http) is not { } body)
-            return ("", false, DefinitionRefusals.TooLarge);
+            return DefinitionRefusals.TooLarge;
         try
         {
             using var document = JsonDocument.Parse(body, new JsonDocumentOptions { MaxDepth = 64 });
@@ -403,15 +406,14 @@ internal static class DefinitionEndpoints
                 return (
                     model.GetRawText(),
                     document.RootElement.TryGetProperty("publish", out var publish)
-                        && publish.ValueKind == JsonValueKind.True,
-                    null
+                        && publish.ValueKind == JsonValueKind.True
                 );
         }
         catch (JsonException)
         {
             // answered below
         }
-        return ("", false, DefinitionRefusals.NotJson);
+        return DefinitionRefusals.NotJson;
     }
 
     /// <summary>Null if the body is too large.</summary>
