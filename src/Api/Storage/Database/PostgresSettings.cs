@@ -44,7 +44,7 @@ public static partial class PostgresSettings
         $"{Pool};{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{connection};{NoDetails};{Name}";
 
     public static string ForScheduler(string connection) =>
-        $"{NoReset};{NoKerberos};{ProbingOf(connection)};{connection};Minimum Pool Size=0;{SchedulerPool};{Name}";
+        $"{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{connection};Minimum Pool Size=0;{SchedulerPool};{Name}";
 
     internal static string ForLockWatch(string connection) =>
         $"{NoReset};{NoKerberos};{connection};Minimum Pool Size=0;Maximum Pool Size=1;Timeout=5;Command Timeout=5;{Name}";

@@ -111,9 +111,10 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         SetTimeout(options.Timeout);
         try
         {
+            using var message = MimeMail.Of(mail);
             var answer = await SendAsync(
                 FormatOptions.Default,
-                MimeMail.Of(mail),
+                message,
                 MimeMail.Address(mail.From),
                 mail.To.Select(MimeMail.Address),
                 cancellation,
