@@ -104,7 +104,7 @@ public sealed class Drawing
     internal IEnumerable<(Node Node, T Use)> UsesOf<T>()
         where T : Use => Uses.Where(use => use.Use is T).Select(use => (use.Node, (T)use.Use));
 
-    internal IEnumerable<HumanStep> Steps => Definition.Nodes.Values.OfType<HumanStep>();
+    internal IEnumerable<HumanStep> Steps => Definition.HumanSteps;
 
     /// <summary>Returns the nodes that a token can reach from a node in one move, without interrupts.</summary>
     internal IEnumerable<string> Next(string node) => next[node];

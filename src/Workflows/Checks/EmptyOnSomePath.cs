@@ -125,8 +125,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
         if (head == "document")
             return
                 definition
-                    .Nodes.Values.OfType<HumanStep>()
-                    .Where(step =>
+                    .HumanSteps.Where(step =>
                         step.Issues is { } paper && path.StartsWith($"document.{paper.Code}.", StringComparison.Ordinal)
                     )
                     .ToArray()

@@ -45,7 +45,7 @@ internal sealed record InlineSchedule(string? Node, string Path, Text Name, Immu
 
     public static IEnumerable<InlineSchedule> In(Definition definition)
     {
-        foreach (var step in definition.Nodes.Values.OfType<HumanStep>())
+        foreach (var step in definition.HumanSteps)
         {
             if (step.Deadline is not { Plan.Designed: { } schedule } deadline)
                 continue;

@@ -52,7 +52,7 @@ public sealed class UnitNeeds
 
     private void Add(Definition definition, OrganisationId[][] users)
     {
-        var steps = definition.Nodes.Values.OfType<HumanStep>().ToArray();
+        var steps = definition.HumanSteps.ToArray();
         var handlers = steps
             .SelectMany(step => step.Who)
             .Where(who => who is { Role: not null, Of: not null })

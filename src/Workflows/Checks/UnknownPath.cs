@@ -207,7 +207,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         definition.Nodes.ContainsKey(id) || definition.Interrupts.Any(interrupt => interrupt.Id == id);
 
     private static bool AnyStepHas(Definition definition, string path) =>
-        definition.Nodes.Values.OfType<HumanStep>().Any(step => HasField(step.Fields, path));
+        definition.HumanSteps.Any(step => HasField(step.Fields, path));
 
     /// <summary>Returns the fields of a repeat's rows, in whichever form the repeat is.</summary>
     private static ImmutableArray<Field> FieldsAt(Definition definition, Mention mention, string repeat)
@@ -221,8 +221,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
                 names.Length < 2 ? null
                 : names[0] == "from"
                     ? definition
-                        .Nodes.Values.OfType<HumanStep>()
-                        .Select(step => step.Field(names[1]))
+                        .HumanSteps.Select(step => step.Field(names[1]))
                         .FirstOrDefault(field => field is not null)
                 : Mentions.FieldsOf(definition, names[0]).FirstOrDefault(field => field.Id == names[1])
             );

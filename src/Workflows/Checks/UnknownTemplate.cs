@@ -86,7 +86,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         Definition definition
     )
     {
-        foreach (var step in definition.Nodes.Values.OfType<HumanStep>())
+        foreach (var step in definition.HumanSteps)
         foreach (var outcome in step.Outcomes)
             if (outcome.Document is { } code)
                 yield return (step.Id, $"outcomes[{outcome.Id}].document", step.Id, outcome.Id, code);

@@ -25,7 +25,7 @@ public sealed record VacantPost(
     {
         var named =
             from definition in drawings
-            from step in definition.Nodes.Values.OfType<HumanStep>()
+            from step in definition.HumanSteps
             from who in step.Who
             where who.Role is not null && directory.Roles.IsKnown(who.Role) && !directory.Roles.IsCasePerson(who.Role)
             where who.Of is not null && Places.IsKnown(who.Of)

@@ -84,7 +84,18 @@ public sealed record Definition
     public required ImmutableArray<PrintedPaper> Papers { get; init; }
 
     /// <summary>The nodes by id.</summary>
-    public required FrozenDictionary<string, Node> Nodes { get; init; }
+    public required FrozenDictionary<string, Node> Nodes
+    {
+        get;
+        init
+        {
+            field = value;
+            HumanSteps = [.. value.Values.OfType<HumanStep>()];
+        }
+    }
+
+    /// <summary>Those of <see cref="Nodes"/> that people do, in the same order.</summary>
+    public ImmutableArray<HumanStep> HumanSteps { get; private init; }
 
     /// <summary>The nodes as the file has them.</summary>
     internal NodeSources Sources { get; init; }

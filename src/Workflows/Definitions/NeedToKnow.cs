@@ -31,12 +31,7 @@ public static class NeedToKnow
         definition.Class.IsNeedToKnow()
             ? []
             : SecretStepsCache.GetValue(definition, key =>
-                [
-                    .. key
-                        .Nodes.Values.OfType<HumanStep>()
-                        .Where(step => step.Class.IsNeedToKnow())
-                        .Select(step => step.Id),
-                ]
+                [.. key.HumanSteps.Where(step => step.Class.IsNeedToKnow()).Select(step => step.Id)]
             );
 
     /// <summary>Returns the steps that are still secret in a case. No refusal or count for an outsider may depend on them.</summary>
@@ -109,7 +104,7 @@ public static class NeedToKnow
             .Dossier.Where(line => line.Class.IsNeedToKnow())
             .Select(line => line.Code)
             .ToHashSet();
-        var outcomes = whole.Nodes.Values.OfType<HumanStep>().SelectMany(step => step.Outcomes);
+        var outcomes = whole.HumanSteps.SelectMany(step => step.Outcomes);
         var hasSecrets =
             !secretSteps.IsEmpty || secretPaperCodes.Count > 0 || outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
         if (whole.Class.IsNeedToKnow() || !hasSecrets)

@@ -72,7 +72,7 @@ public sealed class GuardedPosts
 
     private static IEnumerable<Who> Handlers(Definition definition)
     {
-        var steps = definition.Nodes.Values.OfType<HumanStep>();
+        var steps = definition.HumanSteps;
         if (!definition.Class.IsNeedToKnow())
             return steps.Where(SecretNames.HoldsSecret).SelectMany(step => step.Who);
         return

@@ -41,9 +41,7 @@ public static class OutgoingContent
     {
         if (PaperAt(path) is { } code)
             return definition.DossierLine(code)?.Class.IsNeedToKnow() == true
-                || definition
-                    .Nodes.Values.OfType<HumanStep>()
-                    .Any(step => step.Issues?.Code == code && SecretNames.HoldsSecret(step));
+                || definition.HumanSteps.Any(step => step.Issues?.Code == code && SecretNames.HoldsSecret(step));
         return StepAt(definition, path) is { } source
             && (
                 SecretNames.HoldsSecret(source) || FieldsAt(source, path).Any(field => field.Private || field.Identity)

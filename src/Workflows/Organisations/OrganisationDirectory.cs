@@ -240,7 +240,10 @@ public sealed partial class OrganisationDirectory
 
     /// <summary>Every post of an organisation that was given to anybody.</summary>
     public IEnumerable<Position> AllPostsAt(OrganisationId organisation) =>
-        Roles.All.SelectMany(role => posts.TryGetValue((organisation, role), out var held) ? held : []);
+        Roles.All.SelectMany(role => AllPostsAt(organisation, role));
+
+    internal ImmutableArray<Position> AllPostsAt(OrganisationId organisation, string role) =>
+        posts.TryGetValue((organisation, role), out var held) ? held : [];
 
     /// <summary>Every post that was given to anybody.</summary>
     public IEnumerable<Position> AllPosts => postsOfPerson.Values.SelectMany(held => held);

@@ -46,8 +46,7 @@ public sealed class PaperFields
     {
         var ownStepGroup = new Text("Bước lập văn bản này", "Issuing step");
         var steps = definition
-            .Nodes.Values.OfType<HumanStep>()
-            .OrderBy(step => definition.Layout.Spots.GetValueOrDefault(step.Id).Y)
+            .HumanSteps.OrderBy(step => definition.Layout.Spots.GetValueOrDefault(step.Id).Y)
             .ToArray();
         return
         [

@@ -12,8 +12,7 @@ public sealed class PassedSteps(Definition next)
     /// <param name="places">the nodes of the new version at which it would wait</param>
     public IEnumerable<HumanStep> Of(Definition from, IReadOnlyCollection<string> places) =>
         next
-            .Nodes.Values.OfType<HumanStep>()
-            .Where(step => !from.Nodes.ContainsKey(step.Id))
+            .HumanSteps.Where(step => !from.Nodes.ContainsKey(step.Id))
             .Where(step => order.From(step.Id).Overlaps(places))
             .Where(step => !places.Any(place => order.From(place).Contains(step.Id)));
 }

@@ -124,8 +124,8 @@ public sealed class RecordCounter(
         var provincial = directory.Committee(directory.Root, Day).Select(seat => seat.Person).ToHashSet();
         var holders = directory
             .WithinAt(unit, Day)
-            .SelectMany(id => directory.AllPostsAt(id))
-            .Where(post => post.Role == figure.Post && post.From <= period.Last && post.IsOpenAt(period.First))
+            .SelectMany(id => directory.AllPostsAt(id, figure.Post ?? ""))
+            .Where(post => post.From <= period.Last && post.IsOpenAt(period.First))
             .GroupBy(post => post.Person);
 
         var parts = new List<(Text Name, RecordCount Count)>();

@@ -23,8 +23,7 @@ internal static class PathFields
             ["terms", var name] => OfTerm(definition.Terms.GetValueOrDefault(name)),
             ["previous" or "row", .. var rest] => At(string.Join('.', rest)),
             ["from", var name] => definition
-                .Nodes.Values.OfType<HumanStep>()
-                .Select(earlier => earlier.Field(name))
+                .HumanSteps.Select(earlier => earlier.Field(name))
                 .FirstOrDefault(field => field is not null),
             ["outcome"] when step is not null => At($"{step}.outcome"),
             [var head, .. var rest] when rest.Length > 0 && OfStep(definition, head, rest) is { } found => found,

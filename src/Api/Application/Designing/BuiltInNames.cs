@@ -38,7 +38,7 @@ public sealed record BuiltInNames(
     {
         var steps = published
             .OrderBy(procedure => procedure.Id, StringComparer.Ordinal)
-            .SelectMany(procedure => procedure.Nodes.Values.OfType<HumanStep>())
+            .SelectMany(procedure => procedure.HumanSteps)
             .ToArray();
         var byKind = steps.ToLookup(step => step.GetType().Name);
         var paths = StepKinds.All.ToDictionary(

@@ -55,7 +55,7 @@ public sealed class DraftPapers(
 
     private static PrintedPaper? Find(Definition draft, string? step, int index)
     {
-        var issuedCount = draft.Nodes.Values.OfType<HumanStep>().Count(issuing => issuing.Issues is not null);
+        var issuedCount = draft.HumanSteps.Count(issuing => issuing.Issues is not null);
         return step is null
             ? draft.Papers.Skip(issuedCount).ElementAtOrDefault(index)
             : draft.Papers.Take(issuedCount).FirstOrDefault(paper => paper.Of.Contains(step));

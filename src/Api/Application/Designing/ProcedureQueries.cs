@@ -60,14 +60,12 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
             definition.Prefix,
             start,
             [
-                .. visible
-                    .Nodes.Values.OfType<HumanStep>()
-                    .Select(step => new ProcedureStepView(
-                        step.Id,
-                        step.Kind,
-                        context.Say(step.Label),
-                        CaseLabels.Basis(step.Basis, context.Today, context)
-                    )),
+                .. visible.HumanSteps.Select(step => new ProcedureStepView(
+                    step.Id,
+                    step.Kind,
+                    context.Say(step.Label),
+                    CaseLabels.Basis(step.Basis, context.Today, context)
+                )),
             ],
             [
                 .. visible.Dossier.Select(line => new ProcedureDossierLineView(

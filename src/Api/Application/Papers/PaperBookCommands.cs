@@ -162,7 +162,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
     {
         var isCell = OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(issuer, clock.Today));
         return from definition in referenceData.Current.Definitions.Published
-            from step in definition.Nodes.Values.OfType<HumanStep>()
+            from step in definition.HumanSteps
             where step.Issues is { Series.Length: > 0 } document && (document.Issuer == "cell") == isCell
             let isRestricted = definition.Class.IsNeedToKnow() || step.Class.IsNeedToKnow()
             select (step.Issues!.Series, isRestricted ? Restricted : step.Issues!.Name);

@@ -151,7 +151,7 @@ public sealed class WaitingDocuments(
 
     private async Task<CompleteRequest> PrefilledRequestAsync(FoundWorkItem open, Actor by)
     {
-        var offer = await dryRuns.OfferAsync(open.State, open.Item.Id, by);
+        var offer = await dryRuns.OfferAsync(open.State, open.Item.Id, by, withExamples: false);
         return new(Outcome: null, offer.Prefill, Dossier: null, Comment: null, ReturnTo: null, Version: null);
     }
 

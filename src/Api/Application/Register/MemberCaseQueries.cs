@@ -65,7 +65,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
 
     /// <summary>The first column of each list of members in an intake.</summary>
     private static IEnumerable<(string Step, string List, string Column)> MemberColumns(Definition definition) =>
-        from step in definition.Nodes.Values.OfType<HumanStep>()
+        from step in definition.HumanSteps
         where step.Opens
         from list in step.Fields
         where list is { Private: false, Fields: [{ Type: FieldType.Member, Private: false }, ..] }

@@ -223,8 +223,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
     ) =>
         [
             .. definition
-                .Nodes.Values.OfType<HumanStep>()
-                .Where(step => step.Deadline is { Due: null, Rule: { } rule } && rules.Contains(rule))
+                .HumanSteps.Where(step => step.Deadline is { Due: null, Rule: { } rule } && rules.Contains(rule))
                 .Select(step => (step.Id, step.Deadline!.Rule!)),
             .. definition
                 .Spans.Where(span => span is { Due: null, Rule: { } rule } && rules.Contains(rule))

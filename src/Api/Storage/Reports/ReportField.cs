@@ -37,8 +37,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
 
     private static bool HasPrivateBirthDate(Definition version) =>
         version
-            .Nodes.Values.OfType<HumanStep>()
-            .SelectMany(step => step.Fields)
+            .HumanSteps.SelectMany(step => step.Fields)
             .Any(field => field.HoldsPrivate() && field.Prefill is PathTerm { Path: "subject.birthDate" });
 
     /// <summary>Returns null if the form has no value for the field.</summary>
@@ -72,8 +71,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
         var shown = new List<ReportField>();
         var hidden = new HashSet<string>();
         var steps = version
-            .Nodes.Values.OfType<HumanStep>()
-            .OrderBy(step => version.Layout.Spots.GetValueOrDefault(step.Id).Y)
+            .HumanSteps.OrderBy(step => version.Layout.Spots.GetValueOrDefault(step.Id).Y)
             .ThenBy(step => version.Layout.Spots.GetValueOrDefault(step.Id).X)
             .ThenBy(step => step.Id, StringComparer.Ordinal);
         foreach (var step in steps)

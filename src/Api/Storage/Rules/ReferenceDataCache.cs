@@ -108,8 +108,7 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
             [
                 .. data.Definitions.PublishedOrSwitchedOff.SelectMany(definition =>
                     definition
-                        .Nodes.Values.OfType<HumanStep>()
-                        .Select(step => step.Together)
+                        .HumanSteps.Select(step => step.Together)
                         .OfType<SharedSheet>()
                         .Select(sheet => (definition.Id, sheet))
                 ),

@@ -193,7 +193,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
     {
         var workflow = setting.Workflow;
         var ownStep = workflow.Nodes.GetValueOrDefault(setting.Step?.Key ?? "") as HumanStep;
-        var steps = ownStep is null ? workflow.Nodes.Values.OfType<HumanStep>() : [ownStep];
+        var steps = ownStep is null ? workflow.HumanSteps : [ownStep];
         var name = setting.Key switch
         {
             "type" when setting.Parent!.IsStep => StepKinds.Of(id)?.Name,

@@ -175,7 +175,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     {
         var step = sent.Done.Step;
         // a refusal must not reveal whether the case has passed a restricted step, so there every node counts
-        var hasSecrets = Definition.Nodes.Values.OfType<HumanStep>().Any(node => node.Class.IsNeedToKnow());
+        var hasSecrets = Definition.HumanSteps.Any(node => node.Class.IsNeedToKnow());
         var passed = hasSecrets
             ? Definition.Nodes.Keys
             : Run.EventsSince(sent.Entry.Number).Select(NodeOf).Append(step).OfType<string>().Distinct();

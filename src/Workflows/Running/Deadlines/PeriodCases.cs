@@ -55,7 +55,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     /// <summary>Whether something was entered: a step with its own event date is done, and the case has moved on from it.</summary>
     private bool HasEntry()
     {
-        var steps = Definition.Nodes.Values.OfType<HumanStep>().ToArray();
+        var steps = Definition.HumanSteps.ToArray();
         return steps
             .Where(step => step.EventDate is not null || steps.All(other => other.EventDate is null))
             .Any(step => Run.IsDone(step.Id) && State.WorkItems.Values.All(item => item.Step != step.Id));
@@ -74,11 +74,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     {
         if (step.EventDate is not { } field || field == StepDay.FieldId || Value.At(data, field).Day is not { } on)
             return null;
-        if (
-            Definition
-                .Nodes.Values.OfType<HumanStep>()
-                .Any(other => other != step && other.EventDate is not null && Run.IsDone(other.Id))
-        )
+        if (Definition.HumanSteps.Any(other => other != step && other.EventDate is not null && Run.IsDone(other.Id)))
             return null;
         return State.Occasion?.DateError(step.Field(field)?.Label ?? new("Ngày", "The date"), on);
     }

@@ -246,8 +246,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
         ImmutableArray<string> open =
         [
             .. Definition
-                .Nodes.Values.OfType<HumanStep>()
-                .Where(node =>
+                .HumanSteps.Where(node =>
                     node.SecretUntil is { } until
                     && (until == step || until == $"{step}.{outcome}")
                     && State.Disclosed?.Contains(node.Id) != true

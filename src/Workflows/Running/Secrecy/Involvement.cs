@@ -131,8 +131,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
             return;
         var excluded = Excluded;
         var named = Definition
-            .Nodes.Values.OfType<HumanStep>()
-            .SelectMany(node => node.Who)
+            .HumanSteps.SelectMany(node => node.Who)
             .Select(who => who.Person)
             .OfType<string>()
             .Concat(Definition.Circle?.Knows.Values.SelectMany(paths => paths) ?? [])

@@ -42,7 +42,8 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
     public async Task<IReadOnlyList<AccessRequestView>> ListAsync(Viewer viewer, Language language)
     {
         var listed = new List<AccessRequestView>();
-        foreach (var request in await RecentAsync(viewer, DaysListed))
+        var recent = await RecentAsync(viewer, DaysListed);
+        foreach (var request in recent.Where(request => CanSee(viewer, request)))
             listed.Add(await ViewAsync(request, viewer, language));
         return listed;
     }
@@ -57,6 +58,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
                 continue;
             var isAsked =
                 request.State == AccessRequest.Waiting
+                && IsApprover(viewer, request)
                 && (await rule.NearestApproversAsync(request)).Any(post => post.Person == viewer.Person);
             if (isAsked || request.Change.Concerned.Contains(viewer.Person))
                 listed.Add(await ViewAsync(request, viewer, language));
@@ -71,7 +73,6 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
 
     private async Task<IEnumerable<AccessRequest>> RecentAsync(Viewer viewer, int days) =>
         (await requests.RecentAsync(Instant.StartOf(viewer.Today.AddDays(-days))))
-            .Where(request => CanSee(viewer, request))
             .OrderBy(request => request.State != AccessRequest.Waiting)
             .ThenByDescending(request => request.Number);
 

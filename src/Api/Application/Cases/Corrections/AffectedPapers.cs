@@ -84,7 +84,7 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
         var changed = FormFields.Differing(correction.Before, correction.Data);
         var fields = PrivateFields.FieldsOf(correction.Step, definition).Where(field => changed.Contains(field.Id));
         var otherLabels =
-            from step in definition.Nodes.Values.OfType<HumanStep>()
+            from step in definition.HumanSteps
             where step.Id != correction.Step
             from field in step.Fields
             where !field.ReadOnly

@@ -198,7 +198,11 @@ internal static class FieldViews
         public string Row(JsonElement row)
         {
             var inRow = sources with { Values = row, Given = null, Examples = null, Path = repeat.Id + "." };
-            var words = Of(repeat.Fields, inRow, context).Select(column => column.ValueWords);
+            var words = repeat.Fields.Select(column =>
+                At(row, column.Id) is { } cell
+                    ? Print(column, cell, Options(column, inRow, context), inRow, context)
+                    : null
+            );
             return string.Join(", ", words.Where(word => !string.IsNullOrEmpty(word)));
         }
 

@@ -288,7 +288,7 @@ public sealed class BulkCompletionQueries(
     private static Text? NameOf(SheetKey sheet, Definition[] procedures)
     {
         var names = procedures
-            .SelectMany(definition => definition.Nodes.Values.OfType<HumanStep>())
+            .SelectMany(definition => definition.HumanSteps)
             .Where(step => step.Together?.Sheet == sheet.Sheet)
             .Select(step => step.Together!.Name)
             .OfType<Text>()

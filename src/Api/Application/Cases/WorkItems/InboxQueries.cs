@@ -132,7 +132,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         {
             BindingDeadline = BindingDeadlineOf(first, context),
             OfMeeting = definitions.Published.Any(definition =>
-                definition.Nodes.Values.OfType<HumanStep>().Any(step => step.Agenda == key.Sheet)
+                definition.HumanSteps.Any(step => step.Agenda == key.Sheet)
             ),
         };
     }

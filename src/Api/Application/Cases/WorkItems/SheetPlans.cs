@@ -12,7 +12,7 @@ public sealed record PlannedSheet(string Name, IReadOnlyList<string> Steps, bool
 internal static class SheetPlans
 {
     public static IEnumerable<HumanStep> StepsOnSheets(Definition definition) =>
-        definition.Nodes.Values.OfType<HumanStep>().Where(step => step.Together is not null);
+        definition.HumanSteps.Where(step => step.Together is not null);
 
     /// <param name="procedures">procedures may name a sheet differently, and the first name counts</param>
     public static Text NameOf(string sheet, IEnumerable<Definition> procedures)

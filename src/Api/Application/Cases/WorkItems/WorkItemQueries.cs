@@ -55,11 +55,14 @@ public sealed class WorkItemQueries(
         if (typed is { } shown)
             draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
         var by = Actors.For(viewer, found.State, found.Item, context);
-        var offer = await dryRuns.OfferAsync(found.State, key.Item, by, draft?.Data);
+        var offer = await dryRuns.OfferAsync(found.State, key.Item, by, draft?.Data, withExamples: demo.On);
         if (draft is null && VoidedForms.Of(found, viewer) is { } voided)
         {
             var start = FormFields.Over(offer.Prefill, voided);
-            offer = await dryRuns.OfferAsync(found.State, key.Item, by, start) with { Prefill = start };
+            offer = await dryRuns.OfferAsync(found.State, key.Item, by, start, withExamples: demo.On) with
+            {
+                Prefill = start,
+            };
         }
         if (demo.On)
             offer = offer with
@@ -143,7 +146,7 @@ public sealed class WorkItemQueries(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
             return false;
         var by = Actors.For(viewer, found.State, found.Item, views.Context(viewer, Language.Vietnamese));
-        var offer = await dryRuns.OfferAsync(found.State, key.Item, by, null);
+        var offer = await dryRuns.OfferAsync(found.State, key.Item, by, withExamples: false);
         return offer.RefusesOwnOrganisation.Contains(field);
     }
 

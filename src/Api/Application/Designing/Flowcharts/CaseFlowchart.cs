@@ -87,7 +87,7 @@ internal static class CaseFlowchart
         var outcomes = events.OfType<WorkItemCompleted>().Select(done => (done.Step, done.Outcome)).ToHashSet();
         var routes = events.OfType<RouteTaken>().ToHashSet();
         var returns =
-            from step in definition.Nodes.Values.OfType<HumanStep>()
+            from step in definition.HumanSteps
             from outcome in step.Outcomes
             from target in outcome.ReturnsTo
             where definition.Nodes.ContainsKey(target)

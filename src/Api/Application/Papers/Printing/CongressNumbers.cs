@@ -17,9 +17,9 @@ internal static class CongressNumbers
     /// </summary>
     public static ImmutableList<CasePaper> Assign(ImmutableList<CasePaper> papers, Definition definition)
     {
-        var issuesResolution = definition
-            .Nodes.Values.OfType<HumanStep>()
-            .Any(step => step.Issues is { } issued && IsOfCongress(issued.Series));
+        var issuesResolution = definition.HumanSteps.Any(step =>
+            step.Issues is { } issued && IsOfCongress(issued.Series)
+        );
         if (!issuesResolution)
             return papers;
 

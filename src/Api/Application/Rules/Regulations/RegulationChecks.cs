@@ -153,9 +153,8 @@ public sealed class RegulationChecks(
     private static bool IsInternalTime(CheckedValue value) =>
         value.Rule.Content is DurationRule
         && !value.Procedures.Any(procedure =>
-            procedure
-                .Nodes.Values.OfType<HumanStep>()
-                .Any(step => step.Deadline is { Statutory: true } deadline && deadline.Rule == value.Rule.Id)
-            || procedure.Spans.Any(span => span.Statutory && span.Rule == value.Rule.Id)
+            procedure.HumanSteps.Any(step =>
+                step.Deadline is { Statutory: true } deadline && deadline.Rule == value.Rule.Id
+            ) || procedure.Spans.Any(span => span.Statutory && span.Rule == value.Rule.Id)
         );
 }

@@ -49,13 +49,19 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         int workItem,
         Actor by,
         JsonElement? typed = null,
+        bool withExamples = true,
         CancellationToken cancel = default
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
-        OfferResult Evaluate(Facts facts) => OfferWork.Look(@case, definition, facts, workItem, by, clock.Now, typed);
         return ((Offered)await EvaluateAsync(current, @case.Id, by, Evaluate, cancel)).Offer;
+
+        OfferResult Evaluate(Facts facts)
+        {
+            facts.SkipsExamples = !withExamples;
+            return OfferWork.Look(@case, definition, facts, workItem, by, clock.Now, typed);
+        }
     }
 
     /// <summary>Returns the steps that an entry from paper covers, each with its form and its errors.</summary>
