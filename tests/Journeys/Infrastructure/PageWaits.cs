@@ -41,7 +41,8 @@ internal static class PageWaits
     }
 
     /// <summary>Waits until the device's outbox holds a value that was typed into a form. It is stored in the background.</summary>
-    public static Task WaitUntilStoredAsync(this IPage page, string typed) =>
+    /// <param name="isSaved">whether the server must have confirmed the draft</param>
+    public static Task WaitUntilStoredAsync(this IPage page, string typed, bool isSaved = false) =>
         UntilAsync(
             page,
             $$"""
@@ -50,9 +51,9 @@ internal static class PageWaits
               const database = await resultOf(indexedDB.open('procedures'));
               const items = await resultOf(database.transaction('outbox').objectStore('outbox').getAll());
               database.close();
-              return items.some(item => item.entries?.some(([, value]) => value === {{JsonSerializer.Serialize(
-                typed
-            )}}));
+              const typed = {{JsonSerializer.Serialize(typed)}};
+              const holding = items.filter(item => item.entries?.some(([, value]) => value === typed));
+              return holding.some(item => (item.savedRevision === item.revision) === {{(isSaved ? "true" : "false")}});
             }
             """
         );

@@ -40,6 +40,7 @@ public sealed class RatingSheetJourney(Browser browser)
         await page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(Input(1, "points")).ToBeFocusedAsync();
         await ShouldSurviveLostResponseAsync();
+        await ShouldShowDraftSavedWhileLoadingAsync();
         await ShouldKeepOfflineEditAsync(page);
         await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.GetByText("Đã ghi 5 hồ sơ.")).ToBeVisibleAsync();
@@ -152,6 +153,38 @@ public sealed class RatingSheetJourney(Browser browser)
             await sheetPage.Context.SetOfflineAsync(false);
             await sheetPage.ReloadAsync();
             await Assertions.Expect(Input(4, "points")).ToHaveValueAsync("91");
+        }
+
+        // a second tab gets its page before a draft is saved, and shows it afterwards
+        async Task ShouldShowDraftSavedWhileLoadingAsync()
+        {
+            var rendered = new TaskCompletionSource();
+            var saved = new TaskCompletionSource();
+            var tab = await page.Context.NewPageAsync();
+            // a route does not see the requests of a service worker
+            var devTools = await page.Context.NewCDPSessionAsync(tab);
+            await devTools.SendAsync("Network.enable");
+            await devTools.SendAsync("Network.setBypassServiceWorker", new() { ["bypass"] = true });
+            await tab.RouteAsync("**/work/sheets/**", HoldAsync, new() { Times = 1 });
+            var loading = tab.GotoAsync(page.Url, new() { WaitUntil = WaitUntilState.Commit });
+            await rendered.Task.WaitAsync(TimeSpan.FromMinutes(1));
+
+            await Input(4, "points").FillAsync("93");
+            await page.WaitUntilStoredAsync("93", isSaved: true);
+            saved.SetResult();
+            await loading;
+
+            var name = await Input(4, "points").GetAttributeAsync("name");
+            await Assertions.Expect(tab.Locator($"[name='{name}']")).ToHaveValueAsync("93");
+            await tab.CloseAsync();
+
+            async Task HoldAsync(IRoute route)
+            {
+                var response = await route.FetchAsync();
+                rendered.SetResult();
+                await saved.Task;
+                await route.FulfillAsync(new() { Response = response });
+            }
         }
 
         // the server saves the draft, but the response is lost

@@ -103,6 +103,7 @@ export class DraftForm {
 
   /** Takes over what an earlier visit has left, if that is newer than this page. */
   private async restore(): Promise<void> {
+    if (this.isOutdated() && !this.hasUnwrittenInput) return this.leave(location.pathname + location.search);
     const copyTime = copiedAt(location.pathname);
     const ofPage = ownForms().filter((item) => item.page === location.pathname && item.entries.length > 0);
     const isNewer = (item: FormItem): boolean =>
@@ -121,6 +122,17 @@ export class DraftForm {
       if (copyTime !== undefined && this.draftVersion !== '0') await add(this.snapshot());
     }
     if (isCopy) updateDates(this.form, !earlier && this.draftVersion === '0');
+  }
+
+  /** A later draft reached the server while this page was on its way, as when somebody reloads right after typing. */
+  private isOutdated(): boolean {
+    const now = Date.now();
+    const requestedAt = now - performance.now();
+    const ofPage = ownForms().filter((item) => item.page === location.pathname);
+    const saved = ofPage.filter((item) => item.state === 'saved' || item.state === 'unfinished');
+    const later = saved.filter((item) => Number(item.draft) > Number(this.draftVersion));
+    // a time in the future would reload the page again and again, after the device's clock was set back
+    return !isCopy && later.some((item) => item.changedAt >= requestedAt && item.changedAt <= now);
   }
 
   private async takeOver(earlier: FormItem): Promise<void> {
