@@ -64,7 +64,11 @@ internal sealed partial class PhoneUser(IPage page)
             while (await FillShownFieldsAsync(item)) { }
             await TickPapersAsync(item);
             if (await TryTapAsync("a[href='#agenda']"))
+            {
+                // the page changes its screen a moment after the tap
+                await Assertions.Expect(page.Locator("a[href='#agenda']:visible")).ToHaveCountAsync(0);
                 continue;
+            }
             await TryTapAsync("button[value=send]");
             if (page.Url.Contains("/check?", StringComparison.Ordinal))
             {
