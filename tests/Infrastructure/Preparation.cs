@@ -43,6 +43,8 @@ internal sealed class Preparation(IServiceProvider services)
         JsonElement? data = null
     )
     {
+        // cases of the same millisecond are listed by number, so their order would differ from run to run
+        Thread.Sleep(1);
         var opened = await Get<CaseCommands>().OpenAsync(Viewer(by), new(procedure, at.Value, about, data));
         // the calendar may have opened it already
         if (opened.ExistingCase is { } existing)

@@ -6,7 +6,6 @@ using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Meetings.Sittings;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designing;
@@ -329,9 +328,6 @@ internal sealed class AnOffice : IAsyncDisposable
             DemoProvince.MainCell,
             praised
         );
-        // cases of the same millisecond are listed by number, so the two offices could differ in their order
-        var clock = Host.Factory.Services.GetRequiredService<CaseClock>();
-        clock.Backdate(clock.Now + TimeSpan.FromMilliseconds(1));
         var sitting = await prepare.SittingAsync(committee, [vote], Bodies.FullCommittee);
         if (hasSecretCase && !isOfPersonnel)
         {
