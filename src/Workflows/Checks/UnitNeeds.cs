@@ -52,7 +52,7 @@ public sealed class UnitNeeds
 
     private void Add(Definition definition, OrganisationId[][] users)
     {
-        var steps = definition.HumanSteps.ToArray();
+        var steps = definition.HumanSteps;
         var handlers = steps
             .SelectMany(step => step.Who)
             .Where(who => who is { Role: not null, Of: not null })

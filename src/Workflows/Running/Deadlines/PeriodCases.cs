@@ -55,7 +55,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     /// <summary>Whether something was entered: a step with its own event date is done, and the case has moved on from it.</summary>
     private bool HasEntry()
     {
-        var steps = Definition.HumanSteps.ToArray();
+        var steps = Definition.HumanSteps;
         return steps
             .Where(step => step.EventDate is not null || steps.All(other => other.EventDate is null))
             .Any(step => Run.IsDone(step.Id) && State.WorkItems.Values.All(item => item.Step != step.Id));

@@ -68,7 +68,7 @@ public static class PaperRights
     /// <summary>If the competence table names no deciding step, every step at which somebody judges counts as the decision.</summary>
     private static HashSet<string> DecisionsOf(Definition definition)
     {
-        var steps = definition.HumanSteps.ToArray();
+        var steps = definition.HumanSteps;
         var hasDecider = steps.Any(step => step.DecidesWith is not null);
         return [.. steps.Where(IsDecision).Select(step => step.Id)];
 

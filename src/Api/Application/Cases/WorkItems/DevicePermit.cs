@@ -41,7 +41,7 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
     /// <summary>Leaves out the private fields of all steps.</summary>
     internal static DevicePermit OfProcedure(Definition definition) => ByProcedure.GetValue(definition, version =>
         {
-            var steps = version.HumanSteps.ToArray();
+            var steps = version.HumanSteps;
             var ids = PrivateIn(steps.SelectMany(step => step.Fields));
             // later pages show what a ranking computes from private marks
             return new(ids, MayPrintPrivate: ids.Length > 0, MayCopy: !steps.Any(step => step.HasPrivateRecord));
