@@ -95,22 +95,22 @@ public sealed class LabelledTable
             : TextOf(row[column]);
 
     /// <summary>The table, or the reason why the file cannot be used.</summary>
-    /// <param name="mostCharacters">of all cells under the labels together</param>
+    /// <param name="maxCharacters">of all cells under the labels together</param>
     public static (LabelledTable? Table, Refusal? Refusal) Read(
         string path,
         IReadOnlyList<string> labels,
-        int mostRows,
-        int mostCharacters
+        int maxRows,
+        int maxCharacters
     )
     {
         try
         {
             var source = FileKinds.Open(path, "");
             var (sheet, table) = Find(source, labels);
-            table.ReadRows(source, sheet, mostRows);
+            table.ReadRows(source, sheet, maxRows);
             // a small workbook can show one long text in every cell
             var characters = table.rows.Sum(row => table.FoundColumns.Sum(column => (long)row[column].Text.Length));
-            return characters > mostCharacters ? (null, TooMuchText) : (table, null);
+            return characters > maxCharacters ? (null, TooMuchText) : (table, null);
         }
         catch (UnreadableException unreadable)
         {
@@ -126,8 +126,8 @@ public sealed class LabelledTable
     public static async Task<(LabelledTable? Table, Refusal? Refusal)> ReadAsync(
         Stream file,
         IReadOnlyList<string> labels,
-        int mostRows,
-        int mostCharacters
+        int maxRows,
+        int maxCharacters
     )
     {
         var path = Path.GetTempFileName();
@@ -135,7 +135,7 @@ public sealed class LabelledTable
         {
             await using (var copy = File.OpenWrite(path))
                 await file.CopyToAsync(copy);
-            return Read(path, labels, mostRows, mostCharacters);
+            return Read(path, labels, maxRows, maxCharacters);
         }
         finally
         {
@@ -175,7 +175,7 @@ public sealed class LabelledTable
         return best.First();
     }
 
-    private void ReadRows(TableFile source, int sheet, int mostRows)
+    private void ReadRows(TableFile source, int sheet, int maxRows)
     {
         var titles = new List<string>();
         var followsHeader = false;
@@ -196,11 +196,8 @@ public sealed class LabelledTable
             else
                 rows.Add(row.Copy());
             followsHeader = false;
-            if (rows.Count > mostRows)
-                throw Unreadable(
-                    $"Tệp có hơn {mostRows} dòng.",
-                    $"The file has more than {Plural.Of(mostRows, "row")}."
-                );
+            if (rows.Count > maxRows)
+                throw Unreadable($"Tệp có hơn {maxRows} dòng.", $"The file has more than {Plural.Of(maxRows, "row")}.");
         }
         if (TitleRows.IsSecret([.. titles, source.PageHeader(sheet)]))
             throw new UnreadableException(ReadRefusals.Secret);

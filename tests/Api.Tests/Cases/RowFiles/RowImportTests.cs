@@ -46,11 +46,7 @@ public sealed class RowImportTests
             Conditional = false,
         };
 
-    private static Task<(ImportedRows? Rows, Text? Refusal)> ReadAsync(
-        string csv,
-        FieldView? list = null,
-        string present = "[]"
-    ) =>
+    private static Task<Result<ImportedRows>> ReadAsync(string csv, FieldView? list = null, string present = "[]") =>
         RowImport.ReadAsync(
             list ?? List,
             JsonNode.Parse(present)!.AsArray(),
@@ -112,16 +108,16 @@ public sealed class RowImportTests
     [InlineData("Mã;Điểm\n#N/A;1", "Row 2 of the file, column “Mã”")]
     [InlineData("MẬT\nMã;Điểm\nA;1", "classified")]
     public async Task A_file_that_could_be_misread_is_refused(string csv, string reason) =>
-        (await ReadAsync(csv)).Refusal!.En.ShouldContain(reason);
+        (await ReadAsync(csv)).Refusal!.Sentence.En.ShouldContain(reason);
 
     [Fact]
     public async Task A_list_has_5000_rows_at_most()
     {
         var csv = "Mã;Điểm" + string.Concat(Enumerable.Repeat("\nA;1", 5000));
 
-        (await ReadAsync(csv)).Rows!.Read.ShouldBe(5000);
-        (await ReadAsync(csv + "\nA;1")).Refusal!.En.ShouldContain("more than 5,000");
-        (await ReadAsync(csv, present: """[{ "code": "B" }]""")).Refusal!.En.ShouldContain("more than 5000");
+        (await ReadAsync(csv)).Value!.Read.ShouldBe(5000);
+        (await ReadAsync(csv + "\nA;1")).Refusal!.Sentence.En.ShouldContain("more than 5,000");
+        (await ReadAsync(csv, present: """[{ "code": "B" }]""")).Refusal!.Sentence.En.ShouldContain("more than 5000");
     }
 
     [Fact]
@@ -132,8 +128,8 @@ public sealed class RowImportTests
         var (imported, _) = await ReadAsync("Mã;Điểm\n2;70\n1;", Carried, Present);
 
         imported!.Rows.Select(row => $"{row!["code"]} {row["points"]}").ShouldBe(["001 60", "002 70"]);
-        (await ReadAsync("Mã;Điểm\n1;7\n3;7", Carried, Present)).Refusal!.En.ShouldStartWith("Row 3 of");
-        (await ReadAsync("Mã;Điểm\n1;7\n01;8", Carried, Present)).Refusal!.En.ShouldStartWith("Rows 2, 3 of");
+        (await ReadAsync("Mã;Điểm\n1;7\n3;7", Carried, Present)).Refusal!.Sentence.En.ShouldStartWith("Row 3 of");
+        (await ReadAsync("Mã;Điểm\n1;7\n01;8", Carried, Present)).Refusal!.Sentence.En.ShouldStartWith("Rows 2, 3 of");
     }
 
     [Theory]
@@ -150,8 +146,8 @@ public sealed class RowImportTests
 
         var read = await ReadAsync("Mã;Họ và tên;Điểm\n" + rows, named, Present);
 
-        (read.Refusal?.En).ShouldBe(refusal);
-        read.Rows?.Rows.Select(row => $"{row!["name"]} {row["points"]}").ShouldBe(["Lý Văn An 91", "Siu Thị Bình 40"]);
+        (read.Refusal?.Sentence.En).ShouldBe(refusal);
+        read.Value?.Rows.Select(row => $"{row!["name"]} {row["points"]}").ShouldBe(["Lý Văn An 91", "Siu Thị Bình 40"]);
     }
 
     [Theory]
@@ -167,7 +163,7 @@ public sealed class RowImportTests
     {
         var cell = $"<c s='1'><v>{stored}</v></c>";
 
-        var row = (await ReadWorkbookAsync($"<row>{cell}{cell}</row>", format)).Rows!.Rows.ShouldHaveSingleItem()!;
+        var row = (await ReadWorkbookAsync($"<row>{cell}{cell}</row>", format)).Value!.Rows.ShouldHaveSingleItem()!;
 
         ($"{row["code"]}", $"{row["points"]}").ShouldBe((text, number));
     }
@@ -179,7 +175,7 @@ public sealed class RowImportTests
 
         imported!.Rows.Select(row => $"{row!["code"]}").ShouldBe(["A1", "A3"]);
         imported.Hidden.ShouldBe([3]);
-        (await ReadWorkbookAsync(Row("A1", "hidden='1'"))).Refusal!.En.ShouldStartWith(
+        (await ReadWorkbookAsync(Row("A1", "hidden='1'"))).Refusal!.Sentence.En.ShouldStartWith(
             "All rows in the file are hidden"
         );
 
@@ -225,11 +221,11 @@ public sealed class RowImportTests
     {
         var csv = "Mã;Điểm" + string.Concat(Enumerable.Repeat($"\n{new string(letter, length)};1", rows));
 
-        ((await ReadAsync(csv)).Refusal?.En).ShouldBe(refusal);
+        ((await ReadAsync(csv)).Refusal?.Sentence.En).ShouldBe(refusal);
     }
 
     /// <summary>Reads a workbook with the columns Mã and Điểm. Its style 1 has the format.</summary>
-    private static async Task<(ImportedRows? Rows, Text? Refusal)> ReadWorkbookAsync(string rows, string format = "0")
+    private static async Task<Result<ImportedRows>> ReadWorkbookAsync(string rows, string format = "0")
     {
         const string Header = "<row><c t='str'><v>Mã</v></c><c t='str'><v>Điểm</v></c></row>";
         var numberFormat = $"<numFmt numFmtId='164' formatCode='{SecurityElement.Escape(format)}'/>";

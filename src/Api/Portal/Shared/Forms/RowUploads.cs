@@ -2,6 +2,7 @@ using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems.RowFiles;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
@@ -58,25 +59,31 @@ internal sealed class RowUploads(CaseClock clock)
         var filled = new Filled(data, FormErrors.None);
         foreach (var list in fields.Where(CanImport))
         {
-            var (rows, refusal) = await ReadAsync(data, list, form);
-            if (refusal is not null)
-                filled = filled with { Errors = filled.Errors.With(list.Id, refusal.In(language)) };
-            if (rows is not null)
-                filled = new(FormEdits.Put(filled.Data, list.Id, rows.Rows), filled.Errors, list.Id, rows);
+            if (await ReadAsync(data, list, form) is not { } read)
+                continue;
+            if (read.IsRefused)
+                filled = filled with { Errors = filled.Errors.With(list.Id, read.Refusal.Sentence.In(language)) };
+            else
+                filled = new(FormEdits.Put(filled.Data, list.Id, read.Value.Rows), filled.Errors, list.Id, read.Value);
         }
         return filled;
     }
 
-    private async Task<(ImportedRows?, Text?)> ReadAsync(JsonElement data, FieldView list, IFormCollection form)
+    /// <returns>null if the user neither chose a file for this list nor asked to read one</returns>
+    private async Task<Result<ImportedRows>?> ReadAsync(JsonElement data, FieldView list, IFormCollection form)
     {
         if (form.Files.GetFile(File(list.Id)) is not { } file)
-            return (null, form["act"] == $"read-rows:{list.Id}" ? new("Đề nghị chọn tệp.", "Choose a file.") : null);
+        {
+            if (form["act"] == $"read-rows:{list.Id}")
+                return new Refusal("invalid", "Đề nghị chọn tệp.", "Choose a file.");
+            return null;
+        }
         var present = data.Property(list.Id) is { } rows ? JsonArray.Create(rows)! : [];
         var kept = form.ContainsKey(Replaces(list.Id)) ? [] : present;
         await using var content = file.OpenReadStream();
-        var (imported, refusal) = await RowImport.ReadAsync(list, kept, content, clock.Today);
-        if (imported is not null)
-            LastRowFile.Remember(imported, present);
-        return (imported, refusal);
+        var imported = await RowImport.ReadAsync(list, kept, content, clock.Today);
+        if (!imported.IsRefused)
+            LastRowFile.Remember(imported.Value, present);
+        return imported;
     }
 }

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Cases.WorkItems;
+using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.WorkItems.RowFiles;
@@ -29,7 +30,7 @@ public static class RowImport
     private const int MaxRowsNamed = 20;
 
     /// <param name="formRows">the rows of the form; they are left as they are</param>
-    public static async Task<(ImportedRows? Rows, Text? Refusal)> ReadAsync(
+    public static async Task<Result<ImportedRows>> ReadAsync(
         FieldView repeat,
         JsonArray formRows,
         Stream file,
@@ -41,7 +42,7 @@ public static class RowImport
         string[] labels = [.. columns.Concat(names).Select(column => column.Label)];
         var (table, refusal) = await LabelledTable.ReadAsync(file, labels, FormReader.MostRows, Draft.MaxBytes);
         if (table is null)
-            return (null, refusal!.Sentence);
+            return refusal!;
 
         JsonObject[] fileRows = [.. table.RowNumbers.Select(number => new JsonObject { [FileRow] = number })];
         var missing = new List<string>();
@@ -50,7 +51,7 @@ public static class RowImport
             if (table.Column(index) is not { } cells)
                 missing.Add(column.Id);
             else if (ReadColumn(column, cells, fileRows, today) is { } columnError)
-                return (null, columnError);
+                return Unusable(columnError);
         }
 
         var rows = formRows.DeepClone().AsArray();
@@ -59,26 +60,25 @@ public static class RowImport
             if (table.Column(columns.Length + index) is not { } cells)
                 continue;
             if (FindNameMismatch(column, cells, fileRows, rows, repeat.KeyColumn!) is { } nameMismatch)
-                return (null, nameMismatch);
+                return Unusable(nameMismatch);
         }
 
         // a signature below the list has a name and no value
         fileRows = [.. fileRows.Where(row => row.Any(cell => cell.Key != FileRow))];
         var error = repeat.KeyColumn is { } key ? FillIn(rows, fileRows, key) : Append(rows, fileRows);
         if (error is not null)
-            return (null, error);
+            return Unusable(error);
         if (!Draft.Fits(rows.ToJsonString()))
-            return (null, LabelledTable.TooMuchText.Sentence);
-        return (
-            new(rows, fileRows.Length, missing)
-            {
-                Hidden = table.Hidden,
-                Skipped = table.Skipped,
-                Unused = [.. table.Unused],
-            },
-            null
-        );
+            return LabelledTable.TooMuchText;
+        return new ImportedRows(rows, fileRows.Length, missing)
+        {
+            Hidden = table.Hidden,
+            Skipped = table.Skipped,
+            Unused = [.. table.Unused],
+        };
     }
+
+    private static Refusal Unusable(Text reason) => new("unusable-table", reason.Vi, reason.En);
 
     /// <summary>The columns that name the subject of a prefilled row. A file cannot change them.</summary>
     private static IEnumerable<FieldView> NameColumns(FieldView repeat) =>
