@@ -2728,6 +2728,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnName("device")
                         .UseCollation("C");
 
+                    b.Property<bool>("Lost")
+                        .HasColumnType("boolean")
+                        .HasColumnName("lost");
+
                     b.Property<string>("PublicKey")
                         .IsRequired()
                         .HasColumnType("text")
@@ -2742,6 +2746,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("stamp")
+                        .UseCollation("C");
+
+                    b.Property<string>("UserHandle")
+                        .HasColumnType("text")
+                        .HasColumnName("user_handle")
                         .UseCollation("C");
 
                     b.Property<string>("UserName")
@@ -3544,6 +3553,15 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.Property<bool>("OwnDevice")
                         .HasColumnType("boolean")
                         .HasColumnName("own_device");
+
+                    b.Property<string>("Passkey")
+                        .HasColumnType("text")
+                        .HasColumnName("passkey")
+                        .UseCollation("C");
+
+                    b.Property<bool>("SecondFactor")
+                        .HasColumnType("boolean")
+                        .HasColumnName("second_factor");
 
                     b.Property<long>("SeenAt")
                         .HasColumnType("bigint")

@@ -2521,6 +2521,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("device");
 
+                    b.Property<bool>("Lost")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("lost");
+
                     b.Property<string>("PublicKey")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -2534,6 +2538,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("stamp");
+
+                    b.Property<string>("UserHandle")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_handle");
 
                     b.Property<string>("UserName")
                         .IsRequired()
@@ -3272,6 +3280,14 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.Property<bool>("OwnDevice")
                         .HasColumnType("INTEGER")
                         .HasColumnName("own_device");
+
+                    b.Property<string>("Passkey")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("passkey");
+
+                    b.Property<bool>("SecondFactor")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("second_factor");
 
                     b.Property<long>("SeenAt")
                         .HasColumnType("INTEGER")

@@ -15,6 +15,11 @@ internal sealed class PasskeyRow
     public Instant AddedAt { get; init; }
     public Instant ChallengedAt { get; init; }
 
+    /// <summary>Null for a passkey whose user handle is the person's number.</summary>
+    public string? UserHandle { get; init; }
+
+    public bool Lost { get; init; }
+
     internal sealed class Table : IEntityTypeConfiguration<PasskeyRow>
     {
         public void Configure(EntityTypeBuilder<PasskeyRow> builder)

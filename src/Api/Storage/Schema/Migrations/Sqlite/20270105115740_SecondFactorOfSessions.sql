@@ -1,0 +1,14 @@
+ALTER TABLE "sessions" ADD "passkey" TEXT NULL;
+
+ALTER TABLE "sessions" ADD "second_factor" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "passkeys" ADD "lost" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "passkeys" ADD "user_handle" TEXT NULL;
+
+-- A passkey (kind 3) is a second factor. So is the code that a password needed, if the account has an authenticator app.
+UPDATE sessions SET second_factor = TRUE
+WHERE kind = 3 OR (kind IN (0, 2) AND user_name IN (SELECT user_name FROM accounts WHERE totp_secret IS NOT NULL));
+
+-- A session of the identity provider (kind 1) cannot be prolonged.
+DELETE FROM sessions WHERE kind = 1 AND own_device;
