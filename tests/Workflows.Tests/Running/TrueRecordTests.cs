@@ -182,7 +182,7 @@ public sealed class TrueRecordTests
     }
 
     [Fact]
-    public void A_page_asks_for_the_number_of_a_paper_that_was_signed_long_ago()
+    public void A_page_asks_for_the_number_of_a_paper_that_was_signed_long_before_its_task_opened()
     {
         const string Resolution = """
             {"type":"Procedures.Document","eventDate":"signedOn",
@@ -203,7 +203,8 @@ public sealed class TrueRecordTests
             };
 
         @case.RefusesAt("number", Signed("2026-01-20")).ShouldContain("signed on 20/01/2026");
-        @case.Does(Signed("2026-03-02"));
+        // this one has only waited for its signer
+        @case.On("12/03/2026").Does(Signed("2026-03-02"));
 
         @case.State.Papers.ShouldHaveSingleItem().Number.ShouldBe("01-NQ/CB");
     }

@@ -30,17 +30,17 @@ internal sealed class LateEntry(Run run) : RunPart(run)
         && IsGoingOn;
 
     /// <summary>
-    /// In a late case, a paper that was signed well before its entry has a number already, so the book's next one would be a guess. In
-    /// other cases, such a paper may only have waited for its signer.
+    /// In a late case, a paper that was signed well before its task opened has a number already, so the book's next one would be a
+    /// guess. Today does not count: a paper that could be submitted to its signer can still be issued, however long it waits.
     /// </summary>
-    internal ImmutableArray<(string Path, Text Sentence)> PapersWithoutNumber(StepContext context)
+    internal ImmutableArray<(string Path, Text Sentence)> PapersWithoutNumber(WorkItem item, StepContext context)
     {
         if (context is not { Chosen.Id: DocumentStep.Issued, Given: null, Step.Issues: { } issued } || !IsGoingOn)
             return [];
         return
         [
             .. from paper in issued.Unnumbered(context.Typed)
-            where IsLate(paper.Date, enteredOn: Today)
+            where IsLate(paper.Date, enteredOn: item.OpenedOn)
             select (
                 paper.Path,
                 new Text(

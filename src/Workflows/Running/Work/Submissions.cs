@@ -26,7 +26,7 @@ internal sealed class Submissions(Run run) : RunPart(run)
             Chosen = FormChecks.ChosenIn(step, done.Outcome),
             Given = step.Issues is { Rows: null } ? done.Given : null,
         };
-        var unnumbered = done.IsFromPage ? Run.LateEntry.PapersWithoutNumber(context) : [];
+        var unnumbered = done.IsFromPage ? Run.LateEntry.PapersWithoutNumber(item, context) : [];
         context = context with { Typed = step.Fill(context) };
         if (context.Chosen is { DidNotHappen: true })
             context = context with { Typed = OutcomeFields.Keep(context) };
