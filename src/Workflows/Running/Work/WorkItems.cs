@@ -34,6 +34,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
                 new WorkItem
                 {
                     Id = id,
+                    Version = FirstVersionAt(step),
                     Step = step.Id,
                     Token = token.Id,
                     Assignees = assignees,
@@ -56,6 +57,10 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         if (step.AutomaticCompletionDate(new StepContext(Run, step, State.WorkItems[id])) is { } day)
             Run.Reminders.Schedule(day, Deadline.ByItself, State.WorkItems[id]);
     }
+
+    /// <summary>A draft from before a part was voided must be reviewed. So later tasks begin with a version that it cannot have.</summary>
+    private int FirstVersionAt(HumanStep step) =>
+        State.PartsOf(step.Id).Any(part => part.Voided is not null) ? State.Version + 1 : 1;
 
     internal void Close(WorkItem item, string reason)
     {

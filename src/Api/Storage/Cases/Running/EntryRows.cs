@@ -49,6 +49,8 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         rows.AddEntry(after.Id, entry, head, isSecret: after.Class.IsNeedToKnow());
         rows.AddCase(before, after, path, moved);
         rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
+        if (before?.Parts is not null)
+            rows.AddRange(await InterruptedDrafts.OfAsync(before, after, entry, loader));
         // Where a procedure is off, a running case emails only what people do in it.
         var isByClock = before is not null && command.By.Person is null;
         if (isByClock && !current.InUse.At(after.Procedure, after.Organisation, now.Day))
