@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Components;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Lists;
@@ -21,6 +22,9 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
 
     [Inject]
     internal SearchProtector SearchProtector { get; set; } = default!;
+
+    [Inject]
+    internal EditLocks EditLocks { get; set; } = default!;
 
     /// <summary>Where this page of a list begins. See <see cref="Pager"/>.</summary>
     [SupplyParameterFromQuery]
@@ -90,22 +94,32 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     /// <summary>The stored values that the page's form edits. The form carries them with <see cref="OpenedOn"/>.</summary>
     private protected virtual IEnumerable<StoredInput> StoredInputs => [];
 
-    /// <summary>
-    /// Merges changes made since the form was opened, and runs the handler. It renders after the handler only. Most handlers redirect, and
-    /// then nothing is rendered again.
-    /// </summary>
+    /// <summary>Forms with the same value here are saved one at a time. Pages that edit the same records are in the same folder.</summary>
+    private protected virtual string EditedRecords => GetType().Namespace!;
+
+    /// <summary>Runs the handler, and renders only after it. Most handlers redirect, and then nothing is rendered again.</summary>
     [SuppressMessage("Design", "CA1033", Justification = "Only the renderer calls it.")]
     async Task IHandleEvent.HandleEventAsync(EventCallbackWorkItem item, object? arg)
     {
-        var conflicts = FormErrors.None;
         if (Posted.Keys.Any(StoredInput.IsOpenedOnName))
-            (Http.Request.Form, conflicts) = StoredInput.Merge(Posted, StoredInputs, Language);
-        if (conflicts.Any)
-            Refuse(conflicts);
+            await EditLocks.RunAsync(EditedRecords, () => MergeAndHandleAsync(item, arg));
         else
             await item.InvokeAsync(arg);
         hasHandledPost = true;
         StateHasChanged();
+    }
+
+    /// <summary>Loads the page again, because another form may have been saved before this one got the lock.</summary>
+    private async Task MergeAndHandleAsync(EventCallbackWorkItem item, object? arg)
+    {
+        await LoadAsync();
+        if (!isFound)
+            return;
+        (Http.Request.Form, var conflicts) = StoredInput.Merge(Posted, StoredInputs, Language);
+        if (conflicts.Any)
+            Refuse(conflicts);
+        else
+            await item.InvokeAsync(arg);
     }
 
     /// <summary>

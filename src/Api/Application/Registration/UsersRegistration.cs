@@ -21,6 +21,7 @@ internal static class UsersRegistration
             .AddSingleton<Sessions>()
             .AddSingleton<SessionQueries>()
             .AddSingleton<Passkeys>()
+            .AddSingleton<EditLocks>()
             .AddSingleton<SentForms>();
         services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
         services

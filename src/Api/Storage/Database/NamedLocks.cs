@@ -2,12 +2,12 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// Runs work of the same name one at a time across all hosts. It is for rules over many cases, which the version of a single case cannot
-/// guard. Code that holds a lock must not ask for a second one. If a silent host loses its lock, the work's further writes fail.
+/// guard. Code that holds a lock must not ask the same instance for a second one. If a silent host loses its lock, the work's further writes fail.
 /// </summary>
-public sealed class NamedLocks(IDatabase database)
+/// <param name="atOnce">only a few, because each may hold a connection; names that share a semaphore merely wait for each other</param>
+public sealed class NamedLocks(IDatabase database, int atOnce = 16)
 {
-    // only a few, because each may hold a connection; names that share a semaphore merely wait for each other
-    private readonly SemaphoreSlim[] semaphores = [.. Enumerable.Range(0, 16).Select(_ => new SemaphoreSlim(1))];
+    private readonly SemaphoreSlim[] semaphores = [.. Enumerable.Range(0, atOnce).Select(_ => new SemaphoreSlim(1))];
 
     public Task<T> WithLockAsync<T>(string name, Func<Task<T>> work) => WithLocksAsync([name], work);
 

@@ -1,0 +1,22 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>
+/// Lets one form at a time, across all hosts, compare its values with the stored ones and save them.
+/// See docs/developers/decisions/stale-forms.md.
+/// </summary>
+public sealed class EditLocks(IDatabase database, ReferenceDataCache referenceData)
+{
+    // an instance of its own, because a form's command may take one of the shared locks
+    private readonly NamedLocks locks = new(database, atOnce: 4);
+
+    /// <param name="records">the same for all forms that can edit the same record</param>
+    public Task RunAsync(string records, Func<Task> edit) => locks.WithLockAsync($"edit {records}", async () =>
+        {
+            await referenceData.RefreshAsync();
+            await edit();
+            return true;
+        });
+}
