@@ -5,7 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Guarding;
 
 /// <summary>
-/// Checks whether publishing a workflow could show restricted content to more people. It reads no cases.
+/// Checks whether publishing a workflow could change who reads its cases: show a secret to more people, or hide what they
+/// read now. It reads no cases.
 /// </summary>
 public static class GuardedDrawings
 {
@@ -22,23 +23,46 @@ public static class GuardedDrawings
         WorkflowDocument after
     )
     {
-        if (published.Any(version => version.Class.IsNeedToKnow()))
+        var next = after.ToDefinition();
+        if (published.Append(next).Any(version => version.Class.IsNeedToKnow()))
             return true;
-        var oldParts = before is null ? [] : new Outline(before, published).Parts();
-        var newParts = new Outline(after, published).Parts();
+        if (before is null)
+            return new Outline(after, published).Parts().Count > 0;
+
+        Definition[] versions = [.. published, next];
+        var oldParts = new Outline(before, versions).Parts();
+        var newParts = new Outline(after, versions).Parts();
         return oldParts.Count != newParts.Count
-            || oldParts.Any(part => !JsonNode.DeepEquals(part.Value, newParts.GetValueOrDefault(part.Key)));
+            || oldParts.Any(part => !JsonNode.DeepEquals(part.Value, newParts.GetValueOrDefault(part.Key)))
+            || ChangesPrivacy(before.ToDefinition(), next, published);
     }
 
+    /// <summary>A private field that is removed counts too, because nothing then marks its stored values as private.</summary>
+    private static bool ChangesPrivacy(Definition before, Definition after, IEnumerable<Definition> published)
+    {
+        var changed = FieldsOf(before).Where(field => field.IsPrivate).Select(field => field.Path).ToHashSet();
+        changed.SymmetricExceptWith(FieldsOf(after).Where(field => field.IsPrivate).Select(field => field.Path));
+        return published.SelectMany(FieldsOf).Any(field => changed.Contains(field.Path));
+    }
+
+    private static IEnumerable<(string Path, bool IsPrivate)> FieldsOf(Definition definition) =>
+        definition.HumanSteps.SelectMany(step => FieldsUnder(step.Id, step.Fields));
+
+    private static IEnumerable<(string Path, bool IsPrivate)> FieldsUnder(string parent, IEnumerable<Field> fields) =>
+        from field in fields
+        let path = $"{parent}.{field.Id}"
+        from found in FieldsUnder(path, field.Fields).Prepend((path, field.Private))
+        select found;
+
     /// <summary>The parts of a workflow that keep a secret, read one, or decide who gets a post.</summary>
-    private sealed class Outline(WorkflowDocument document, IReadOnlyCollection<Definition> published)
+    private sealed class Outline(WorkflowDocument document, IReadOnlyCollection<Definition> versions)
     {
         private readonly Definition definition = document.ToDefinition();
-        private readonly SecretNames secrets = new(published);
+        private readonly SecretNames secrets = new(versions);
         private readonly bool givesPosts = Strings(document.Json).Contains(GivesPost);
         private readonly Dictionary<string, JsonNode> parts = [];
 
-        private readonly ILookup<string, HumanStep> secretSteps = published
+        private readonly ILookup<string, HumanStep> secretSteps = versions
             .SelectMany(version => version.Nodes.Values)
             .OfType<HumanStep>()
             .Where(SecretNames.HoldsSecret)
@@ -58,7 +82,7 @@ public static class GuardedDrawings
             foreach (var (name, value) in document.Json["customProperties"]?["procedure"] as JsonObject ?? [])
                 if (givesPosts || NamesSecret(value) || (name is "matter" or "matterAt" && secretSteps.Count > 0))
                     Add(name, value);
-            var secretLines = published.SelectMany(version => version.Dossier).Where(line => line.Class.IsNeedToKnow());
+            var secretLines = versions.SelectMany(version => version.Dossier).Where(line => line.Class.IsNeedToKnow());
             foreach (var line in secretLines)
                 Add($"dossier {line.Code}", definition.DossierLine(line.Code)?.Class.ToString());
         }

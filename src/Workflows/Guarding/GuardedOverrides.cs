@@ -35,15 +35,19 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
         rule is SmallGroup or Involvement.HeadAccessRule
         || drawings.Any(definition => definition.Circle?.AfterClose == rule);
 
-    /// <summary>The rule changes a restricted kind of record, reads one, or lets sanctions end a record.</summary>
+    /// <summary>The rule changes a restricted kind of record, restricts an existing one, reads one, or lets sanctions end a record.</summary>
     private bool WidensRecords(string rule) =>
-        before.Rules.RestrictedKinds().Any(kind => OfficeRecords.RuleOf(kind) == rule)
+        IsRestrictedKind(rule, before)
+        || (IsRestrictedKind(rule, after) && before.Rules.All.Any(value => value.Id == rule))
         || after
             .Rules.All.Where(value => value.Id == rule)
             .Any(value =>
                 value.Content is RecordRule { EndedBy: RecordKinds.Sanction }
                 || GuardedRecords.AreIn(value.Content.References, after.Rules)
             );
+
+    private static bool IsRestrictedKind(string rule, OwnLook look) =>
+        look.Rules.RestrictedKinds().Any(kind => OfficeRecords.RuleOf(kind) == rule);
 
     private bool RuleReadsSecret(string rule)
     {

@@ -34,8 +34,13 @@ internal sealed class APaymentProcedure(AHost host, string id)
             """
         );
         edit?.Invoke(workflow);
-        var saved = await (await host.AdministratorAsync()).SaveAsync(workflow, publish: true).SavedAsync();
-        versionId = (string?)saved["id"];
+        var administrator = await host.AdministratorAsync();
+        var answer = await administrator.SaveAsync(workflow, publish: true);
+        if ((await answer.Content.ReadAsStringAsync()).Contains("awaits-approval", StringComparison.Ordinal))
+            await host.ApproveAsync(await host.NewestRequestAsync());
+        else
+            await answer.JsonAsync();
+        versionId = (string?)(await administrator.DefinitionAsync(id))["id"];
     }
 
     /// <summary>Opens a case and completes its request.</summary>

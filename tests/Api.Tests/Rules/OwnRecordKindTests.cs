@@ -92,6 +92,21 @@ public abstract class OwnRecordKindTests(AHost host)
     }
 
     [Fact]
+    public async Task Restricting_an_ordinary_kind_needs_a_second_person()
+    {
+        var administrator = await AdministratorAsync();
+        var restricted = await administrator.OverrideRequestAsync(
+            "rule/record.regulation",
+            "2026-01-05",
+            ("readers", new JsonArray(Roles.OrganisationOfficer))
+        );
+
+        await administrator
+            .PostAsJsonAsync("/api/rules/rule/record.regulation", restricted)
+            .ShouldAwaitApprovalAsync(host);
+    }
+
+    [Fact]
     public async Task A_figure_of_an_unknown_field_is_refused_with_the_fields_that_fit()
     {
         var answer = (await AdministratorAsync()).PostAsJsonAsync(NewKind, Kind("Tập huấn", summed: "Số buổi"));

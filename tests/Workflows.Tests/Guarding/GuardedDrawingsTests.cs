@@ -29,6 +29,7 @@ public sealed class GuardedDrawingsTests
     [InlineData("admission", "political-review", "class", "\"B\"", true)]
     [InlineData("admission", "cell-vote", "help", """{"vi":"{political-review.outcome}"}""", true)]
     [InlineData("admission", "cell-vote", "help", """{"vi":"{records.sanction}"}""", true)]
+    [InlineData("admission", "dossier-appraisal", "class", "\"C\"", true)]
     [InlineData("member-rating", "cell-vote", "who", ByAdministrator, false)]
     [InlineData("member-rating", "cell-vote", "help", """{"vi":"{terms.sanctioned}"}""", true)]
     [InlineData("committee-congress", "elect-deputies", "who", ByAdministrator, true)]
@@ -52,10 +53,27 @@ public sealed class GuardedDrawingsTests
     }
 
     [Theory]
+    [InlineData("procedure", true)]
+    [InlineData("step", true)]
+    [InlineData("outcome", true)]
+    [InlineData("dossier line", true)]
+    [InlineData("field", true)]
+    [InlineData("nothing", false)]
+    public void Hiding_something_needs_a_second_person_and_so_does_showing_it_again(string hidden, bool waits)
+    {
+        var open = Hiding("nothing");
+        var closed = Hiding(hidden);
+
+        GuardedDrawings.CanWiden([open.ToDefinition()], open, closed).ShouldBe(waits);
+        GuardedDrawings.CanWiden([open.ToDefinition(), closed.ToDefinition()], closed, open).ShouldBe(waits);
+    }
+
+    [Theory]
+    [InlineData("denunciation", true)]
     [InlineData("admission", false)]
     [InlineData("member-rating", true)]
     [InlineData("committee-supplement", true)]
-    public void A_new_procedure_needs_a_second_person_when_it_reads_sanctions_or_gives_posts(
+    public void A_new_procedure_needs_a_second_person_when_it_is_restricted_reads_sanctions_or_gives_posts(
         string copied,
         bool widens
     ) => GuardedDrawings.CanWiden([], null, Shipped(copied)).ShouldBe(widens);
@@ -70,6 +88,25 @@ public sealed class GuardedDrawingsTests
             .Fields.Where(field => SanctionWords.Neutral(field, rating).Label != field.Label);
 
         changed.Select(field => field.Id).ShouldBe(["spared"]);
+    }
+
+    private static WorkflowDocument Hiding(string hidden)
+    {
+        string ClassOf(string part) => part == hidden ? "C" : "B";
+        return WorkflowDocument.Parse(
+            $$"""
+            { "definitionId": "leave", "name": "Xét đơn",
+              "customProperties": { "procedure": { "prefix": "ND", "class": "{{ClassOf("procedure")}}",
+                "dossier": [ { "code": "D1", "vi": "Đơn", "class": "{{ClassOf("dossier line")}}" } ] } },
+              "root": { "type": "Elsa.Flowchart", "connections": [], "activities": [
+                { "id": "decide", "type": "Procedures.Task", "class": "{{ClassOf("step")}}",
+                  "who": [ { "role": "cell-secretary", "of": "cell" } ],
+                  "fields": [ { "id": "card", "type": "text", "vi": "Số thẻ", "private": {{(
+                hidden == "field" ? "true" : "false"
+            )}} } ],
+                  "outcomes": [ { "id": "done", "vi": "Xong", "class": "{{ClassOf("outcome")}}" } ] } ] } }
+            """
+        );
     }
 
     private static WorkflowDocument Shipped(string procedure) =>

@@ -54,6 +54,11 @@ public sealed class VersionInForce(
         "New cases will not be restricted: administrators and all officials in the unit or above will be "
             + "able to read them."
     );
+    private static readonly Text NowRestricted = new(
+        "Hồ sơ mới và hồ sơ chuyển sang phiên bản này sẽ bị hạn chế: chỉ những người được giao việc mới xem được.",
+        "New cases, and cases that move to this version, will be restricted: only the people with access will "
+            + "be able to read them."
+    );
     private static readonly Text OtherChange = new(
         "Các bước giữ nguyên; mô tả, tên hồ sơ hoặc văn bản in ra có thể khác trước.",
         "The steps are unchanged, but the description, case titles or printed papers may differ."
@@ -120,7 +125,8 @@ public sealed class VersionInForce(
             var entries = PendingOverrides.Undoing(undone, referenceData.Current, clock.Today);
             if (CheckTemplates(json, referenceData.Current.With(entries)) is { } unprintable)
                 return unprintable;
-            var change = await AccessChangeAsync(title, undone.Id, json, entries, []);
+            var movesCases = !publication.Asked.Move.IsEmpty;
+            var change = await AccessChangeAsync(title, undone.Id, json, entries, [], movesCases);
             if (
                 (by.Administrator ? guard.Check(new GuardedPublicationUndo(undone.Id), change) : Refusal.NotAllowed) is
                 { } refusal
@@ -166,14 +172,14 @@ public sealed class VersionInForce(
         yield return RequestLines.Because(act.Reason);
     }
 
-    /// <summary>Returns null if the new workflow widens nobody's access.</summary>
+    /// <summary>Returns null if the new workflow changes neither anybody's access nor a running vote.</summary>
     private async Task<AccessChange?> AccessChangeAsync(
         Text title,
         string procedure,
         string json,
         OwnEntry[] entries,
         IEnumerable<Text> details,
-        bool movesCases = false
+        bool movesCases
     )
     {
         var current = referenceData.Current;
@@ -197,13 +203,14 @@ public sealed class VersionInForce(
             ?
             [
                 new(
-                    "Quy trình mới này đọc thông tin kỷ luật hoặc giao chức danh.",
-                    "This new procedure reads sanctions or assigns posts."
+                    "Quy trình mới này thuộc diện hạn chế, đọc thông tin kỷ luật hoặc giao chức danh.",
+                    "This new procedure is restricted, reads sanctions or assigns posts."
                 ),
             ]
             : await comparison.ForApproverAsync(before, after);
-        if (inForce?.Class.IsNeedToKnow() == true && !after.ToDefinition().Class.IsNeedToKnow())
-            changes = changes.Prepend(NoLongerRestricted);
+        var isRestricted = after.ToDefinition().Class.IsNeedToKnow();
+        if (inForce is not null && inForce.Class.IsNeedToKnow() != isRestricted)
+            changes = changes.Prepend(isRestricted ? NowRestricted : NoLongerRestricted);
         return new(
             title,
             [.. changes.DefaultIfEmpty(OtherChange), .. ruleChange?.Lines ?? [], .. details],

@@ -104,6 +104,19 @@ public abstract class TwoPersonTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Making_an_ordinary_procedure_restricted_waits_and_the_approver_is_told_so()
+    {
+        var ordinary = Editing.SmallDefinition("leave");
+        await administrator.SaveAsync(ordinary, publish: true).SavedAsync();
+
+        await ways.PublishAsync("leave", workflow => workflow["customProperties"]!["procedure"]!["class"] = "C")
+            .ShouldAwaitApprovalAsync(Host);
+
+        var request = (await administrator.GetAsync("/api/approvals").JsonAsync()).Items()[0];
+        request.Items("lines")[0].GetString().ShouldNotBeNull().ShouldContain("sẽ bị hạn chế");
+    }
+
+    [Fact]
     public async Task Only_an_unchanged_pending_request_can_be_approved()
     {
         var publication = await ways.PublishAsync("denunciation", workflow => workflow["name"] = "Giải quyết đơn")
