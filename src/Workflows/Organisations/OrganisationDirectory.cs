@@ -207,6 +207,9 @@ public sealed partial class OrganisationDirectory
     public IEnumerable<BodyMember> SeatsOf(PersonId person, DateOnly on) =>
         seatsOfPerson.Value[person].Where(seat => seat.Covers(on) && !HasEnded(seat.Organisation, on));
 
+    /// <summary>The seats that a person has held, holds or will hold.</summary>
+    public IEnumerable<BodyMember> AllSeatsOf(PersonId person) => seatsOfPerson.Value[person];
+
     private bool HasEnded(OrganisationId organisation, DateOnly on) => Find(organisation)?.Dissolved < on;
 
     public bool IsAbsent(PersonId person, DateOnly on) => AbsenceOf(person, on) is not null;

@@ -54,6 +54,30 @@ public sealed record RollMember(
             TemporaryHere = record.TemporaryHere,
             Prosecuted = record.CommitteeSuspended,
         };
+
+    /// <summary>Creates the holder of a seat, without what the register says of them.</summary>
+    internal static RollMember Of(BodyMember seat) =>
+        new(
+            seat.Person,
+            seat.Name,
+            MemberStates.Official,
+            VotingFrom: null,
+            TemporaryElsewhere: false,
+            Exempt: false,
+            Suspended: false,
+            AwayOnBusiness: false
+        )
+        {
+            HasMail = true,
+        };
+
+    /// <summary>Adds what the register says of a seat's holder. A suspension from the committee alone is enough here.</summary>
+    internal RollMember WithMarksOf(MemberRecord? record) =>
+        this with
+        {
+            Suspended = record is { Suspended: true } or { CommitteeSuspended: true },
+            TemporaryElsewhere = record is { TemporaryElsewhere: true },
+        };
 }
 
 /// <summary>A member who is in the base of a vote.</summary>

@@ -45,6 +45,12 @@ public sealed record WhoCounts
         OnBusiness,
     ];
 
+    /// <summary>
+    /// The rule without any word, and a rule for each word. Each word leaves members out on its own. So a member who counts alike under
+    /// all of these counts alike under any rule that an office can write.
+    /// </summary>
+    internal static readonly ImmutableArray<WhoCounts> Elementary = [Everybody, .. Words.Select(word => By([word]))];
+
     private WhoCounts() { }
 
     /// <summary>The right to vote has begun by the meeting's day.</summary>

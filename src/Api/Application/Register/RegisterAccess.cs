@@ -53,10 +53,11 @@ internal static class RegisterAccess
         MemberRecord record,
         MemberFacts facts,
         MemberDecision decision,
+        FirstLists firstLists,
         AccessGuard guard
     )
     {
-        var ofCells = VoteBaseChange.OfMember(facts.History, decision.Added, facts.Directory, facts.Now);
+        var ofCells = VoteBaseChange.OfMember(facts.History, decision.Added, facts.Directory, facts.Now, firstLists);
         var ofSeats = VoteBaseChange.OfSeats(decision.Seats, facts.Directory);
         var title = new Text($"Sửa sổ về đồng chí {record.Name}", $"Change the record of {record.Name}");
         // an approver must not approve a change of their own record; other members are not written to

@@ -213,7 +213,11 @@ public sealed class RegisterCommands(
             .. decision.Warnings,
             .. await ConsequencesAsync(loader, record, changed, directory, now.Day),
         ];
-        var impact = RegisterAccess.ImpactOf(act, record, facts, decision, context.Guard);
+        var firstLists = await FirstLists.ReadAsync(
+            transaction,
+            history.Concat(decision.Added).Select(row => row.Cell)
+        );
+        var impact = RegisterAccess.ImpactOf(act, record, facts, decision, firstLists, context.Guard);
         if (request.Proposes && request.By.IsUnconfirmed && impact.Changes.Count > 0)
             return RegisterActResult.Refused(Refusals.Unconfirmed);
         if (request.Proposes)
@@ -455,10 +459,12 @@ public sealed class RegisterCommands(
             after,
             guard
         );
-        if (request.Proposal is null || change is not null || guard.By.IsUnconfirmed)
+        var hasTwoPeople =
+            request.Proposal is { } proposal
+            && await ProposalStore.ProposerAsync(transaction, proposal) != request.By.Person;
+        if (!hasTwoPeople || change is not null || guard.By.IsUnconfirmed)
             return await guard.CheckAsync(transaction, new GuardedRegisterAct(act), change, impact);
 
-        // two people have a part in an accepted proposal already
         await guard.AnnounceAsync(transaction, impact);
         return null;
     }

@@ -38,6 +38,7 @@ public sealed class ProposalStore(IDatabase database)
         $"{Columns} where r.person = $1:int and (r.state = 'open' or r.proposed_by = $2:int) order by r.id desc"
     );
     private static readonly Statement One = new("select act, organisation from proposals where id = $1:long");
+    private static readonly Statement Proposer = new("select proposed_by from proposals where id = $1:long");
     private static readonly Statement HasAnswer = new("select 1 from proposals where id = $1:long and state <> 'open'");
     private static readonly Statement Answer = new(
         "update proposals set state = $2:text, answered_at = $3:long, answered_by = $4:int, answered_by_name = $5:text, answer = $6:text where id = $1:long and state = 'open'"
@@ -72,6 +73,9 @@ public sealed class ProposalStore(IDatabase database)
     /// <returns>false when somebody has answered it already</returns>
     public async Task<bool> DeclineAsync(long proposal, string? reason, PersonId by, string byName, Instant now) =>
         await database.TryWriteAsync(Answer.With(proposal, "declined", now, by, byName, reason));
+
+    public static Task<PersonId> ProposerAsync(ITransaction transaction, long proposal) =>
+        transaction.OneAsync(Proposer.With(proposal), row => row.Person(0));
 
     public static Query ReadingAnswer(long proposal, Action answered) => new(HasAnswer.With(proposal), _ => answered());
 

@@ -1,3 +1,5 @@
+using Procedures.Api.Storage.Cases.FactLoading;
+using Procedures.Guarding;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register;
@@ -13,31 +15,61 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
     ];
 
     /// <summary>The bases that change when rows are added to a person's history.</summary>
+    /// <param name="firstLists">without them, a cell's votes on days before its first list are left out</param>
     public static VoteBaseChange[] OfMember(
         IReadOnlyCollection<MemberRow> history,
         IReadOnlyCollection<MemberRow> added,
         OrganisationDirectory directory,
-        Instant now
+        Instant now,
+        FirstLists? firstLists = null
     )
     {
-        MemberRow[] all = [.. history, .. added];
+        if (added.Count == 0)
+            return [];
+        List<MemberRow> before = [.. history];
+        List<MemberRow> after = [.. history, .. added];
+        BodyMember[] seats = [.. directory.AllSeatsOf(after[0].Person)];
+        var firstDay = after.Min(row => row.ValidFrom);
         var changes = new List<VoteBaseChange>();
-        foreach (var day in TurningDays(all.Select(row => (row.ValidFrom, row.ValidTo))))
+        foreach (var day in DaysToCount(after, seats, directory))
         {
-            var before = Voter.Of(MemberHistory.AsOf(history, day, now), day);
-            var after = Voter.Of(MemberHistory.AsOf(all, day, now), day);
-            if (before == after)
-                continue;
-
-            foreach (var voter in new[] { before, after }.OfType<Voter>())
-                changes.Add(new(voter.Cell, Bodies.CellMeeting, day));
-            if ((before is { IsOutOfCommittees: true }) == (after is { IsOutOfCommittees: true }))
-                continue;
-
-            var seats = directory.AllSeats.Where(seat => seat.Person == all[0].Person && seat.IsOpenAt(day));
-            changes.AddRange(seats.Select(seat => new VoteBaseChange(seat.Organisation, seat.Body, day)));
+            // a vote on an earlier day reads the first record, so that is the day from which the register changes
+            var since = day < firstDay ? firstDay : day;
+            var cells = VoterChanges.InCells(OnRoll(before, day), OnRoll(after, day), day);
+            changes.AddRange(cells.Select(cell => new VoteBaseChange(cell, Bodies.CellMeeting, since)));
+            changes.AddRange(
+                from seat in seats
+                where seat.Covers(day) && VoterChanges.InCommittee(seat, InSeat(before, day), InSeat(after, day))
+                select new VoteBaseChange(seat.Organisation, seat.Body, day)
+            );
         }
         return Earliest(changes);
+
+        MemberRecord? OnRoll(List<MemberRow> rows, DateOnly day) =>
+            MemberHistory.AsOf(rows, day, now) ?? firstLists?.RecordOf(rows, day, directory, now);
+
+        MemberRecord? InSeat(List<MemberRow> rows, DateOnly day) => DaysBeforeRegister.KnownOn(rows, day, now);
+    }
+
+    /// <summary>Between two of these days, every vote counts the person in the same way.</summary>
+    private static IEnumerable<DateOnly> DaysToCount(
+        List<MemberRow> rows,
+        BodyMember[] seats,
+        OrganisationDirectory directory
+    )
+    {
+        var periods = rows.Select(row => (row.ValidFrom, row.ValidTo))
+            .Concat(seats.Select(seat => (seat.From, seat.To)));
+        var dates = rows.SelectMany(row =>
+            new[]
+            {
+                row.Record.JoinDate,
+                row.Record.OfficialDate,
+                row.Record.VotingFrom,
+                directory.Find(row.Cell)?.Founded,
+            }
+        );
+        return TurningDays(periods).Union(dates.OfType<DateOnly>());
     }
 
     /// <param name="seats">each is new, or replaces the seat that begins on the same day</param>
@@ -113,32 +145,4 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
             .SelectMany(period => new[] { period.From, period.To < DateOnly.MaxValue ? period.To?.AddDays(1) : null })
             .OfType<DateOnly>()
             .Distinct();
-
-    /// <summary>All that the rules of a base read from a full member's record.</summary>
-    private sealed record Voter(
-        OrganisationId Cell,
-        DateOnly? VotingFrom,
-        bool IsExempt,
-        bool IsSuspended,
-        bool IsSuspendedFromCommittees,
-        bool IsElsewhere
-    )
-    {
-        public bool IsOutOfCommittees => IsSuspended || IsSuspendedFromCommittees || IsElsewhere;
-
-        public static Voter? Of(MemberRecord? record, DateOnly day) =>
-            record is { State: MemberStates.Official, TemporaryHere: false }
-                ? new(
-                    record.Cell,
-                    // only a right that begins later makes a difference on this day
-                    record.VotingFrom <= day
-                        ? DateOnly.MinValue
-                        : record.VotingFrom,
-                    record.Exempt,
-                    record.Suspended,
-                    record.CommitteeSuspended,
-                    record.TemporaryElsewhere
-                )
-                : null;
-    }
 }

@@ -1,14 +1,15 @@
+using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
+using Procedures.Guarding;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Register;
 
 public sealed record RecordedBaseChange(VoteBaseChange Change, Instant At);
-
-/// <summary>An open task of an ordinary case.</summary>
-public sealed record OpenStep(string DefinitionVersion, string Step);
 
 /// <summary>Remembers when the base of a body changed, so that a waiting vote can say so.</summary>
 public static class VoteBaseStore
@@ -26,7 +27,7 @@ public static class VoteBaseStore
 
     private static readonly ManyStatement ReadOpenSteps = new(
         $"""
-        select distinct c.definition_version, w.step from {CaseRows.ForAnybody} c join work_items w on w.case_id = c.id
+        select c.definition_version, w.step, w.case_id, w.item from {CaseRows.ForAnybody} c join work_items w on w.case_id = c.id
         where c.organisation in ($keys:int) and c.status in ('running', 'suspended') and w.state = 'open' and w.{ByClass.Unrestricted}
         """
     );
@@ -50,14 +51,31 @@ public static class VoteBaseStore
         void Collect(Row row) => found.Add(new(new(row.Organisation(0), row.Text(1), row.Day(2)), row.Instant(3)));
     }
 
-    /// <summary>The steps at which the organisations' own cases wait. Restricted cases and steps are left out.</summary>
-    public static async Task<List<OpenStep>> OpenStepsAsync(
+    /// <summary>Whether a vote of their members waits in one of the cells' cases. Restricted cases and steps are left out.</summary>
+    public static async Task<bool> HasWaitingVoteAsync(
         Func<Query[], Task> read,
-        IEnumerable<OrganisationId> organisations
+        IEnumerable<OrganisationId> cells,
+        DefinitionCatalogue definitions
     )
     {
-        var found = new List<OpenStep>();
-        await read([.. ReadOpenSteps.Of(organisations, row => found.Add(new(row.Text(0), row.Text(1))))]);
-        return found;
+        var isFound = false;
+        var byCompetence = new List<(CaseId Case, int Item, HumanStep Step)>();
+        await read([.. ReadOpenSteps.Of(cells, Collect)]);
+        if (isFound || byCompetence.Count == 0)
+            return isFound;
+
+        var cases = await StoredCases.ReadAsync(read, byCompetence.Select(vote => vote.Case));
+        return byCompetence.Exists(vote =>
+            cases[vote.Case].WorkItems.TryGetValue(vote.Item, out var item)
+            && WaitingVote.SeatWhenOpened(item, vote.Step) is { Body: Bodies.CellMeeting }
+        );
+
+        void Collect(Row row)
+        {
+            var node = definitions.Find(row.Text(0))?.Nodes.GetValueOrDefault(row.Text(1));
+            isFound |= GuardedVotes.IsVoteOfCell(node);
+            if (node is HumanStep { CompetentAs: not null } step && WaitingVote.IsAt(step))
+                byCompetence.Add((row.Case(2), row.Int(3), step));
+        }
     }
 }

@@ -52,17 +52,10 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
             ? WhoCounts.By(Rule(WhoCounts.CommitteeRule, on))
             : WhoCounts.Everybody;
 
-    /// <summary>Adds what the register says of a committee's members. A suspension from the committee alone is enough here.</summary>
     private IEnumerable<RollMember> WithMarks(ImmutableArray<RollMember> seats, DateOnly on)
     {
         var records = Facts.Members([.. seats.Select(seat => seat.Person)], on);
-        return seats.Zip(records, (seat, record) =>
-            seat with
-            {
-                Suspended = record is { Suspended: true } or { CommitteeSuspended: true },
-                TemporaryElsewhere = record is { TemporaryElsewhere: true },
-            }
-        );
+        return seats.Zip(records, (seat, record) => seat.WithMarksOf(record));
     }
 
     /// <summary>Returns everybody who belongs to the body's meetings. For a cell, this includes members without a vote.</summary>
@@ -71,24 +64,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         var (organisation, kind) = Seat(body, on);
         return kind == VotingBody.CellMeeting
             ? Facts.MeetingMembers(organisation, on)
-            :
-            [
-                .. Facts
-                    .Organisations.Body(organisation, kind, on)
-                    .Select(seat => new RollMember(
-                        seat.Person,
-                        seat.Name,
-                        MemberStates.Official,
-                        VotingFrom: null,
-                        TemporaryElsewhere: false,
-                        Exempt: false,
-                        Suspended: false,
-                        AwayOnBusiness: false
-                    )
-                    {
-                        HasMail = true,
-                    }),
-            ];
+            : [.. Facts.Organisations.Body(organisation, kind, on).Select(RollMember.Of)];
     }
 
     internal Seat Seat(VotingBody body, DateOnly on)

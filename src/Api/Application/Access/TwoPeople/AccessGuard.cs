@@ -97,12 +97,7 @@ internal sealed class AccessGuard(
             return true;
 
         var cells = impact.Changes.Select(change => change.Organisation);
-        var open = await VoteBaseStore.OpenStepsAsync(transaction.ReadAsync, cells);
-        return open.Any(task =>
-            GuardedVotes.IsVoteOfCell(
-                referenceData.Definitions.Find(task.DefinitionVersion)?.Nodes.GetValueOrDefault(task.Step)
-            )
-        );
+        return await VoteBaseStore.HasWaitingVoteAsync(transaction.ReadAsync, cells, referenceData.Definitions);
     }
 
     /// <summary>Refuses a request for several people that nobody could answer, because its approvers are among them.</summary>

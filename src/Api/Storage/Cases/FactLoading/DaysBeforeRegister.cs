@@ -10,6 +10,10 @@ namespace Procedures.Api.Storage.Cases.FactLoading;
 /// </summary>
 internal static class DaysBeforeRegister
 {
+    /// <summary>The day of the first list of the cell <c>$1</c>.</summary>
+    public const string FirstListDay =
+        $"select f.valid_from from member_rows f where f.organisation = $1 and f.state = '{MemberStates.Official}' order by f.recorded_at, f.valid_from limit 1";
+
     /// <summary>The cell's rows of a day, and the first rows of the people on its first list whose history begins later.</summary>
     public static readonly Statement ReadRoll = new(
         $"""
@@ -17,7 +21,7 @@ internal static class DaysBeforeRegister
         from member_rows r where organisation = $1:int and case when valid_from <= $2:day
         then (valid_to is null or valid_to >= $2)
           and not exists (select 1 from member_rows n where n.person = r.person and n.id > r.id and n.valid_from <= $2 and (n.valid_to is null or n.valid_to >= $2))
-        else valid_from <= (select f.valid_from from member_rows f where f.organisation = $1 and f.state = '{MemberStates.Official}' order by f.recorded_at, f.valid_from limit 1)
+        else valid_from <= ({FirstListDay})
           and exists (select 1 from organisations o where o.id = $1 and o.founded <= $2)
           and not exists (select 1 from member_rows n where n.person = r.person and (n.valid_from < r.valid_from or n.valid_from = r.valid_from and n.id > r.id))
         end order by person
@@ -34,9 +38,11 @@ internal static class DaysBeforeRegister
         return row.Day(2) > day ? Backdated(record, day) : record;
     }
 
-    /// <summary>Null if the history does not begin after the day, or if the person was not yet a member.</summary>
-    public static MemberRecord? RecordOf(List<MemberRow> history, DateOnly day, Instant now)
+    /// <summary>A person's record on any day. Null if it is before their history, and they were not yet a member.</summary>
+    public static MemberRecord? KnownOn(List<MemberRow> history, DateOnly day, Instant now)
     {
+        if (MemberHistory.AsOf(history, day, now) is { } known)
+            return known;
         if (history.MinBy(row => row.ValidFrom) is not { } first || first.ValidFrom <= day)
             return null;
         return MemberHistory.AsOf(history, first.ValidFrom, now) is { } record ? Backdated(record, day) : null;

@@ -84,8 +84,7 @@ internal static class FactQueries
     {
         if (key is FormerCellFact former)
             return MemberHistory.FormerCell(rows, former.On, now);
-        var day = ((MemberFact)key).On;
-        return MemberHistory.AsOf(rows, day, now) ?? DaysBeforeRegister.RecordOf(rows, day, now);
+        return DaysBeforeRegister.KnownOn(rows, ((MemberFact)key).On, now);
     }
 
     private static (Query, Func<object?>) OfPerson(PersonId person, Func<List<MemberRow>, object?> answer)

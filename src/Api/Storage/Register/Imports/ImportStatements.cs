@@ -24,16 +24,25 @@ internal static class ImportStatements
     public static readonly Statement Cells = new(
         "select distinct organisation from import_rows where import = $1:int and state in ('new', 'changed')"
     );
-    public static readonly Statement CellsWithNewVoters = new(
-        $"""
-        select organisation from (
-            select organisation from import_rows where {IsNewPerson} and member_state = 'official' group by organisation
-        ) cells
-        where organisation in (
-            select p.cell from persons p where p.state = 'official'
-            and not exists (select 1 from import_rows r where r.import = $1 and r.person = p.id and r.state = 'new' and r.seen is null))
-        order by organisation
+
+    // the cells that the import's people are in or have been in
+    public static readonly Statement CellsOfPeople = new(
         """
+        select organisation from import_rows where import = $1:int and state in ('new', 'changed')
+        union select m.organisation from import_rows r join member_rows m on m.person = r.person
+        where r.import = $1 and r.state in ('new', 'changed') and r.seen is not null
+        """
+    );
+
+    // a cell's first members change no earlier base
+    public static readonly Statement Joining = new(
+        $"""
+        select organisation, valid_from, record from import_rows where {IsNewPerson}
+        and organisation in (select cell from persons where state = 'official') order by number
+        """
+    );
+    public static readonly Statement Leaving = new(
+        $"select organisation, valid_from, record from import_rows where {IsNewPerson} and not kept order by number"
     );
 
     public static readonly Statement MarkCellConflict = new(

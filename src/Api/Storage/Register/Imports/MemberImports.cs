@@ -38,7 +38,13 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         var now = clock.Now;
         var cause = RegisterRows.CauseOf(act);
         var conflicts = await MarkConflictsAsync(transaction, import, directory);
-        var bases = await BasesOfNewMembersAsync(transaction, import);
+        var firstLists = await FirstListsAsync(transaction, import);
+        var bases = await BasesOfAsync(
+            transaction,
+            ImportStatements.Joining.With(import.Number),
+            directory,
+            firstLists
+        );
         List<Call> calls =
         [
             ImportStatements.AddPeople.With(import.Number),
@@ -55,7 +61,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                 RegisterRows.PersonCall(CurrentRecord(found.History.AddRange(rows), now), directory, now.Day),
                 .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>(),
             ]);
-            bases.AddRange(VoteBaseChange.OfMember(found.History, [.. rows], directory, now));
+            bases.AddRange(VoteBaseChange.OfMember(found.History, [.. rows], directory, now, firstLists));
             if (found.Known.Record.Cell != row.Record.Cell)
                 moved.Add(row.Person);
             written++;
@@ -94,7 +100,13 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
             ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, importCause),
         ]);
         var keptNames = await transaction.ListAsync(ImportStatements.Kept.With(import.Number), row => row.Text(0));
-        var bases = await BasesOfNewMembersAsync(transaction, import);
+        var firstLists = await FirstListsAsync(transaction, import);
+        var bases = await BasesOfAsync(
+            transaction,
+            ImportStatements.Leaving.With(import.Number),
+            directory,
+            firstLists
+        );
         var undoneCount = (
             await transaction.WriteAsync([
                 ImportStatements.TakeOff.With(import.Number),
@@ -111,7 +123,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                 RegisterRows.PersonCall(CurrentRecord(found.History.AddRange(rows), now), directory, now.Day),
                 .. email is null ? Array.Empty<Call>() : [ImportStatements.PutEmail.With(row.Person, email.Old)],
             ]);
-            bases.AddRange(VoteBaseChange.OfMember(found.History, [.. rows], directory, now));
+            bases.AddRange(VoteBaseChange.OfMember(found.History, [.. rows], directory, now, firstLists));
             undoneCount++;
         }
         await NewAddresses.UpdateOutboxAsync(transaction, clock);
@@ -131,13 +143,39 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         return new(import.Outcome.AfterUndo(undoneCount, keptNames), after) { Bases = VoteBaseChange.Earliest(bases) };
     }
 
-    /// <summary>A cell that has nobody but the import's people has no earlier base that could change.</summary>
-    private static async Task<List<VoteBaseChange>> BasesOfNewMembersAsync(ITransaction transaction, Import import) =>
-        await transaction.ListAsync(ImportStatements.CellsWithNewVoters.With(import.Number), row => new VoteBaseChange(
-            row.Organisation(0),
-            Bodies.CellMeeting,
-            import.AsOf
-        ));
+    private static async Task<FirstLists> FirstListsAsync(ITransaction transaction, Import import)
+    {
+        var cells = await transaction.ListAsync(ImportStatements.CellsOfPeople.With(import.Number), row =>
+            row.Organisation(0)
+        );
+        return await FirstLists.ReadAsync(transaction, cells);
+    }
+
+    /// <summary>The bases that differ with and without these people, whom only the import knows.</summary>
+    private async Task<List<VoteBaseChange>> BasesOfAsync(
+        ITransaction transaction,
+        Call people,
+        OrganisationDirectory directory,
+        FirstLists firstLists
+    )
+    {
+        var now = clock.Now;
+        var byCell = new Dictionary<OrganisationId, VoteBaseChange>();
+        await transaction.ReadAsync(new Query(people, Count));
+        return [.. byCell.Values.OrderBy(change => change.Organisation.Value)];
+
+        // a province's list is long, and one change is enough for a cell
+        void Count(Row row)
+        {
+            var from = row.Day(1);
+            if (byCell.TryGetValue(row.Organisation(0), out var known) && known.From <= from)
+                return;
+            var only = new MemberRow(MemberJson.Read(row.DecryptedText(2)), from, null, now, Cause: "");
+            foreach (var change in VoteBaseChange.OfMember([], [only], directory, now, firstLists))
+                if (known is null || change.From < known.From)
+                    byCell[only.Cell] = change;
+        }
+    }
 
     /// <summary>Ends the histories that the import began. SQL cannot change an encrypted record, so those pass through the program.</summary>
     private async Task TakeOffListsAsync(
