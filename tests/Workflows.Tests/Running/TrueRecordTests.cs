@@ -204,7 +204,7 @@ public sealed class TrueRecordTests
 
         @case.RefusesAt("number", Signed("2026-01-20")).ShouldContain("signed on 20/01/2026");
         // this one has only waited for its signer
-        @case.On("12/03/2026").Does(Signed("2026-03-02"));
+        @case.On("12-03-2026").Does(Signed("2026-03-02"));
 
         @case.State.Papers.ShouldHaveSingleItem().Number.ShouldBe("01-NQ/CB");
     }
