@@ -7,6 +7,9 @@ namespace Procedures.Formats;
 /// <summary>Finds the properties of a file that the program never reads. Each is a warning whose path starts at the root of the file.</summary>
 public static class UnknownProperties
 {
+    /// <summary>Without one of these, more people can read a case than its author meant.</summary>
+    private static readonly string[] OfSecrecy = ["private", "class", "circle", "never"];
+
     public static ImmutableArray<DefinitionProblem> In(WorkflowDocument procedure)
     {
         var file = Root(JsonElement.Parse(procedure.Json.ToJsonString()));
@@ -64,8 +67,14 @@ public static class UnknownProperties
         foreach (var (name, value) in source.Properties.Where(property => IsUnknown(property.Name, shape)))
         {
             var suggestion = NearestName.To(name, Candidates(source, shape), strictly: shape.IsOpen);
+            var wouldDisclose =
+                suggestion is not null && OfSecrecy.Contains(suggestion) && source[suggestion].IsNothing;
             if (suggestion is not null || !shape.IsOpen)
-                yield return new(value.Path, Sentence(name, suggestion), Severity.Warning);
+                yield return new(
+                    value.Path,
+                    Sentence(name, suggestion),
+                    wouldDisclose ? Severity.Error : Severity.Warning
+                );
         }
     }
 

@@ -26,6 +26,20 @@ public sealed class UnknownPropertyTests
     public void Workflows_from_the_designer_have_no_unknown_properties(string name) =>
         UnknownProperties.In(WorkflowDocument.Parse(Drawing(name))).ShouldBeEmpty();
 
+    [Theory]
+    [InlineData("privat", Severity.Error)]
+    [InlineData("requierd", Severity.Warning)]
+    public void A_misspelt_property_is_an_error_if_it_should_have_kept_a_secret(string name, Severity severity)
+    {
+        var workflow = Drawing("small-election").Replace("\"required\"", $"\"{name}\"", StringComparison.Ordinal);
+
+        UnknownProperties
+            .In(WorkflowDocument.Parse(workflow))
+            .Select(problem => problem.Severity)
+            .Distinct()
+            .ShouldBe([severity]);
+    }
+
     [Fact]
     public void Properties_of_Elsa_and_Elsa_Studio_give_no_warning() =>
         In(
