@@ -23,6 +23,13 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         "These steps need all their papers. Check them and confirm."
     );
 
+    private static readonly Text ChooseAuthor = new("Đề nghị chọn người đã làm bước này.", "Choose who did this step.");
+
+    private static readonly Text ChooseOutcome = new(
+        "Đề nghị chọn một trong các kết quả của bước này.",
+        "Choose one of this step's outcomes."
+    );
+
     private JsonElement Papers => request.Papers ?? CaseJson.Empty;
 
     private IEnumerable<PaperStep> DoneSteps => plan.Steps.Where(step => step.Command is not null);
@@ -45,6 +52,8 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
             errors["until"] = [NotOnPath];
         foreach (var step in plan.Steps)
         {
+            foreach (var (field, sentence) in Unanswered(step))
+                errors[$"{OfSteps}.{step.Item.Step}.{field}"] = [sentence];
             if (step.Refusal is not { } refusal)
                 continue;
             if (refusal.Errors.IsEmpty)
@@ -59,6 +68,24 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         if (!plan.Papers.IsEmpty && Value.At(Papers, PaperEntryRequest.Checked).YesNo != true)
             errors[$"{OfPapers}.{PaperEntryRequest.Checked}"] = [PapersUnchecked];
         return errors;
+    }
+
+    /// <summary>The plan suggests the first person and the first outcome. Where there is a choice, a suggestion is no answer.</summary>
+    private IEnumerable<(string Field, Text Sentence)> Unanswered(PaperStep step)
+    {
+        if (step.Command is null)
+            yield break;
+        var typed = (request.Steps ?? CaseJson.Empty).Property(step.Item.Step) ?? CaseJson.Empty;
+        if (step.Offer.Options[PaperEntry.DoneBy].Length > 1 && Value.At(typed, PaperEntry.DoneBy).Whole is null)
+            yield return (PaperEntry.DoneBy, ChooseAuthor);
+        var outcomes = step
+            .Offer.Step!.Field(PaperEntry.Outcome)!
+            .Options.Where(option => option.Id != PaperEntry.NotDone);
+        var isAnswered = Value.TextAt(typed, PaperEntry.Outcome) is { Length: > 0 } outcome
+            ? outcomes.Any(option => option.Id == outcome)
+            : outcomes.Count() == 1;
+        if (!isAnswered)
+            yield return (PaperEntry.Outcome, ChooseOutcome);
     }
 
     /// <summary>Returns the completions in their order, and then the scans.</summary>
