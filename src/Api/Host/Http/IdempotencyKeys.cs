@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using Procedures.Api.Portal.Shared.Callers;
+using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Running;
 
 namespace Procedures.Api.Host.Http;
 
@@ -12,6 +14,13 @@ internal static class IdempotencyKeys
 {
     public const string Header = "Idempotency-Key";
     public const int MaxKeyLength = 200;
+
+    /// <summary>If such a key were ignored, a repeated request would act twice.</summary>
+    private static readonly Refusal UnusableKey = Refusal.Invalid(
+        Header,
+        $"{Header} phải có từ 1 đến {MaxKeyLength} ký tự.",
+        $"An {Header} must have 1 to {MaxKeyLength} characters."
+    );
 
     /// <summary>The metadata of a route that honours the header.</summary>
     public sealed class Honoured;
@@ -27,6 +36,11 @@ internal static class IdempotencyKeys
                 var isHonoured = http.GetEndpoint()?.Metadata.GetMetadata<Honoured>() is not null;
                 if (isHonoured && http.Request.Headers.ContainsKey(Header))
                 {
+                    if (http.Request.Headers[Header].ToString().Length is 0 or > MaxKeyLength)
+                    {
+                        await Problems.Of(UnusableKey, http).ExecuteAsync(http);
+                        return;
+                    }
                     http.Request.EnableBuffering();
                     var hash = await SHA256.HashDataAsync(http.Request.Body, http.RequestAborted);
                     http.Request.Body.Position = 0;
@@ -38,8 +52,12 @@ internal static class IdempotencyKeys
 
     /// <summary>The key of this request, if it has one; it is scoped to the caller and the path.</summary>
     public static Idempotency? Idempotency(this Caller caller) =>
-        caller.Http.Request.Headers[Header].ToString() is { Length: > 0 and <= MaxKeyLength } key
-        && caller.Http.Items.TryGetValue(typeof(Idempotency), out var hash)
-            ? new Idempotency(caller.Viewer.Person, caller.Http.Request.Path.Value ?? "", key, (string)hash!)
+        caller.Http.Items.TryGetValue(typeof(Idempotency), out var hash)
+            ? new Idempotency(
+                caller.Viewer.Person,
+                caller.Http.Request.Path.Value ?? "",
+                caller.Http.Request.Headers[Header].ToString(),
+                (string)hash!
+            )
             : null;
 }
