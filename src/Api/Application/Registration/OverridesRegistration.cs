@@ -10,6 +10,7 @@ internal static class OverridesRegistration
     public static IServiceCollection AddOverrides(this IServiceCollection services)
     {
         services.AddSingleton<OverrideUses>();
+        services.AddSingleton<Assumptions>();
         services.AddSingleton<OverrideQueries>();
         services.AddSingleton<OverrideCommands>();
         services.AddSingleton<OverridePreviews>();

@@ -25,6 +25,10 @@ public sealed record GroupSwitches(UnitSwitch Usual, ImmutableSortedDictionary<i
 {
     public static readonly GroupSwitches AllOn = new(UnitSwitch.On, ImmutableSortedDictionary<int, UnitSwitch>.Empty);
 
+    /// <summary>Whether a unit has the group switched on, now or from a date.</summary>
+    [JsonIgnore]
+    public bool IsOnSomewhere => Usual.IsOn || Units.Values.Any(unit => unit.IsOn);
+
     public UnitSwitch Of(OrganisationId unit) => Units.GetValueOrDefault(unit.Value, Usual);
 
     public GroupSwitches With(IEnumerable<OrganisationId> units, UnitSwitch to) =>

@@ -178,7 +178,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
 
         page.Type("day", "01/03/2026");
         await page.PressAsync(page.Find("[name=seen]")!);
-        page.TextOf("[name=seen]").ShouldBe("Bật từ 01/03/2026 cho 1 đơn vị");
+        page.TextOf("[name=seen]").ShouldNotBeNull().ShouldStartWith("Bật từ 01/03/2026 cho 1 đơn vị");
         Reference.InUse.At("transfer", DemoProvince.MainCell, Today).ShouldBeTrue();
 
         await page.PressAsync(page.Find("[name=seen]")!);

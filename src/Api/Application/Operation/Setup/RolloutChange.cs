@@ -28,12 +28,14 @@ public sealed record RolloutCell(string Group, IReadOnlyList<int>? Units = null,
 /// <param name="Day">the first day, for the state "from"</param>
 /// <param name="FromNextPeriod">a month, quarter, year or round that has begun gets no case</param>
 /// <param name="RestOff">all other cells are switched off</param>
+/// <param name="Accept">the ids of the preview's assumed values that the caller has read and accepts</param>
 public sealed record RolloutChange(
     [Required] IReadOnlyList<RolloutCell>? Cells,
     [Required] string? To,
     DateOnly? Day = null,
     bool FromNextPeriod = true,
-    bool RestOff = false
+    bool RestOff = false,
+    IReadOnlyList<string>? Accept = null
 )
 {
     private const int MaxYearsAhead = 10;

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access.Auditing;
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Rules;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
@@ -15,7 +16,12 @@ namespace Procedures.Api.Application.Operation.Setup;
 /// Changes the switchboard and the first days. No change lets anybody read more, so it needs no second person. A restricted procedure
 /// still needs its order (<see cref="SwitchCommands"/>).
 /// </summary>
-public sealed class RolloutCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
+public sealed class RolloutCommands(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    Assumptions assumptions,
+    CaseClock clock
+)
 {
     private static readonly AuditAct FirstDaySet = new("first-day-set", (row, words) => row switch
         {
@@ -64,7 +70,7 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
             return Refusal.NotAllowed;
         var current = await referenceData.RefreshAsync();
         var now = clock.Now;
-        if (change.Check(current.Directory, now.Day) is { } refusal)
+        if ((change.Check(current.Directory, now.Day) ?? assumptions.Check(change.Accept)) is { } refusal)
             return refusal;
 
         await database.RunAsync(transaction => WriteAsync(transaction, by, change, current, now), alone: true);
@@ -122,7 +128,7 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
     }
 
     /// <returns>whether anything was written</returns>
-    private static async Task<bool> WriteAsync(
+    private async Task<bool> WriteAsync(
         ITransaction transaction,
         ActingUser by,
         RolloutChange change,
@@ -142,13 +148,19 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         );
         var before = current with { Switchboard = board, FirstDays = firstDays.ToImmutableDictionary() };
         var plan = new RolloutPlan(change, before, now.Day);
+        var accepting = await assumptions.AcceptingAsync(transaction, by, change.Accept);
         if (plan.Moves.Count == 0)
-            return false;
+        {
+            if (accepting.Length > 0)
+                await transaction.CommitAsync(accepting);
+            return accepting.Length > 0;
+        }
 
         var after = plan.After;
         var withdrawn = suggested.Where(place => !after.At(place.Procedure, place.Organisation, now.Day));
         var entries = plan.Moves.Select(move => (Act, EntryOf(move, current.Directory, now.Day)));
         await transaction.CommitAsync([
+            .. accepting,
             after.Board.Storing(),
             .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.Setting(changed.Key, changed.Value)),
             .. SuggestionStore.Dropping(withdrawn),

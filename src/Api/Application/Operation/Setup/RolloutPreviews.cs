@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases.Occasions;
+using Procedures.Api.Application.Rules;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
@@ -14,6 +15,7 @@ public sealed class RolloutPreviews(
     DailyOpenings openings,
     OpenCaseStore openCases,
     GapQueries gaps,
+    Assumptions assumptions,
     CaseClock clock
 )
 {
@@ -21,7 +23,7 @@ public sealed class RolloutPreviews(
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        if (change.Check(current.Directory, today) is { } refusal)
+        if ((change.Check(current.Directory, today) ?? assumptions.Check(change.Accept)) is { } refusal)
             return refusal;
         var plan = new RolloutPlan(change, current, today);
         var starts = await StartsAsync(plan, current, today, language);
@@ -49,6 +51,7 @@ public sealed class RolloutPreviews(
             .ToLookup(definition => current.Definitions.IsOff(definition.Id));
         var beginning = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
         var withoutOfficer = units.Where(unit => LacksOfficer(unit, directory, day));
+        var assumed = await assumptions.OfAsync(byAwaitsOrder[false].Select(definition => definition.Id), language);
         return new(
             day,
             Procedures: byAwaitsOrder[false].Count(),
@@ -58,7 +61,8 @@ public sealed class RolloutPreviews(
             Officials: CountOfficials(units, directory, day),
             AwaitOrder: [.. byAwaitsOrder[true].Select(definition => definition.Name.In(language))],
             WithoutOfficer: [.. withoutOfficer.Select(unit => RolloutQueries.NameOf(unit, directory, language))],
-            Gaps: await gaps.PreviewAsync(IsStarting, day, language)
+            Gaps: await gaps.PreviewAsync(IsStarting, day, language),
+            Assumptions: [.. assumed.Where(value => value.AcceptedBy is null)]
         );
 
         bool IsStarting(Definition definition, OrganisationId place) =>

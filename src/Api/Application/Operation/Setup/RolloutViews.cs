@@ -1,3 +1,5 @@
+using Procedures.Api.Application.Rules;
+
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>The switchboard: groups of procedures by units.</summary>
@@ -48,6 +50,7 @@ public sealed record RolloutPreviewView(bool Changes, RolloutStartView? Starts, 
 /// <param name="AwaitOrder">the names of procedures that stay off until an order comes</param>
 /// <param name="WithoutOfficer">the names of units that have no organisation officer to take the work</param>
 /// <param name="Gaps">what these procedures need in these units, and the office has not entered</param>
+/// <param name="Assumptions">the assumed values that decide outcomes in these procedures, and that nobody has accepted yet</param>
 public sealed record RolloutStartView(
     DateOnly Day,
     int Procedures,
@@ -57,7 +60,8 @@ public sealed record RolloutStartView(
     int Officials,
     IReadOnlyList<string> AwaitOrder,
     IReadOnlyList<string> WithoutOfficer,
-    IReadOnlyList<GapView> Gaps
+    IReadOnlyList<GapView> Gaps,
+    IReadOnlyList<AssumptionView> Assumptions
 );
 
 public sealed record RolloutOpeningView(string Procedure, string Name, int Cases);

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access.Auditing;
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
@@ -15,12 +16,21 @@ namespace Procedures.Api.Application.Operation.Setup;
 /// <summary>A procedure that an order switches on.</summary>
 /// <param name="Number">the order's number; null: the procedure is off, so nobody can open a case and no list shows it</param>
 /// <param name="About">what it is for, and what the order has to settle first</param>
-public sealed record SwitchView(string Procedure, string Name, string? Number, DateOnly? Date, string? About);
+/// <param name="Assumptions">the assumed values that decide its outcomes</param>
+public sealed record SwitchView(
+    string Procedure,
+    string Name,
+    string? Number,
+    DateOnly? Date,
+    string? About,
+    IReadOnlyList<AssumptionView> Assumptions
+);
 
 /// <summary>Switches on procedures that are shipped switched off. The order is recorded in the audit log.</summary>
 public sealed class SwitchCommands(
     IDatabase database,
     ReferenceDataCache referenceData,
+    Assumptions assumptions,
     CaseClock clock,
     BackupKey key,
     DemoMode demo
@@ -44,30 +54,29 @@ public sealed class SwitchCommands(
     private readonly bool lacksBackupKey = !key.IsSet && !demo.On;
 
     /// <summary>Lists the procedures that need an order, each with its order if there is one.</summary>
-    public IReadOnlyList<SwitchView> List(Language language)
+    public async Task<IReadOnlyList<SwitchView>> ListAsync(Language language)
     {
         var definitions = referenceData.Current.Definitions;
-        return
-        [
-            .. from definition in definitions.PublishedOrSwitchedOff
-            where definitions.Switches.ContainsKey(definition.Id)
-            let order = definitions.Switches[definition.Id]
-            select new SwitchView(
-                definition.Id,
-                definition.Name.In(language),
-                order?.Number,
-                order?.Date,
-                definition.About?.In(language)
-            ),
-        ];
+        var views = new List<SwitchView>();
+        foreach (var definition in definitions.PublishedOrSwitchedOff)
+        {
+            if (!definitions.Switches.TryGetValue(definition.Id, out var order))
+                continue;
+            var assumed = await assumptions.OfAsync([definition.Id], language);
+            var name = definition.Name.In(language);
+            views.Add(new(definition.Id, name, order?.Number, order?.Date, definition.About?.In(language), assumed));
+        }
+        return views;
     }
 
     /// <summary>One order may switch on several procedures: all of them or none.</summary>
+    /// <param name="accept">the assumed values that the administrator has read and accepts</param>
     public async Task<Refusal?> SwitchOnAsync(
         ActingUser by,
         IReadOnlyCollection<string> procedures,
         string? number,
-        DateOnly? date
+        DateOnly? date,
+        IReadOnlyList<string>? accept = null
     )
     {
         if (!by.Administrator)
@@ -96,9 +105,11 @@ public sealed class SwitchCommands(
                 $"Ngày {orderDate.Print()} ở sau hôm nay ({clock.Today.Print()}).",
                 $"{orderDate.Print()} is after today ({clock.Today.Print()})."
             );
+        if (assumptions.Check(accept) is { } notAssumed)
+            return notAssumed;
         var order = new SwitchOrder(number.Trim(), orderDate);
         var refusal = await database.RunAsync(
-            transaction => WriteAsync(transaction, by, procedures, order),
+            transaction => WriteAsync(transaction, by, procedures, order, accept),
             alone: true
         );
         await referenceData.RefreshAsync();
@@ -109,7 +120,8 @@ public sealed class SwitchCommands(
         ITransaction transaction,
         ActingUser by,
         IEnumerable<string> procedures,
-        SwitchOrder order
+        SwitchOrder order,
+        IReadOnlyList<string>? accept
     )
     {
         await AuditLog.LockAsync(transaction);
@@ -140,6 +152,7 @@ public sealed class SwitchCommands(
             var entry = new AuditLogEntry(First: order.Date, Other: definition.Name.Vi, Detail: order.Number);
             calls.Add(await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, SwitchedOn, entry));
         }
+        calls.AddRange(await assumptions.AcceptingAsync(transaction, by, accept));
         await transaction.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
         return null;
     }

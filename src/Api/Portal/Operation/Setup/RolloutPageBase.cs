@@ -41,6 +41,9 @@ public abstract class RolloutPageBase : PortalPage
             ChangeHash = changeHash,
         };
 
+    /// <summary>The assumed values that the posted form has shown.</summary>
+    private protected string[] PostedAcceptances => [.. Posted["accept"].OfType<string>()];
+
     internal static string WithUnits(string path, IEnumerable<int> units) =>
         Application.Shared.Addresses.With(path, [.. units.Select(unit => ("unit", (string?)$"{unit}"))]);
 
@@ -50,7 +53,7 @@ public abstract class RolloutPageBase : PortalPage
         var change = new RolloutChange(cells, Form.To, day, FromNextPeriod: !Form.WithRunningPeriod, restOff);
         changeHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(change))));
         if (PostedText("seen") == changeHash)
-            await ApplyAsync(change);
+            await ApplyAsync(change with { Accept = PostedAcceptances });
         else
             await PreviewAsync(change);
     }

@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.WholeSystem.Storms;
@@ -10,7 +11,16 @@ internal static class RolloutActs
     [
         new("switch-group", 2, SwitchGroupOfCaseAsync, CaseActs.IsOpen),
         new("switch-all-on", 2, SwitchAllOnAsync),
+        new("accept-assumption", 1, AcceptAssumptionAsync),
     ];
+
+    private static async Task AcceptAssumptionAsync(Turn turn)
+    {
+        const string Path = "/api/rollout/assumptions";
+        var values = (await turn.GetAsync(turn.Staff.Administrator, Path)).Rows("items");
+        string[] ids = [.. values.Select(value => value.Text("id")).DefaultIfEmpty("none")];
+        await turn.AdministerAsync(Path, new { accept = new[] { turn.Dice.OneOf(ids) } });
+    }
 
     private static Task SwitchGroupOfCaseAsync(Turn turn)
     {

@@ -1,6 +1,9 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Operation.Setup;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 
@@ -9,6 +12,9 @@ namespace Procedures.Api.Host.Endpoints.Operation.Setup;
 /// <summary>The rollout settings, for administrators.</summary>
 internal static class RolloutEndpoints
 {
+    /// <param name="Accept">the ids of the values that the caller has read and accepts</param>
+    public sealed record AcceptAssumptionsRequest([Required] IReadOnlyList<string>? Accept);
+
     public static void MapRollout(this IEndpointRouteBuilder routes)
     {
         var rollout = routes.MapGroup("/api/rollout").RequireAuthorization(Policies.Administrator).WithTags("Setup");
@@ -17,7 +23,20 @@ internal static class RolloutEndpoints
         rollout
             .MapPost("", Change)
             .Describe("ChangeRollout", "Turn procedure groups on or off, or schedule their start");
+        rollout
+            .MapGet("assumptions", ListAssumptions)
+            .Describe("ListAssumptions", "List the assumed quorums and thresholds that are in use");
+        rollout.MapPost("assumptions", Accept).Describe("AcceptAssumptions", "Accept assumed quorums and thresholds");
     }
+
+    private static async Task<Ok<Page<AssumptionView>>> ListAssumptions(Caller caller, Assumptions assumptions) =>
+        TypedResults.Ok(new Page<AssumptionView>(await assumptions.InUseAsync(caller.Language), null));
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Accept(
+        AcceptAssumptionsRequest request,
+        Caller caller,
+        Assumptions assumptions
+    ) => caller.NoContentOrRefuse(await assumptions.AcceptAsync(ActingUser.Of(caller.Viewer), request.Accept ?? []));
 
     private static Ok<RolloutView> Board(Caller caller, RolloutQueries queries) =>
         TypedResults.Ok(queries.Board(apart: [], caller.Language));

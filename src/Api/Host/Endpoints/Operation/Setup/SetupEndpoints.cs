@@ -19,7 +19,13 @@ internal static class SetupEndpoints
 
     public sealed record TrialRequest(string? Address);
 
-    public sealed record SwitchRequest([Required] IReadOnlyList<string>? Procedures, string? Number, DateOnly? Date);
+    /// <param name="Accept">the ids of the procedures' assumed values that the caller has read and accepts</param>
+    public sealed record SwitchRequest(
+        [Required] IReadOnlyList<string>? Procedures,
+        string? Number,
+        DateOnly? Date,
+        IReadOnlyList<string>? Accept = null
+    );
 
     public static void MapSetup(this IEndpointRouteBuilder routes)
     {
@@ -42,8 +48,8 @@ internal static class SetupEndpoints
             .Describe("GetFirstDay", "Get the date when a procedure starts opening cases automatically");
         setup.MapPost("first-days/{procedure}", SetFirstDay).Describe("SetFirstDay", "Set a procedure's start date");
         setup
-            .MapGet("switches", (Caller caller, SwitchCommands commands) =>
-                TypedResults.Ok(commands.List(caller.Language))
+            .MapGet("switches", async (Caller caller, SwitchCommands commands) =>
+                TypedResults.Ok(await commands.ListAsync(caller.Language))
             )
             .Describe("ListSwitches", "List procedures that are turned on by an order");
         setup.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Turn procedures on");
@@ -91,11 +97,12 @@ internal static class SetupEndpoints
             ActingUser.Of(caller.Viewer),
             request.Procedures ?? [],
             request.Number,
-            request.Date
+            request.Date,
+            request.Accept
         )
             is { } refusal
             ? caller.Refuse(refusal)
-            : TypedResults.Ok(commands.List(caller.Language));
+            : TypedResults.Ok(await commands.ListAsync(caller.Language));
 
     /// <summary>Counts the cases that would be opened for a start date, without saving anything.</summary>
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> PreviewFirstDay(

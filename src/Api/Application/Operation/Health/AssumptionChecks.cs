@@ -1,0 +1,39 @@
+using Procedures.Api.Application.Rules;
+
+namespace Procedures.Api.Application.Operation.Health;
+
+/// <summary>Asks for the acceptance of assumed values that are in use without one, as after an upgrade.</summary>
+public sealed class AssumptionChecks(Assumptions assumptions) : IHealthChecks
+{
+    public const string Id = "assumptions";
+
+    public async Task<Check[]> RunAsync()
+    {
+        var waiting = (await assumptions.InUseAsync(Language.Vietnamese)).Count(value => value.AcceptedBy is null);
+        if (waiting == 0)
+            return
+            [
+                Check.Fine(
+                    Id,
+                    "Các tỷ lệ giả định đang dùng đều đã được chấp nhận",
+                    "All assumed quorums and thresholds in use have been accepted"
+                ),
+            ];
+
+        var state = new Text(
+            $"{waiting} giá trị giả định đang quyết định kết quả mà chưa ai chấp nhận",
+            $"Nobody has accepted {Plural.Of(waiting, "assumed value")} on which outcomes depend"
+        );
+        return
+        [
+            new(Id, Urgency.ThisWeek, state)
+            {
+                Remedy = new(
+                    "Đọc các giá trị ở trang Triển khai, rồi chấp nhận hoặc sửa lại.",
+                    "Read them on the Rollout page, then accept or change them."
+                ),
+                Page = "/administration/rollout#assumptions",
+            },
+        ];
+    }
+}
