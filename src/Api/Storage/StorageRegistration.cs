@@ -75,7 +75,11 @@ public static class StorageRegistration
         services.AddSingleton<PaperBookStore>();
         services.AddSingleton<PublicationStore>();
         services.AddSingleton<DefinitionLockStore>();
-        services.AddSingleton<ReportIndexer>().AddSingleton<ReportStore>().AddSingleton<SavedViewStore>();
+        services
+            .AddSingleton<UnreadableCases>()
+            .AddSingleton<ReportIndexer>()
+            .AddSingleton<ReportStore>()
+            .AddSingleton<SavedViewStore>();
         services.AddSingleton<StepTotalStore>();
         services.AddSingleton<MeetingStore>();
         services.AddSingleton<WaitingVoteStore>();

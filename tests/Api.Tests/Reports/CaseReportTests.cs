@@ -89,6 +89,45 @@ public sealed class CaseReportTests(AHost host)
         workbook.Column("Ngày thăm").Max().ShouldBe($"{new DateTime(2026, 1, 2).ToOADate()}");
     }
 
+    [Theory]
+    [InlineData("granted", true)]
+    [InlineData("stopped", false)]
+    public async Task Only_a_case_that_was_not_stopped_has_a_duration(string result, bool hasDuration)
+    {
+        var procedure = await APaymentProcedure.PublishAsync(host, $"pay-{result}", workflow =>
+            workflow.Step("granted")["result"] = result
+        );
+        var id = await procedure.RequestAsync(new { amount = 100 });
+        var @case = await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{id}").JsonAsync();
+        var approver = await host.AsAsync(@case.Items("openWorkItems")[0].Items("assignees")[0].Text("userName"));
+        var item = await approver.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
+        await approver.CompleteAsync(item, [], "agree").JsonAsync();
+
+        var total = (await procedure.ReportAsync()).GetProperty("total");
+
+        $"{total.GetProperty("medianDays")}".ShouldBe(hasDuration ? "0" : "");
+    }
+
+    [Fact]
+    public async Task A_case_that_is_withdrawn_to_an_ordinary_end_has_no_duration()
+    {
+        var procedure = await APaymentProcedure.PublishAsync(host, "pay-withdrawn", workflow => workflow[
+                "customProperties"
+            ]!["procedure"]!["interrupts"] = JsonNode.Parse(
+                """
+                [{ "id": "taken-back", "command": "withdraw", "vi": "Rút", "en": "Withdraw", "goTo": "refused",
+                   "who": [{ "role": "cell-secretary", "of": "cell" }] }]
+                """
+            ));
+        var id = await procedure.RequestAsync(new { amount = 100 });
+        await host.DoAsync(host.Secretary, $"/api/cases/{id}/withdraw", new { reason = "Không cần nữa" });
+
+        var ended = (await procedure.ReportAsync("filters=result:is:refused")).GetProperty("total");
+
+        ended.GetProperty("cases").GetInt32().ShouldBe(1);
+        $"{ended.GetProperty("medianDays")}".ShouldBeEmpty();
+    }
+
     [Fact]
     public async Task A_report_follows_a_correction()
     {

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Caching.Memory;
 using Procedures.Api.Application.Reports;
 using Procedures.Api.Storage.Reports;
+using Procedures.Running;
 
 namespace Procedures.Api.Tests.Reports;
 
@@ -25,10 +26,9 @@ public sealed class ReportPartsTests
     }
 
     [Theory]
-    [InlineData(SelectedCases.MinToKeep, true, 1)]
-    [InlineData(SelectedCases.MinToKeep - 1, true, 2)]
-    [InlineData(SelectedCases.MinToKeep, false, 2)]
-    public async Task Only_a_large_and_complete_report_is_reused(int cases, bool isComplete, int timesCounted)
+    [InlineData(SelectedCases.MinToKeep, 1)]
+    [InlineData(SelectedCases.MinToKeep - 1, 2)]
+    public async Task Only_a_large_report_is_reused(int cases, int timesCounted)
     {
         using var cache = new MemoryCache(new MemoryCacheOptions());
         var @case = new ReportedCase(default, default, "v1", default);
@@ -37,9 +37,9 @@ public sealed class ReportPartsTests
         for (var request = 0; request < 2; request++)
         {
             var selected = await SelectedCases.GetAsync(cache, "query", () =>
-                Task.FromResult(new SelectedCases([.. Enumerable.Repeat(@case, cases)], isComplete, default))
+                Task.FromResult<Result<SelectedCases>>(new SelectedCases([.. Enumerable.Repeat(@case, cases)], default))
             );
-            selected.Once("total", () => $"{++counted}");
+            selected.Value!.Once("total", () => $"{++counted}");
         }
 
         counted.ShouldBe(timesCounted);

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Register.Imports;
 using Procedures.Api.Storage.Reports.Figures;
@@ -138,7 +139,7 @@ public sealed class PostQueries(
         row.Person is null || row.Offered || row.Account == "none";
 
     private static IEnumerable<PostRowView> FilterByState(IEnumerable<PostRowView> rows, string? state) =>
-        state switch
+        QueryValues.OneOf("state", state, Open, Unconfirmed, Waiting) switch
         {
             Open => rows.Where(LacksHolderOrAccount),
             Unconfirmed => rows.Where(row => row.Unconfirmed),
@@ -154,7 +155,7 @@ public sealed class PostQueries(
             .DistinctBy(account => account.Person)
             .ToDictionary(account => account.Person);
         var offered = await OfferedPostsAsync(directory);
-        var start = within is { } id && directory.Find(new(id)) is not null ? new OrganisationId(id) : directory.Root;
+        var start = QueryValues.Organisation("organisation", within, directory) ?? directory.Root;
         var rows = new List<PostRowView>();
         foreach (
             var place in directory

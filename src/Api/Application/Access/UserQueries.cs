@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Access.Auditing;
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Rules;
 using Procedures.Guarding;
@@ -65,7 +66,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         var page = await users.AccountsAsync(
             new UserFilter(
                 query.Q,
-                query.State switch
+                QueryValues.OneOf("state", query.State, "enabled", "disabled") switch
                 {
                     "enabled" => true,
                     "disabled" => false,
@@ -118,6 +119,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         AuditLogPart? part = null
     )
     {
+        act = QueryValues.OneOf("act", act, AuditActs.All.Select(known => known.Code).Append(SignInActs.Filter));
         var (items, next) = await users.AuditLogAsync(person, cursor, size, act, part);
         var context = views.Context(viewer, language);
         return new(

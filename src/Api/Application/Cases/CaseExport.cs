@@ -33,7 +33,7 @@ internal sealed class CaseExport(
     {
         var context = views.Context(viewer, language);
         var query = new CaseQuery(
-            filter["procedure"],
+            QueryValues.Procedure(filter["procedure"], referenceData.Current.Definitions),
             filter.Number("organisation"),
             filter["state"],
             filter[ListFilter.SearchParameter],
@@ -43,8 +43,8 @@ internal sealed class CaseExport(
             filter.Number("subject")
         )
         {
-            From = TypedDay.Read(filter["since"]),
-            To = TypedDay.Read(filter["until"]),
+            From = filter.Date("since"),
+            To = filter.Date("until"),
         };
         return new(
             new ExportTable(

@@ -168,13 +168,16 @@ public sealed class CaseQueries(
 
     public async Task<Page<CaseRowView>> ListAsync(Viewer viewer, CaseQuery query, Language language)
     {
-        var page = await cases.ListAsync(viewer.ForReads(), FilterOf(query));
         var context = views.Context(viewer, language);
+        QueryValues.Procedure(query.Procedure, views.Definitions);
+        QueryValues.Organisation("organisation", query.Organisation, context.Organisations);
+        var page = await cases.ListAsync(viewer.ForReads(), FilterOf(query));
         return new Page<CaseRowView>([.. page.Items.Select(row => Row(row, context))], page.Next);
     }
 
     public async Task<Page<DeadlineRowView>> DeadlinesAsync(Viewer viewer, DeadlineQuery query, Language language)
     {
+        QueryValues.Organisation("organisation", query.Organisation, views.Context(viewer, language).Organisations);
         var page = await deadlines.ListAsync(viewer.ForReads(), FilterOf(query));
         var states = await cases.StatesAsync(viewer.ForReads(), [.. page.Items.Select(row => row.Case).Distinct()]);
         var context = await views.ContextAsync(viewer, language, states.Values);
@@ -254,7 +257,7 @@ public sealed class CaseQueries(
     private static DeadlineFilter FilterOf(DeadlineQuery query) =>
         new(
             Organisation: query.Organisation is { } id ? new OrganisationId(id) : null,
-            Late: query.State switch
+            Late: QueryValues.OneOf("state", query.State, "late", "open", "near") switch
             {
                 "late" => true,
                 "open" => false,
@@ -286,7 +289,11 @@ public sealed class CaseQueries(
         };
 
     internal static CaseStatus? Status(string? state) =>
-        state switch
+        QueryValues.OneOf(
+            "state",
+            state,
+            ["running", "suspended", "finished", "withdrawn", .. ClosingReasons.All]
+        ) switch
         {
             "running" => CaseStatus.Running,
             "suspended" => CaseStatus.Suspended,

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Meetings;
 using Procedures.Running;
@@ -27,7 +28,7 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
     {
         var view = await figures.OfAsync(
             viewer,
-            Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 1, 9998),
+            QueryValues.Year(filter.Number("year"), viewer.Today),
             language,
             filter.Number("organisation") is { } unit ? new OrganisationId(unit) : null,
             cancel
@@ -67,12 +68,12 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
     }
 
     public static IEnumerable<CellMeetingsView> FilterCells(MeetingFiguresView view, string? show) =>
-        view.Cells.Where(cell =>
-            show == NoneMissed
-                ? cell.Keeps
-                : view.Periods.All(period => period.Period != show)
-                    || cell.Results.GetValueOrDefault(show!) == PeriodMeeting.Held
-        );
+        QueryValues.OneOf("show", show, view.Periods.Select(period => period.Period).Prepend(NoneMissed)) switch
+        {
+            null => view.Cells,
+            NoneMissed => view.Cells.Where(cell => cell.Keeps),
+            var period => view.Cells.Where(cell => cell.Results.GetValueOrDefault(period) == PeriodMeeting.Held),
+        };
 
     /// <param name="outcome">null: it may still be entered</param>
     public static Text ResultOf(string? outcome) =>

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Rules;
@@ -99,7 +100,8 @@ public sealed class MeetingFigures(
         var months = StartedPeriods(year, monthsEach: 1, context.Today);
         var quarters = StartedPeriods(year, monthsEach: 3, context.Today);
         var definitions = referenceData.Current.Definitions;
-        var unit = within ?? context.Organisations.Root;
+        var unit = QueryValues.Organisation("organisation", within?.Value, context.Organisations)
+            ?? context.Organisations.Root;
         if (context.Organisations.Find(unit) is null)
             return new(year, ShareView.Of(0, 0, language), ShareView.Of(0, 0, language), [], []);
         var path = context.Organisations.ReachAt(unit, context.Today);

@@ -27,16 +27,16 @@ public sealed class MemberQueries(
 {
     public async Task<Page<MemberView>> SearchAsync(Viewer viewer, MemberQuery query, Language language)
     {
+        var context = views.Context(viewer, language);
         var page = await members.ListAsync(
             viewer.ForReads(),
             new MemberFilter(
-                query.Organisation is { } at ? new OrganisationId(at) : null,
+                QueryValues.Organisation("organisation", query.Organisation, context.Organisations),
                 query.Q,
-                query.State,
+                QueryValues.OneOf("state", query.State, MemberStates.All),
                 query.Cursor
             )
         );
-        var context = views.Context(viewer, language);
         MemberView[] found = [.. page.Items.Select(row => Row(row, context))];
         await reads.RecordAsync(viewer, found.Select(member => member.Id));
         return new Page<MemberView>(found, page.Next);

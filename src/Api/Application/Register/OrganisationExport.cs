@@ -33,7 +33,7 @@ internal sealed class OrganisationExport(
     ) =>
         new(
             new ExportTable(
-                ListWords.OwnerName(views.Context(viewer, language), filter.Number("parent")),
+                ListWords.OwnerName(views.Context(viewer, language), filter.Number("parent"), "parent"),
                 [.. SampleFiles.Organisations, new("Chính thức", 12), new("Dự bị", 12), new("Bí thư", 30)],
                 RowsAsync(viewer, filter, cancel)
             )

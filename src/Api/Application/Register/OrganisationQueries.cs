@@ -133,8 +133,7 @@ public sealed class OrganisationQueries(
         var words = string.IsNullOrWhiteSpace(query)
             ? []
             : Folded.Of(query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        if (parent is { } parentId && directory.Find(new OrganisationId(parentId)) is null)
-            return [];
+        QueryValues.Organisation("parent", parent, directory);
         var ids = parent is { } above
             ? directory
                 .ChildrenAt(new OrganisationId(above), viewer.Today)

@@ -26,7 +26,7 @@ internal static class TreePosition
 
     public static string Write(int[] position) => Cursor.Write(string.Join('/', position));
 
-    /// <summary>Returns null for a missing or invalid cursor, which means the first page.</summary>
+    /// <summary>Returns null for the first page.</summary>
     public static int[]? Read(string? cursor)
     {
         if (Cursor.Read(cursor, 1) is not [var path])
@@ -35,7 +35,7 @@ internal static class TreePosition
         var position = new int[ids.Length];
         for (var i = 0; i < position.Length; i++)
             if (!int.TryParse(ids[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out position[i]))
-                return null;
+                throw Cursor.Invalid();
         return position;
     }
 }

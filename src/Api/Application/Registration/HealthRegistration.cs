@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Application.Operation.Health;
+using Procedures.Api.Application.Reports;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -13,6 +14,8 @@ internal static class HealthRegistration
             .AddSingleton<IHealthChecks, SendingChecks>()
             .AddSingleton<IHealthChecks, OfficeChecks>()
             .AddSingleton<IHealthChecks, GapChecks>()
+            .AddSingleton<IHealthChecks, AssumptionChecks>()
+            .AddSingleton<IHealthChecks, ReportChecks>()
             .AddSingleton<IHealthChecks, UpdateChecks>()
             .AddSingleton<IHealthChecks, RevocationChecks>()
             .AddSingleton<IHealthChecks, RuntimeChecks>()

@@ -19,13 +19,13 @@ public sealed record CaseTableView(
     string? Next
 )
 {
-    /// <summary>False while cases are still being counted, as after an upgrade.</summary>
-    public required bool IsComplete { get; init; }
+    /// <summary>Always true, because an incomplete report is refused.</summary>
+    public bool IsComplete { get; init; } = true;
 }
 
 /// <param name="Key">the id of the unit or the option; null for the total, and for the cases without a value</param>
 /// <param name="Sums">by the id of the column; null if no case has a value</param>
-/// <param name="MedianDays">of the cases that have reached an end</param>
+/// <param name="MedianDays">of the cases that have reached an end and were not stopped</param>
 /// <param name="Address">the list of its cases</param>
 public sealed record CaseGroupView(
     string? Key,
@@ -74,23 +74,18 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
         CancellationToken cancel
     )
     {
+        var start = Cursor.ReadNumber(cursor) ?? 0;
+        size = Cursor.Size(size);
         var total = CaseGroups.TotalOf(selection);
         if (selection.Query.Group != ReportQuery.None)
-            return new(CaseGroups.ColumnsOf(selection), CaseGroups.Of(selection), total, Rows: [], Next: null)
-            {
-                IsComplete = selection.IsComplete,
-            };
+            return new(CaseGroups.ColumnsOf(selection), CaseGroups.Of(selection), total, Rows: [], Next: null);
 
-        var start = int.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
         var columns = ColumnsOf(selection);
         var page = selection.Selected.Once($"rows {start} {size}", () =>
-            NewestFirst(selection).Skip(start).Take(Cursor.Size(size)).ToArray()
+            NewestFirst(selection).Skip(start).Take(size).ToArray()
         );
         var next = selection.Count - page.Length > start ? $"{start + page.Length}" : null;
-        return new(columns, Groups: [], total, await LinesAsync(page, columns, selection.Context, cancel), next)
-        {
-            IsComplete = selection.IsComplete,
-        };
+        return new(columns, Groups: [], total, await LinesAsync(page, columns, selection.Context, cancel), next);
     }
 
     /// <summary>A list also shows the values by which it is filtered.</summary>

@@ -24,14 +24,13 @@ internal sealed class ReportExport(ReportSelector selector, CaseTables tables) :
     )
     {
         var query = ReportQuery.Read(filter) with { View = ReportQuery.CasesView };
-        if (await selector.SelectAsync(viewer, query, language, cancel) is not ({ } selection, _))
+        if (await selector.SelectForExportAsync(viewer, query, language, cancel) is not { } selection)
             return null;
         var table = query.ListsCases ? ListOf(selection, cancel) : GroupsOf(selection);
         return table with
         {
             Title = selection.Shown.Name,
             Filters = [.. selection.Filters.Select(applied => new Text(applied.Words))],
-            Headline = selection.IsComplete ? null : StatisticsWords.Incomplete.In(language),
         };
     }
 

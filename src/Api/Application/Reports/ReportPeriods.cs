@@ -6,6 +6,8 @@ namespace Procedures.Api.Application.Reports;
 /// <summary>The periods of a report. Some move with the calendar, so that a saved view stays current.</summary>
 public static class ReportPeriods
 {
+    public const string Examples = $"{FormPeriods.Examples}, {ThisYear}, {ThisMonth}, {LastMonth}";
+
     private const string ThisYear = "this-year";
     private const string ThisMonth = "this-month";
     private const string LastMonth = "last-month";

@@ -72,7 +72,7 @@ public sealed record ReportQuery(string Procedure)
     {
         var query = new ReportQuery(parameters["procedure"] ?? "")
         {
-            View = parameters["view"] == CasesView ? CasesView : WaitsView,
+            View = QueryValues.OneOf("view", parameters["view"], CasesView, WaitsView) ?? WaitsView,
             Unit = parameters.Number("organisation"),
             Period = parameters["period"],
         };

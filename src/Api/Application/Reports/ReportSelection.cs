@@ -31,9 +31,6 @@ public sealed class ReportSelection
 
     public required IReadOnlyList<AppliedFilter> Filters { get; init; }
 
-    /// <inheritdoc cref="ReportSource.IsComplete"/>
-    public bool IsComplete => Selected.IsComplete;
-
     public int Count => Cases.Count;
 
     /// <summary>The procedure's cases are restricted, so no report counts them.</summary>

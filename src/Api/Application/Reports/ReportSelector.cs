@@ -13,7 +13,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Reports;
 
-/// <summary>Selects the cases of a report: those of the query that the viewer may open, and never a restricted one.</summary>
+/// <summary>
+/// Selects the cases of a report: those of the query that the viewer may open, and never a restricted one.
+/// It gives all of them or a refusal, so nothing that is built on it can show a partial total.
+/// </summary>
 public sealed class ReportSelector(
     ReportStore store,
     ReferenceDataCache referenceData,
@@ -39,6 +42,11 @@ public sealed class ReportSelector(
         "Chỉ gộp nhóm được theo đơn vị, tháng, kết quả hoặc một mục lựa chọn.",
         "Cases can only be grouped by unit, month, result or a choice."
     );
+    private static readonly Refusal WrongPeriod = Refusal.Invalid(
+        "period",
+        $"Kỳ báo cáo không đúng. Ví dụ: {ReportPeriods.Examples}.",
+        $"The period is not valid. Examples: {ReportPeriods.Examples}."
+    );
     private static readonly Refusal TooLarge = Refusal.Invalid(
         "filters",
         $"Một báo cáo có tối đa {MaxFilters} điều kiện lọc và {MaxColumns} cột.",
@@ -59,32 +67,30 @@ public sealed class ReportSelector(
     {
         var context = views.Context(viewer, language);
         var catalogue = referenceData.Current.Definitions;
-        Definition[] versions = [.. catalogue.AllOf(query.Procedure).OrderByDescending(version => version.Version)];
+        var versions = VersionsOf(query.Procedure, catalogue);
         var inUse = catalogue.Latest(query.Procedure);
         var shown = query.Version is null or ReportQuery.VersionInUse
             ? inUse ?? versions.FirstOrDefault()
             : versions.FirstOrDefault(version => version.VersionId == query.Version);
         var top = FigureQueries.UnitOf(viewer, query.Unit, context);
-        if (
-            shown is null
-            || versions is []
-            || catalogue.IsOff(query.Procedure)
-            || (query.Unit is not null && top is null)
-        )
+        if (shown is null || versions is [] || (query.Unit is not null && top is null))
             return Refusals.NotFound;
 
         var names = new ReportColumns(versions, context);
         var columns = names.All();
         var columnsById = columns.ToDictionary(column => column.Id);
-        if (Check(query, columnsById) is { } refusal)
+        if (Check(query, columnsById, context.Today) is { } refusal)
             return refusal;
 
         var tests = query.Filters.Select(filter => filter.Compile(columnsById[filter.Column], query.Words)!);
         var reader = (viewer.Person, string.Join(' ', viewer.Paths));
         var key = (reader, query.Address, query.Words, language, context.Today, referenceData.Current);
-        var selected = await SelectedCases.GetAsync(cache, key, () =>
-            ReadAsync(query, context, [.. ScopeTests(query, shown, context.Today), .. tests], cancel)
+        var found = await SelectedCases.GetAsync(cache, key, () =>
+            ReadAsync(query, context, [.. ScopeTests(query, shown, context.Today)], [.. tests], cancel)
         );
+        if (found.IsRefused)
+            return found.Refusal;
+        var selected = found.Value;
         var groups = top is null ? [] : Groups.Get(context.Organisations, context.Today, top.Value);
         var selection = new ReportSelection
         {
@@ -116,9 +122,36 @@ public sealed class ReportSelector(
         return selection;
     }
 
-    /// <summary>A filter that cannot be applied is refused, because a figure without it would be wrong.</summary>
-    private static Refusal? Check(ReportQuery query, Dictionary<string, ReportColumn> columns)
+    /// <summary>Selects as an export needs it: null if the report is not found, and any other refusal is thrown.</summary>
+    internal async Task<ReportSelection?> SelectForExportAsync(
+        Viewer viewer,
+        ReportQuery query,
+        Language language,
+        CancellationToken cancel
+    )
     {
+        var (selection, refusal) = await SelectAsync(viewer, query, language, cancel);
+        return refusal is null || refusal == Refusals.NotFound ? selection : throw new RefusedQueryException(refusal);
+    }
+
+    /// <summary>Returns the columns that a report on the procedure offers. It counts nothing, so it never waits.</summary>
+    public Result<ReportColumn[]> ColumnsOf(Viewer viewer, string procedure, Language language)
+    {
+        var versions = VersionsOf(procedure, referenceData.Current.Definitions);
+        if (versions is [])
+            return Refusals.NotFound;
+        return new ReportColumns(versions, views.Context(viewer, language)).All().ToArray();
+    }
+
+    /// <summary>The latest comes first. A procedure that awaits its order has none.</summary>
+    private static Definition[] VersionsOf(string procedure, DefinitionCatalogue catalogue) =>
+        catalogue.IsOff(procedure) ? [] : [.. catalogue.AllOf(procedure).OrderByDescending(version => version.Version)];
+
+    /// <summary>A filter that cannot be applied is refused, because a figure without it would be wrong.</summary>
+    private static Refusal? Check(ReportQuery query, Dictionary<string, ReportColumn> columns, DateOnly today)
+    {
+        if (query.Period is not null && PeriodOf(query, today) is null)
+            return WrongPeriod;
         if (query.Filters.Length > MaxFilters || query.Columns.Length > MaxColumns)
             return TooLarge;
         var shown = query.Columns.Append(query.Group).Where(id => id != ReportQuery.None);
@@ -138,12 +171,14 @@ public sealed class ReportSelector(
     }
 
     private static FigurePeriod? PeriodOf(ReportQuery query, DateOnly today) =>
-        query.Period is null ? null : ReportPeriods.DaysOf(query.Period, today) ?? FigurePeriod.Year(today.Year);
+        query.Period is null ? null : ReportPeriods.DaysOf(query.Period, today);
 
-    private async Task<SelectedCases> ReadAsync(
+    /// <param name="scopeTests">they need only what is also known of a case that cannot be read</param>
+    private async Task<Result<SelectedCases>> ReadAsync(
         ReportQuery query,
         ViewContext context,
-        Func<ReportedCase, bool>[] tests,
+        Func<ReportedCase, bool>[] scopeTests,
+        Func<ReportedCase, bool>[] filterTests,
         CancellationToken cancel
     )
     {
@@ -157,8 +192,13 @@ public sealed class ReportSelector(
             ? await store.WorkedOnElsewhereAsync(viewer.ForReads(), query.Procedure, cancel)
             : [];
         OrganisationId[] others = [.. elsewhere.Count == 0 ? [] : elsewhere.Values.Except(within)];
-        var source = await store.OfAsync(query.Procedure, [.. within, .. others], cancel);
+        if (await store.OfAsync(query.Procedure, [.. within, .. others], cancel) is not { } source)
+            return ReportRefusals.StillCounting;
+        UnreadableCase[] missing = [.. source.Unreadable.Where(@case => MightCount(@case.Outline))];
+        if (missing.Length > 0)
+            return ReportRefusals.Unreadable(missing);
 
+        Func<ReportedCase, bool>[] tests = [.. scopeTests, .. filterTests];
         var cases = new List<ReportedCase>();
         foreach (var ofOrganisation in source.ByOrganisation)
         {
@@ -167,7 +207,10 @@ public sealed class ReportSelector(
                 if ((!isElsewhere || elsewhere.ContainsKey(@case.Id)) && PassesAll(@case, tests))
                     cases.Add(@case);
         }
-        return new(cases, source.IsComplete, context.Now);
+        return new SelectedCases(cases, context.Now);
+
+        bool MightCount(ReportedCase @case) =>
+            (within.Contains(@case.Organisation) || elsewhere.ContainsKey(@case.Id)) && PassesAll(@case, scopeTests);
     }
 
     private static bool PassesAll(ReportedCase @case, Func<ReportedCase, bool>[] tests)
@@ -189,10 +232,9 @@ public sealed class ReportSelector(
         var words = new List<string>();
         if (top is { } unit)
             words.Add(context.Organisation(unit).Label);
-        if (PeriodOf(query, context.Today) is { } period)
+        if (query.Period is { } period)
         {
-            var isKnown = ReportPeriods.DaysOf(query.Period!, context.Today) is not null;
-            var name = isKnown ? ReportPeriods.NameOf(query.Period!, context.Today) : period.Name;
+            var name = ReportPeriods.NameOf(period, context.Today);
             words.Add(context.Say($"hồ sơ lập {name.Vi}", $"opened: {name.En}"));
         }
         if (query.Version is not null)

@@ -173,7 +173,9 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
         var query = ReportQuery.Read(request.Query);
         if (query.Saved.Values.Sum(value => value.Length) > MaxQueryLength)
             return QueryTooLong;
-        return (await selector.SelectAsync(context.Viewer, query, context.Language, cancel)).Refusal;
+        var refusal = (await selector.SelectAsync(context.Viewer, query, context.Language, cancel)).Refusal;
+        // a view that must wait for its figures can be saved
+        return refusal is null || ReportRefusals.IsWait(refusal) ? null : refusal;
     }
 
     /// <summary>An administrator has every shared view, to be able to delete one whose owner has left.</summary>

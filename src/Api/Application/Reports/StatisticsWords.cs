@@ -5,11 +5,6 @@ namespace Procedures.Api.Application.Reports;
 /// <summary>The words that a report's page, its workbook and the weekly brief share.</summary>
 public static class StatisticsWords
 {
-    public static readonly Text Incomplete = new(
-        "Hệ thống còn đang đếm hồ sơ, nên số liệu này chưa đủ. Đề nghị xem lại sau ít phút.",
-        "Cases are still being counted, so these figures are incomplete. Try again in a few minutes."
-    );
-
     public static readonly Text MedianDays = new("Số ngày đến khi xong (trung vị)", "Days to finish (median)");
 
     public static string Number(decimal number, Language language) => number.ToString("#,0.#", language.NumberFormat());

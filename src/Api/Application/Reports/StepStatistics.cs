@@ -127,7 +127,6 @@ public sealed class StepStatistics
             [
                 .. inOrder.Select(ReturnsOf).Where(step => step.Count > 0).OrderByDescending(step => step.Count),
             ],
-            IsCut = !selection.IsComplete,
         };
     }
 

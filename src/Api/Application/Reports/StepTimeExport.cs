@@ -25,7 +25,7 @@ internal sealed class StepTimeExport(ReportSelector selector, ProcedureQueries p
         if (procedure is null)
             return null;
         var query = ReportQuery.Read(filter) with { Procedure = procedure };
-        if (await selector.SelectAsync(viewer, query, language, cancel) is not ({ } selection, _))
+        if (await selector.SelectForExportAsync(viewer, query, language, cancel) is not { } selection)
             return null;
 
         var found = StepStatistics.Of(selection);
@@ -64,7 +64,6 @@ internal sealed class StepTimeExport(ReportSelector selector, ProcedureQueries p
                 .. selection.Filters.Select(applied => new Text(applied.Words)),
                 new(StatisticsWords.Cases(found.Cases, language)),
             ],
-            Headline = selection.IsComplete ? null : StatisticsWords.Incomplete.In(language),
         };
     }
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
@@ -13,6 +14,7 @@ public sealed class StepTotals(StepTotalStore store, ReferenceDataCache referenc
 {
     public async Task<StepTotalView[]> OfAsync(string procedure, CancellationToken cancel)
     {
+        QueryValues.Procedure(procedure, referenceData.Current.Definitions, evenIfOff: true);
         var totals = await store.OfAsync(procedure, clock.Today, cancel);
         return [.. totals.GroupBy(total => total.Step).Select(ViewOf)];
     }

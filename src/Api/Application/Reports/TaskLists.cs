@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Reports;
 
@@ -32,6 +33,8 @@ public sealed class TaskLists(ReportStore store)
 
     public async Task<TaskListView> OfAsync(ReportSelection selection, TaskListQuery query, CancellationToken cancel)
     {
+        QueryValues.OneOf("by", query.By, StepStatistics.ByStep, StepStatistics.ByUnit, StepStatistics.ByMonth);
+        QueryValues.OneOf("only", query.Only, Open, Late, Returned);
         var context = selection.Context;
         var calendar = new TaskCalendar(context.Calendars.Province, context.Today);
         ListedTask[] tasks =

@@ -52,18 +52,14 @@ public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, Rep
     {
         var language = selection.Context.Language;
         string[] scope = [selection.Name, selection.Scope, .. selection.Filters.Select(filter => filter.Words)];
-        string[] head =
-        [
-            string.Join(" · ", scope),
-            .. selection.IsComplete ? [] : new[] { StatisticsWords.Incomplete.In(language) },
-        ];
+        var head = string.Join(" · ", scope);
         if (selection.Query.View == ReportQuery.CasesView)
-            return (LineOf(CaseGroups.TotalOf(selection), selection), [.. head, .. GroupLines(selection)]);
+            return (LineOf(CaseGroups.TotalOf(selection), selection), [head, .. GroupLines(selection)]);
 
         var waits = StepStatistics.Of(selection);
         var running =
             StatisticsWords.Cases(waits.Whole.Running, language) + language.Say(" đang xử lý", " in progress");
-        return (running, [.. head, .. WaitLines(waits, language)]);
+        return (running, [head, .. WaitLines(waits, language)]);
     }
 
     private static IEnumerable<string> GroupLines(ReportSelection selection)

@@ -25,8 +25,8 @@ public sealed record StepStatisticsView(
     /// <summary>The steps that have sent cases back, the most frequent first.</summary>
     public required IReadOnlyList<ReturnsView> Returns { get; init; }
 
-    /// <summary>Some cases are still being counted, as after an upgrade.</summary>
-    public required bool IsCut { get; init; }
+    /// <summary>Always false, because an incomplete report is refused.</summary>
+    public bool IsCut { get; init; }
 }
 
 /// <summary>How long a step took.</summary>
@@ -90,7 +90,8 @@ public sealed record TimeBarView(
 public sealed record Bottleneck(string Step, string StepName, int Open, int OldestDays, string Unit, int OpenInUnit);
 
 /// <summary>Figures of whole cases. All but the days count cases.</summary>
-/// <param name="MedianDays">in calendar days, of the cases that have reached an end</param>
+/// <param name="MedianDays">in calendar days, of the cases that have reached an end and were not stopped</param>
+/// <param name="Ended">the number of those cases</param>
 public sealed record WholeCasesView(int Running, int Ended, decimal? MedianDays, int? NineOfTenDays)
 {
     public const int NearDays = NearLimitStore.Days;

@@ -45,7 +45,7 @@ public sealed class CalendarCommands(
     {
         var current = await referenceData.RefreshAsync(cancel);
         var unit = UnitOf(organisation);
-        if (unit is { } id && current.Directory.Find(id) is null)
+        if (organisation < 0 || (unit is { } id && current.Directory.Find(id) is null))
             return null;
         var calendar = CalendarOf(unit, current);
         OrganisationId?[] levels = unit is { } own

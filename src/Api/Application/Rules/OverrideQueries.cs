@@ -1,10 +1,12 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Mails;
 using Procedures.Own;
+using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules;
 
@@ -66,6 +68,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     )
     {
         var context = referenceData.Current.ContextOn(viewer.Today);
+        Check(filter);
         string[] words = Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var after = filter.Cursor?.Split('/', 2) is [var lastKind, var lastKey]
             ? (Kind: lastKind, Key: lastKey)
@@ -168,6 +171,16 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                     };
                 }),
         ];
+    }
+
+    private void Check(OverrideFilter filter)
+    {
+        QueryValues.OneOf("kind", filter.Kind, OwnKinds.All.Select(kind => kind.Id));
+        QueryValues.OneOf("state", filter.State, Enum.GetValues<Confidence>().Select(RuleInput.IdOf));
+        QueryValues.OneOf("only", filter.Only, OverrideFilter.Own, OverrideFilter.Changed);
+        QueryValues.Procedure(filter.Procedure, referenceData.Current.Definitions, evenIfOff: true);
+        if (filter.Cursor is { Length: > 0 } cursor && OwnKinds.Find(cursor.Split('/')[0]) is null)
+            throw Cursor.Invalid();
     }
 
     private static bool MatchesFilter(

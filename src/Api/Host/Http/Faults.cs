@@ -43,6 +43,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
                 path
             ),
             BadHttpRequestException => Refusals.BadRequest,
+            RefusedQueryException refused => refused.Refusal,
             DraftTooLargeException => Refusals.TooLarge(Draft.MaxBytes),
             _ when DatabaseFaults.IsOutcomeUnknown(exception) => Refusals.OutcomeUnknown,
             _ when DatabaseFaults.IsUnavailable(exception) => Refusals.DatabaseUnavailable,

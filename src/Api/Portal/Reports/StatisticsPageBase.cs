@@ -2,6 +2,8 @@ using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Reports;
 using Procedures.Api.Portal.Shared.Lists;
+using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Database;
 using Procedures.Running;
 
 namespace Procedures.Api.Portal.Reports;
@@ -20,11 +22,13 @@ public abstract class StatisticsPageBase : PortalPage
 
     private protected ReportSelection Selection { get; private set; } = default!;
 
-    /// <summary>Selects the cases, or shows "not found".</summary>
+    /// <summary>Selects the cases, or shows why there are none.</summary>
     private protected async Task<bool> SelectAsync()
     {
-        if (await TrySelectAsync() is null)
+        if (await TrySelectAsync() is not { } refusal)
             return true;
+        if (refusal != Refusals.NotFound)
+            throw new RefusedQueryException(refusal);
         ShowNotFound();
         return false;
     }

@@ -2,12 +2,18 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.DataProtection;
+using Procedures.Running;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>Marks where the next page begins. Clients must treat it as opaque. An invalid cursor leads to the first page.</summary>
+/// <summary>
+/// Marks where the next page begins. Clients must treat it as opaque. An invalid cursor is refused, because a script that got the first
+/// page again would count its rows twice.
+/// </summary>
 public static class Cursor
 {
+    private const int MaxSize = 200;
+
     public static string Write(params ReadOnlySpan<object> parts)
     {
         var text = new StringBuilder();
@@ -18,19 +24,48 @@ public static class Cursor
 
     public static string[]? Read(string? cursor, int parts)
     {
-        if (string.IsNullOrEmpty(cursor) || cursor.Length > 2000 || !Base64Url.IsValid(cursor))
+        if (string.IsNullOrEmpty(cursor))
             return null;
+        if (cursor.Length > 2000 || !Base64Url.IsValid(cursor))
+            throw Invalid();
         var values = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)).Split('\n');
         // the database does not accept NUL in a text
-        return values.Length == parts + 1 && !values.Any(part => part.Contains('\0')) ? values[..parts] : null;
+        return values.Length == parts + 1 && !values.Any(part => part.Contains('\0'))
+            ? values[..parts]
+            : throw Invalid();
     }
 
-    public static (long, string)? ReadNumberAndText(string? cursor) =>
-        Read(cursor, 2) is { } parts && long.TryParse(parts[0], CultureInfo.InvariantCulture, out var number)
+    public static (long, string)? ReadNumberAndText(string? cursor)
+    {
+        if (Read(cursor, 2) is not { } parts)
+            return null;
+        return long.TryParse(parts[0], CultureInfo.InvariantCulture, out var number)
             ? (number, parts[1])
-            : null;
+            : throw Invalid();
+    }
 
-    public static int Size(int requested) => Math.Clamp(requested, 1, 200);
+    /// <summary>Reads a cursor that is a plain number, such as the count of the rows on earlier pages.</summary>
+    public static int? ReadNumber(string? cursor)
+    {
+        if (string.IsNullOrEmpty(cursor))
+            return null;
+        return int.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : throw Invalid();
+    }
+
+    /// <summary>A page may have fewer rows than were asked for. Its cursor then leads to the others.</summary>
+    public static int Size(int requested) =>
+        requested > 0 ? Math.Min(requested, MaxSize) : throw RefusedQueryException.WrongValue("size", $"1–{MaxSize}");
+
+    public static RefusedQueryException Invalid() =>
+        new(
+            Refusal.Invalid(
+                "cursor",
+                "Không tìm được trang này của danh sách. Đề nghị mở lại từ trang đầu.",
+                "This page of the list cannot be found. Start again from the first page."
+            )
+        );
 }
 
 /// <summary>An encrypted cursor, for positions that contain a name. Cursors appear in URLs, where a name must not be readable.</summary>
@@ -45,7 +80,7 @@ internal sealed class SealedCursor(IDataProtectionProvider? protection)
 
     public string[]? Read(string? cursor, int parts)
     {
-        if (string.IsNullOrEmpty(cursor) || cursor.Length > 4000)
+        if (string.IsNullOrEmpty(cursor))
             return null;
         try
         {
@@ -53,7 +88,7 @@ internal sealed class SealedCursor(IDataProtectionProvider? protection)
         }
         catch (CryptographicException)
         {
-            return null;
+            throw Cursor.Invalid();
         }
     }
 }

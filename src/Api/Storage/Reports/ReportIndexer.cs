@@ -15,6 +15,7 @@ namespace Procedures.Api.Storage.Reports;
 public sealed class ReportIndexer(
     IDatabase database,
     ReferenceDataCache referenceData,
+    UnreadableCases unreadable,
     NamedLocks locks,
     ILogger<ReportIndexer> log
 )
@@ -36,6 +37,9 @@ public sealed class ReportIndexer(
     );
     private static readonly Statement CountFewCases = new(
         $"select count(*) from (select 1 from {CaseRows.ForSystem} limit {MaxAwaited + 1}) few"
+    );
+    private static readonly ManyStatement ReadLengths = new(
+        $"select id, version from {CaseRows.ForSystem} where id in ($keys:case)"
     );
     private static readonly ManyStatement Dequeue = new("delete from report_queue where id in ($keys:long)");
     private static readonly Statement QueueAll = new(
@@ -70,6 +74,7 @@ public sealed class ReportIndexer(
     [
         new Statement("delete from report_cases") { IsLong = true }.With(),
         new Statement("delete from report_queue") { IsLong = true }.With(),
+        UnreadableCases.Clearing,
         SetFormat.With(0),
     ];
 
@@ -91,23 +96,23 @@ public sealed class ReportIndexer(
             cancel.ThrowIfCancellationRequested();
     }
 
-    /// <summary>Has all rows made again. The old ones are read until then.</summary>
+    /// <summary>Has all rows made again. Reports wait until then.</summary>
     public Task RestartAsync() => locks.WithLockAsync(LockName, () => database.WriteAsync([SetFormat.With(0)]));
 
     /// <summary>Writes what is queued, unless that would take long, as after an upgrade.</summary>
-    /// <returns>the latest serial, and whether the rows now hold every entry made before the call</returns>
-    internal async Task<(long Serial, bool IsComplete)> CatchUpForReaderAsync(CancellationToken cancel)
+    /// <returns>a serial that covers every entry made before the call; null if too many are queued</returns>
+    internal async Task<long?> CatchUpForReaderAsync(CancellationToken cancel)
     {
         var (stamp, queued) = await StatusAsync(cancel);
         if (stamp.IsCurrent && queued == 0)
-            return (stamp.Serial, true);
+            return stamp.Serial;
         if (!stamp.IsCurrent)
             queued += await database.SingleAsync(CountFewCases.With(), row => row.Long(0), cancel);
         if (queued > MaxAwaited)
-            return (stamp.Serial, false);
+            return null;
 
         await CatchUpAsync(cancel);
-        return ((await StatusAsync(cancel)).Stamp.Serial, true);
+        return (await StatusAsync(cancel)).Stamp.Serial;
     }
 
     private async Task<(Stamp Stamp, long Queued)> StatusAsync(CancellationToken cancel)
@@ -137,13 +142,15 @@ public sealed class ReportIndexer(
             return false;
 
         CaseId[] cases = [.. block.Select(queued => queued.Case).Distinct()];
-        var reported = await ReadAsync(cases, cancel);
+        var damaged = new List<CaseId>();
+        var reported = await ReadAsync(cases, damaged, cancel);
+        var recording = await unreadable.RecordingAsync(cases, [.. damaged], cancel);
         var serial = stamp.Serial + 1;
         var putting = reported.Select(found => Putting(found.Procedure, found.Case, serial));
         var emptying = Empty.Calls(cases.Except(reported.Select(found => found.Case.Id)), serial);
         var dequeuing = Dequeue.Calls(block.Select(queued => queued.Id));
         await database.WriteAsync(
-            [.. JoinedCalls.Of(putting), .. emptying, .. dequeuing, SetSerial.With(serial)],
+            [.. JoinedCalls.Of(putting), .. emptying, .. recording, .. dequeuing, SetSerial.With(serial)],
             cancel
         );
         return block.Count == BlockSize;
@@ -155,8 +162,13 @@ public sealed class ReportIndexer(
         return Put.With(@case.Id, procedure, @case.Organisation, serial, content);
     }
 
-    /// <summary>A damaged case gets no row, so that it does not hold up the others. "verify" reports it.</summary>
-    private async Task<List<(string Procedure, ReportedCase Case)>> ReadAsync(CaseId[] cases, CancellationToken cancel)
+    /// <summary>A damaged case gets no row, and does not hold up the others. The reports that need it wait.</summary>
+    /// <param name="damaged">gets the cases that cannot be read</param>
+    private async Task<List<(string Procedure, ReportedCase Case)>> ReadAsync(
+        CaseId[] cases,
+        List<CaseId> damaged,
+        CancellationToken cancel
+    )
     {
         try
         {
@@ -166,8 +178,17 @@ public sealed class ReportIndexer(
         {
             var half = cases.Length / 2;
             if (half > 0)
-                return [.. await ReadAsync(cases[..half], cancel), .. await ReadAsync(cases[half..], cancel)];
-            log.LogError(fault, "Case {Case} cannot be read, so it will not count in reports.", cases.FirstOrDefault());
+                return
+                [
+                    .. await ReadAsync(cases[..half], damaged, cancel),
+                    .. await ReadAsync(cases[half..], damaged, cancel),
+                ];
+            log.LogError(
+                fault,
+                "Case {Case} cannot be read, so the reports that need it wait.",
+                cases.FirstOrDefault()
+            );
+            damaged.AddRange(cases);
             return [];
         }
     }
@@ -177,6 +198,9 @@ public sealed class ReportIndexer(
         CancellationToken cancel
     )
     {
+        // read before the histories, so that a whole history is never shorter
+        var lengths = new Dictionary<CaseId, int>();
+        await database.ReadAllAsync(ReadLengths.Of(cases, row => lengths[row.Case(0)] = row.Int(1)), cancel);
         var histories = cases.ToDictionary(id => id, _ => new List<CaseEntry>());
         var reading = StoredCases.ReadHistories.Of(cases, row =>
             histories[row.Case(row.LastColumn)].Add(Entries.Read(row))
@@ -186,10 +210,11 @@ public sealed class ReportIndexer(
         // another host may have published the version of one of these cases
         var definitions = (await referenceData.RefreshAsync(cancel)).Definitions;
         var found = new List<(string, ReportedCase)>();
-        foreach (var (id, history) in histories.Where(pair => pair.Value.Count > 0))
+        foreach (var (id, length) in lengths)
         {
-            if (StoredCases.Fold(history) is not { } state)
-                continue;
+            var history = histories[id];
+            if (history.Count < length || StoredCases.Fold(history) is not { } state)
+                throw new InvalidDataException($"The history of case {id} is incomplete.");
             // the id of the rows counts, also where entries were copied from another case
             if (ReportedCases.Of(state with { Id = id }, history, definitions) is { } reported)
                 found.Add((state.Procedure, reported));

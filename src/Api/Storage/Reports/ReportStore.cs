@@ -7,14 +7,19 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Reports;
 
-/// <param name="IsComplete">false while many changes still wait to be counted, as after an upgrade</param>
-public sealed record ReportSource(IReadOnlyList<ReportedCase[]> ByOrganisation, bool IsComplete);
+/// <param name="Unreadable">the procedure's cases that are missing because they are damaged, of all organisations</param>
+public sealed record ReportSource(IReadOnlyList<ReportedCase[]> ByOrganisation, UnreadableCase[] Unreadable);
 
 /// <summary>
 /// Reads the cases of a report. Their rows are encrypted, so SQL cannot count them. Each host keeps those that were
 /// asked for in memory, and then reads only what has changed. See docs/developers/decisions/reports-in-memory.md.
 /// </summary>
-public sealed class ReportStore(IDatabase database, ReportIndexer indexer, IMemoryCache cache)
+public sealed class ReportStore(
+    IDatabase database,
+    ReportIndexer indexer,
+    UnreadableCases unreadable,
+    IMemoryCache cache
+)
 {
     private static readonly TimeSpan IdleLifetime = TimeSpan.FromDays(1);
     private static readonly ManyStatement ReadSummaries = new(
@@ -25,19 +30,24 @@ public sealed class ReportStore(IDatabase database, ReportIndexer indexer, IMemo
     );
 
     /// <summary>Returns the cases of these organisations. The caller checks that the reader sees them.</summary>
-    public async Task<ReportSource> OfAsync(
+    /// <returns>null while many changes still wait to be counted, as after an upgrade</returns>
+    public async Task<ReportSource?> OfAsync(
         string procedure,
         IReadOnlyCollection<OrganisationId> organisations,
         CancellationToken cancel
     )
     {
-        var (serial, isComplete) = await indexer.CatchUpForReaderAsync(cancel);
+        if (await indexer.CatchUpForReaderAsync(cancel) is not { } serial)
+            return null;
         var cached = cache.GetOrCreate(
             (typeof(CachedCases), procedure),
             _ => new CachedCases(procedure, database),
             new() { SlidingExpiration = IdleLifetime }
         );
-        return new(await cached!.OfAsync(organisations, serial, cancel), isComplete);
+        var cases = await cached!.OfAsync(organisations, serial, cancel);
+        // read last, because a case is recorded as unreadable in the commit that takes its row away
+        var missing = await unreadable.ListAsync(cancel);
+        return new(cases, [.. missing.Where(@case => @case.Procedure == procedure)]);
     }
 
     /// <summary>Returns the cases outside the reader's units in which the reader has or had a task.</summary>

@@ -11,7 +11,7 @@ public sealed record ReportedCase(CaseId Id, OrganisationId Organisation, string
 
     public string? Outcome { get; init; }
 
-    /// <summary>The calendar days from its beginning to its end. Null unless it has reached an end of its workflow.</summary>
+    /// <summary>The calendar days from its beginning to its end. Null unless it has reached an end of its workflow without being stopped.</summary>
     public int? Days { get; init; }
 
     /// <summary>The age of its subject when it was opened. Null if that is not known exactly.</summary>

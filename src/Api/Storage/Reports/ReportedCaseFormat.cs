@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Reports;
 internal static class ReportedCaseFormat
 {
     /// <summary>Increase it when the bytes or their meaning change. All rows are then made again.</summary>
-    public const byte Version = 1;
+    public const byte Version = 2;
 
     private const int Missing = -1;
 

@@ -9,6 +9,9 @@ namespace Procedures.Api.Storage.Reports;
 /// <summary>Makes a <see cref="ReportedCase"/> from the history of a case.</summary>
 internal static class ReportedCases
 {
+    /// <summary>A workflow gives this result to an end at which the case is given up.</summary>
+    private const string StoppedResult = "stopped";
+
     /// <summary>Returns null for a case that counts in no report: a restricted or a mistaken one.</summary>
     public static ReportedCase? Of(CaseState whole, IEnumerable<CaseEntry> history, DefinitionCatalogue definitions)
     {
@@ -16,8 +19,10 @@ internal static class ReportedCases
         var isMistaken = whole.Outcome is CaseEnds.Discarded or ClosingReasons.OpenedByMistake;
         // a step that was secret for a time stays out after it was disclosed, like the same step of other cases
         var versions = Redaction.VersionsOf(whole with { Disclosed = null }, definitions);
-        if (isRestricted || isMistaken || versions is not [.., var latest])
+        if (isRestricted || isMistaken)
             return null;
+        if (versions is not [.., var latest])
+            throw new InvalidDataException($"The workflow of case {whole.Id} is missing.");
 
         var found = new FoundCase(whole, [.. history], UnitPath: "", new(definitions, ShowsSecrets: false));
         var (state, entries, _, _) = Redaction.Of(found, versions, reader: default);
@@ -51,7 +56,7 @@ internal static class ReportedCases
         var hasReachedEnd =
             state.Status == CaseStatus.Finished
             && definition.Nodes.Values.OfType<FinishNode>().Any(end => end.Result == state.Outcome);
-        if (!hasReachedEnd)
+        if (!hasReachedEnd || WasStopped(state, definition))
             return null;
         var completing = entries.Where(entry => entry.Events.OfType<WorkItemCompleted>().Any());
         var closing = entries.Last(entry => entry.Events.OfType<CaseFinished>().Any());
@@ -64,6 +69,16 @@ internal static class ReportedCases
             var corrected = corrections.LastOrDefault(change => change.Entry == entry.Number && change.On is not null);
             return (corrected?.On ?? entry.On).DayNumber;
         }
+    }
+
+    /// <summary>The time until a case was given up says nothing about how long its work takes.</summary>
+    private static bool WasStopped(CaseState state, Definition definition)
+    {
+        var raised = definition.Interrupts.Where(interrupt => state.Visits.ContainsKey(interrupt.Id));
+        return state.Outcome is StoppedResult or PeriodEnds.NotHeld || raised.Any(Stops);
+
+        bool Stops(Interrupt interrupt) =>
+            interrupt.Command == "withdraw" || (interrupt.GoTo is { } target && definition[target] is FinishNode);
     }
 
     private static int? AgeOf(CaseState state)

@@ -117,10 +117,10 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             foreach (var list in lists)
                 (
                     (int)(await administrator.GetAsync($"{list}?cursor={cursor}&procedure=admission")).StatusCode
-                ).ShouldBeOneOf([200, 404], $"{list} {cursor}");
+                ).ShouldBeOneOf([200, 404, 422], $"{list} {cursor}");
             foreach (var page in pages)
-                ((int)(await browser.Client.GetAsync($"{page}?cursor={cursor}")).StatusCode).ShouldBe(
-                    200,
+                ((int)(await browser.Client.GetAsync($"{page}?cursor={cursor}")).StatusCode).ShouldBeOneOf(
+                    [200, 422],
                     $"{page} {cursor}"
                 );
         }

@@ -131,6 +131,15 @@ public sealed class RefusalTests(AHost host)
             .ProblemAsync(422, "idempotency-key-reused");
     }
 
+    [Fact]
+    public async Task An_idempotency_key_that_is_too_long_to_be_kept_is_refused()
+    {
+        var client = await host.AsAsync(host.Secretary);
+        client.DefaultRequestHeaders.Add("Idempotency-Key", new string('k', 201));
+
+        await client.TryOpenAdmissionAsync(host.Cell, "Người xin vào Đảng 702").ProblemAsync(422, "invalid");
+    }
+
     [Theory]
     [InlineData("{\"procedure\":")]
     [InlineData("[]")]
@@ -179,7 +188,8 @@ public sealed class RefusalTests(AHost host)
             .SelectMany(entry => entry.Items("lines"))
             .ShouldContain(line => line.GetProperty("note").GetString() == Hostile);
         (await client.GetAsync("/api/cases?q=" + Uri.EscapeDataString(Hostile)).JsonAsync()).Items().ShouldNotBeEmpty();
-        (await client.GetAsync("/api/cases?q=%25&cursor=%27--").JsonAsync()).Items();
+        (await client.GetAsync("/api/cases?q=%25").JsonAsync()).Items();
+        await client.GetAsync("/api/cases?cursor=%27--").ProblemAsync(422, "invalid");
     }
 
     [Fact]

@@ -45,6 +45,8 @@ public sealed class ViewContexts(
         return new("", default, "", "", [post], false, clock.Today) { Now = clock.Now };
     }
 
+    public DefinitionCatalogue Definitions => referenceData.Current.Definitions;
+
     public Definition Definition(CaseState @case) => definitions.Get(@case.Procedure, @case.DefinitionVersion);
 
     private ViewContext Context(Viewer viewer, Language language, IReadOnlyDictionary<PersonId, string> userNames)

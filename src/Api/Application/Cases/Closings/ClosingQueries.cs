@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
@@ -74,6 +75,8 @@ public sealed class ClosingQueries(
         if (RefusalOf(viewer, filter) is { } refusal)
             return refusal;
         var context = views.Context(viewer, language);
+        QueryValues.Procedure(filter.Procedure, views.Definitions);
+        QueryValues.Organisation("organisation", filter.Organisation, context.Organisations);
         var staleness = new Staleness(filter.IdleDays ?? ClosingFilter.UsualIdleDays, context.Today);
         var found = new List<CaseId>();
         foreach (var path in PathsOf(filter.Organisation, context))

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
@@ -19,6 +20,16 @@ internal sealed record InboxArrangement(
     IReadOnlyList<InboxEntry[]> Sheets
 )
 {
+    public static void Check(InboxQuery query, ViewContext context)
+    {
+        QueryValues.OneOf("only", query.Only, "late", "week", "returned", "draft");
+        QueryValues.OneOf("sort", query.Sort, InboxPosition.ByDue, InboxPosition.ByNew, InboxPosition.ByName);
+        QueryValues.OneOf("group", query.Group, "step", "organisation", "none");
+        QueryValues.Organisation("organisation", query.Organisation, context.Organisations);
+        if (query.Step is { Length: > 0 } step && step.Split('/') is not [_, _])
+            QueryValues.Refuse("step", "procedure/step");
+    }
+
     /// <param name="definitionOf">the version on which a row's case runs</param>
     /// <param name="after">the position of the last row of the previous page</param>
     public static InboxArrangement Of(

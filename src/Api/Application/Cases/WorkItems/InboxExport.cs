@@ -32,7 +32,7 @@ internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : ILis
             Size: Paged.Size
         )
         {
-            WithQueue = filter["withQueue"] == "true",
+            WithQueue = filter.Flag("withQueue"),
         };
         return new(
             new ExportTable(

@@ -11,7 +11,8 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 internal readonly record struct InboxPosition(long First, long Second, string Name, Guid Case, int Item)
     : IComparable<InboxPosition>
 {
-    public const string ByNew = "new",
+    public const string ByDue = "due",
+        ByNew = "new",
         ByName = "name";
 
     public static InboxPosition Of(InboxEntry row, string? sort) =>

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
@@ -17,11 +18,13 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         Returned = "returned",
         Done = "done";
 
-    /// <summary>Returns one tab with the counts of all tabs. An unknown box means "mine".</summary>
+    /// <summary>Returns one tab with the counts of all tabs. Without a box, it is "mine".</summary>
     /// <param name="people">whether the rows include their assignees</param>
     public async Task<InboxView> InboxAsync(Viewer viewer, InboxQuery query, Language language, bool people = true)
     {
-        var (id, box) = query.Box switch
+        var context = views.Context(viewer, language);
+        InboxArrangement.Check(query, context);
+        var (id, box) = QueryValues.OneOf("box", query.Box, Mine, Queue, Waiting, Returned, Done) switch
         {
             Queue => (Queue, InboxBox.Queue),
             Waiting => (Waiting, InboxBox.Waiting),
@@ -29,7 +32,6 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
             Done => (Done, InboxBox.Done),
             _ => (Mine, InboxBox.Mine),
         };
-        var context = views.Context(viewer, language);
         if (box == InboxBox.Done)
         {
             var done = await inbox.DoneAsync(viewer.ForReads(), query.Q, query.Cursor, query.Size);

@@ -228,6 +228,7 @@ public sealed class CampaignQueries(
                 && !viewer.Sees(context.Organisations.PathAt(shownUnit, context.Today))
         )
             return null;
+        UnitChoices.Check(filter, visible.Definition);
         var opens = BoardProcedures.ShownIndex(visible.Definition, filter);
         var all = (await VisibleTalliesAsync(visible, context, opens, cancel))
             .Where(pair => context.Organisations.IsWithin(pair.Key, shownUnit, context.Today))
@@ -347,6 +348,7 @@ public sealed class CampaignQueries(
         // A viewer who sees only a part of the unit gets that part.
         if (VisibleParts(viewer, path).FirstOrDefault() is not { } within)
             return null;
+        UnitChoices.Check(filter.Units, visible.Definition);
         var ofOneUnit =
             OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(shownUnit, context.Today))
             || !context.Organisations.ChildrenAt(shownUnit, context.Today).Any();
@@ -509,7 +511,10 @@ public sealed class CampaignQueries(
             .OrderByDescending(unit => unit.Tally.Late)
             .ThenBy(unit => unit.Unit, TreePosition.OrderIn(context.Organisations, context.Today))
             .ToArray();
-        if (Cursor.ReadNumberAndText(cursor) is var (late, place) && TreePosition.Read(place) is { } last)
+        // a unit without units below it shows its sub-cases, and the cursor is theirs
+        if (ordered.Length == 0)
+            Cursor.Read(cursor, SubCaseStore.CursorParts);
+        else if (Cursor.ReadNumberAndText(cursor) is var (late, place) && TreePosition.Read(place) is { } last)
             ordered =
             [
                 .. ordered.Where(unit =>

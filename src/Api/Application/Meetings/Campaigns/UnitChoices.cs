@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Cases.Forms;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Campaigns;
 using Procedures.Organisations;
@@ -14,6 +15,19 @@ internal static class UnitChoices
 {
     // The only marks by which results are compared.
     private static readonly string[] Marks = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
+
+    /// <summary>Refuses a value that no organisation and no sub-case of this campaign could have.</summary>
+    internal static void Check(UnitFilter? filter, Campaign campaign)
+    {
+        if (filter is null)
+            return;
+        QueryValues.OneOf("kind", filter.Kind, OrganisationKinds.All.Select(kind => kind.Id));
+        QueryValues.OneOf("area", filter.Area, OrganisationAreas.All.Select(area => area.Id));
+        QueryValues.OneOf("mark", filter.Mark, Marks);
+        QueryValues.OneOf("procedure", filter.Procedure, campaign.Opens.Select(opens => opens.Procedure));
+        if (filter.Only is not null && filter.MilestoneIn(campaign) is null)
+            QueryValues.Refuse("only");
+    }
 
     /// <summary>Returns the filters that can narrow these organisations and their sub-cases.</summary>
     internal static IReadOnlyList<ChoiceView> Of(

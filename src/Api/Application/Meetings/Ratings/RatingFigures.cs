@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Meetings.Ratings;
 using Procedures.Campaigns;
 using Procedures.Definitions;
@@ -22,6 +23,29 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
         ("collective", new("Tập thể", "Collectives")),
         ("organisation", new("Tổ chức đảng", "Organisations")),
     ];
+
+    /// <summary>Reads the parameters of a page, the API or an export.</summary>
+    public static RatingQuery Read(int? year, string? @object, int? unit, string? only, DateOnly today) =>
+        new(
+            QueryValues.Year(year, today),
+            QueryValues.OneOf("object", @object, Objects.Select(kind => kind.Id)) ?? Member,
+            unit,
+            QueryValues.OneOf("only", only, Groups)
+        );
+
+    /// <summary>An organisation may have no kind or area.</summary>
+    private static IEnumerable<string> Groups =>
+        [
+            .. OrganisationTypes.All.Select(type => $"{RatingFigures.ByLevel}:{type}"),
+            .. OrganisationKinds
+                .All.Select(kind => kind.Id)
+                .Append("")
+                .Select(kind => $"{RatingFigures.ByKind}:{kind}"),
+            .. OrganisationAreas
+                .All.Select(area => area.Id)
+                .Append("")
+                .Select(area => $"{RatingFigures.ByArea}:{area}"),
+        ];
 }
 
 /// <summary>Counts the register's ratings that the viewer may see: by unit, or by the kind, area or level of the organisations.</summary>
@@ -42,6 +66,8 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         (ByKind, new("Loại hình", "Category")),
         (ByArea, new("Khu vực", "Area")),
     ];
+
+    public static string RowsBy(string? by) => QueryValues.OneOf("by", by, Rows.Select(row => row.Id)) ?? ByUnit;
 
     /// <returns>null where the viewer sees nothing of that unit</returns>
     public async Task<RatingFiguresView?> OfAsync(
@@ -248,6 +274,8 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
 /// <summary>Why somebody has no grade, as records note it.</summary>
 internal static class NotRated
 {
+    public static readonly ImmutableArray<string> Reasons = ["exempt", "suspended", "new", "gone"];
+
     public static Text NameOf(string reason) =>
         reason switch
         {

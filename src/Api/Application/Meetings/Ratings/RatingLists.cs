@@ -39,6 +39,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
         var grades = RatingFigures
             .GradesOf(query.Year, places.All, context)
             .ToDictionary(column => column.Id, column => column.Name);
+        QueryValues.OneOf("grade", grade, grades.Keys.Union(NotRated.Reasons));
         var found = await ReadAsync(places.Places, query, grade, underReview, cursor, PageSize + 1, cancel);
         return new(
             [

@@ -19,10 +19,7 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
     )
     {
         var query = QueryOf(viewer, filter);
-        var by =
-            filter["by"] is { } requested && RatingFigures.Rows.Any(row => row.Id == requested)
-                ? requested
-                : RatingFigures.ByUnit;
+        var by = RatingFigures.RowsBy(filter["by"]);
         if (await figures.OfAsync(viewer, query, by, language, cancel) is not { } table)
             return null;
         string Share(string name) => $"{name} (%)";
@@ -79,14 +76,7 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
 
     /// <summary>The filter uses the parameter names of the page's URL.</summary>
     internal static RatingQuery QueryOf(Viewer viewer, ListFilter filter) =>
-        new(
-            Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 2, 9998),
-            filter["object"] is { } requested && RatingQuery.Objects.Any(kind => kind.Id == requested)
-                ? requested
-                : RatingQuery.Member,
-            filter.Number("unit"),
-            filter["only"]
-        );
+        RatingQuery.Read(filter.Number("year"), filter["object"], filter.Number("unit"), filter["only"], viewer.Today);
 
     internal static Text TitleOf(RatingQuery query) =>
         new($"Kết quả xếp loại năm {query.Year}", $"Ratings for {query.Year}");

@@ -314,7 +314,7 @@ public sealed class PaperRegisterQueries(
         );
 
     public static PaperFilter FilterOf(PaperQuery query) =>
-        new(PaperStates.All.Contains(query.State) ? query.State : null, query.Q, query.From, query.To);
+        new(QueryValues.OneOf("state", query.State, PaperStates.All), query.Q, query.From, query.To);
 
     private static PaperLineView View(BookLine line, PaperLedger ledger, DateOnly today, Language language)
     {

@@ -121,7 +121,8 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             return null;
         var position = Cursor.Read(cursor, 1) is [var text] ? text : null;
         var after = int.TryParse(position, NumberStyles.None, CultureInfo.InvariantCulture, out var last) ? last : 0;
-        var rowState = RowStates.Find(state) ?? RowState.New;
+        var rowState = RowStates.Find(QueryValues.OneOf("state", state, RowStates.All.Select(RowStates.Id)))
+            ?? RowState.New;
         var (lines, next) = await ImportLineStore.OfAsync(database, number, rowState, after, size);
         var context = views.Context(viewer, language);
         return new(

@@ -42,7 +42,7 @@ public sealed class MemberExport(
         CancellationToken cancel
     )
     {
-        var state = filter["state"];
+        var state = QueryValues.OneOf("state", filter["state"], MemberStates.All);
         var requestedId = filter.Number("organisation");
         var directory = referenceData.Current.Directory;
         if (!MayExport(viewer, state))

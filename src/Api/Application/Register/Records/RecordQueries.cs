@@ -1,6 +1,8 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Rules;
@@ -52,10 +54,14 @@ public sealed class RecordQueries(
         )
             return null;
 
+        if (query.Figure is { } requested && report.Counts.ElementAtOrDefault(requested) is null)
+            QueryValues.Refuse("figure");
+        if (query.Cursor < 0)
+            throw Cursor.Invalid();
         var figure = query.Figure ?? -1;
         var count = report.Counts.ElementAtOrDefault(figure) ?? new(0) { Records = [.. report.Current] };
         var longest = Math.Max(count.Records.Length, count.Parts.Length);
-        var skipped = Math.Clamp(query.Cursor ?? 0, 0, longest);
+        var skipped = Math.Min(query.Cursor ?? 0, longest);
         var page = count.Records.Reverse().Skip(skipped).Take(PageSize).ToArray();
         var next = skipped + PageSize < longest ? $"{skipped + PageSize}" : null;
         var names = await people.NamesAsync([.. page.SelectMany(report.PeopleIn).Distinct()], cancel);

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Register.Imports;
@@ -36,7 +37,10 @@ public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register
             return [];
         var context = views.Context(viewer, language);
         var directory = context.Organisations;
-        var titles = await TitlesAsync(within ?? directory.Root, context);
+        var titles = await TitlesAsync(
+            QueryValues.Organisation("organisation", within?.Value, directory) ?? directory.Root,
+            context
+        );
         var listedPosts = titles.ToLookup(title => title.Meaning.Post, title => title.Holder);
         SuggestedBodyView[] bodies =
         [

@@ -25,7 +25,7 @@ internal sealed class OutboxExport(Outbox outbox) : IListExport
         var search = new OutboxSearch(
             filter[ListFilter.SearchParameter],
             OutboxWords.KnownKind(filter["kind"]),
-            TypedDay.Read(filter["day"])
+            filter.Date("day")
         );
         return new(
             new ExportTable(

@@ -44,7 +44,13 @@ public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTr
         OutboxSearch search
     )
     {
-        var page = await outbox.ListAsync(viewer.ForReads(), state, cursor, search: search);
+        var checkedSearch = search with { Kind = OutboxWords.KnownKind(search.Kind) };
+        var page = await outbox.ListAsync(
+            viewer.ForReads(),
+            OutboxWords.KnownState(state),
+            cursor,
+            search: checkedSearch
+        );
         return new Page<EnvelopeView>(
             [
                 .. page.Items.Select(mail => new EnvelopeView(

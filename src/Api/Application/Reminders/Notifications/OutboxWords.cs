@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
@@ -9,7 +10,7 @@ public static class OutboxWords
 
     public static readonly string[] States = ["queued", "accepted", "bounced", "given-up", NoAddress];
 
-    public static string? KnownState(string? state) => States.Contains(state) ? state : null;
+    public static string? KnownState(string? state) => QueryValues.OneOf("state", state, States);
 
     /// <summary>The kinds by which the outbox is searched.</summary>
     public static readonly string[] Kinds =
@@ -30,7 +31,7 @@ public static class OutboxWords
         MailKinds.Health,
     ];
 
-    public static string? KnownKind(string? kind) => Kinds.Contains(kind) ? kind : null;
+    public static string? KnownKind(string? kind) => QueryValues.OneOf("kind", kind, Kinds);
 
     public static bool HasFailed(string state) => state is "bounced" or "given-up";
 

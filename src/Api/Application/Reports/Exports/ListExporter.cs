@@ -77,6 +77,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
     {
         if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } export)
             return Refusals.NotFound;
+        filter.RefuseUnknown();
         return await WriteAsync(viewer, list, export, purpose, language, output, cancel);
     }
 

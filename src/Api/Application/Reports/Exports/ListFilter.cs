@@ -1,6 +1,13 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
+using Procedures.Steps;
+
 namespace Procedures.Api.Application.Reports.Exports;
 
-/// <summary>The filters of a list, by the parameter names in its page's URL. The search text is "q".</summary>
+/// <summary>
+/// The filters of a list, by the parameter names in its page's URL. The search text is "q".
+/// A missing parameter is null. One that cannot be read throws <see cref="RefusedQueryException"/>.
+/// </summary>
 public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parameters)
 {
     public const string SearchParameter = "q";
@@ -10,21 +17,46 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parame
         .GroupBy(pair => pair.Key, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(group => group.Key, group => group.First().Value!.Trim(), StringComparer.OrdinalIgnoreCase);
 
-    public string? this[string name] => parameters.GetValueOrDefault(name);
+    private readonly HashSet<string> asked = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Returns a parameter as a number; null if it is missing or not a number.</summary>
-    public int? Number(string name) =>
-        int.TryParse(this[name], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+    /// <summary>A program names each parameter itself, so one that the list does not have is a mistake. A page's URL has others too.</summary>
+    public bool IsFromApi { get; init; }
+
+    /// <summary>The names that have been read so far.</summary>
+    internal IReadOnlyCollection<string> Asked => asked;
+
+    public string? this[string name]
+    {
+        get
+        {
+            asked.Add(name);
+            return parameters.GetValueOrDefault(name);
+        }
+    }
+
+    public int? Number(string name)
+    {
+        if (this[name] is not { } text)
+            return null;
+        return int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
-            : null;
+            : throw RefusedQueryException.WrongValue(name);
+    }
 
-    /// <summary>Returns a parameter such as 2026-01-31 as a date; null if it is missing or no such date.</summary>
+    /// <summary>Reads 2026-01-31, or a date as a person types it.</summary>
     public DateOnly? Date(string name) =>
-        DateOnly.TryParseExact(this[name], "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
-            ? date
+        this[name] is { } text
+            ? TypedDay.Read(text) ?? throw RefusedQueryException.WrongValue(name, "2026-01-31, 31/01/2026")
             : null;
 
-    public bool Flag(string name) => string.Equals(this[name], "true", StringComparison.OrdinalIgnoreCase);
+    public bool Flag(string name) => QueryValues.OneOf(name, this[name]?.ToLowerInvariant(), "true", "false") == "true";
+
+    /// <summary>Call it when the list has read all its parameters.</summary>
+    public void RefuseUnknown()
+    {
+        if (IsFromApi && parameters.Keys.FirstOrDefault(name => !asked.Contains(name)) is { } unknown)
+            throw RefusedQueryException.UnknownParameter(unknown);
+    }
 
     /// <summary>The search text as a filter label. Empty if there is no search text.</summary>
     public IEnumerable<Text> SearchLabels =>

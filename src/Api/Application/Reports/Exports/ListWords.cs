@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Reports.Exports;
 
@@ -6,11 +7,10 @@ namespace Procedures.Api.Application.Reports.Exports;
 internal static class ListWords
 {
     /// <summary>Returns the name of the list's organisation: the requested one, or else the highest in which the viewer has a post.</summary>
-    public static Text? OwnerName(ViewContext context, int? requested)
+    public static Text? OwnerName(ViewContext context, int? requested, string parameter = "organisation")
     {
-        var organisation = requested is { } id
-            ? new OrganisationId(id)
-            : context.Viewer.Posts.MinBy(post => post.Path.Length)?.Organisation;
+        var organisation = QueryValues.Organisation(parameter, requested, context.Organisations)
+            ?? context.Viewer.Posts.MinBy(post => post.Path.Length)?.Organisation;
         return organisation is { } at && context.Organisations.Find(at) is not null
             ? context.Organisations.LabelOf(at)
             : null;

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Figures;
 using Procedures.Guarding;
@@ -38,7 +39,7 @@ public sealed class FigureQueries(
         var period = PeriodOf(query.Period, context.Today);
         var found = await board.UnitAsync(unit, period, cancel);
         var (below, all) = await locks.BelowAsync(unit, period, cancel);
-        var grouping = query.By is { } by && FigureSplit.Ways.Contains(by) ? by : FigureSplit.ByUnit;
+        var grouping = QueryValues.OneOf("by", query.By, FigureSplit.Ways) ?? FigureSplit.ByUnit;
         FigureLineView[] lines =
         [
             .. found
@@ -105,10 +106,14 @@ public sealed class FigureQueries(
     public OrganisationId? UnitOf(Viewer viewer, int? requested, Language language) =>
         UnitOf(viewer, requested, views.Context(viewer, language));
 
-    public static FigurePeriod PeriodOf(string? requested, DateOnly today) =>
-        requested is not null && FormPeriods.Parse(requested) is { } period && period.Last < period.First.AddYears(10)
+    public static FigurePeriod PeriodOf(string? requested, DateOnly today)
+    {
+        if (string.IsNullOrEmpty(requested))
+            return FigurePeriod.Year(today.Year);
+        return FormPeriods.Parse(requested) is { } period && period.Last.AddYears(-10) < period.First
             ? period
-            : FigurePeriod.Year(today.Year);
+            : throw RefusedQueryException.WrongValue("period", FormPeriods.Examples);
+    }
 
     private static bool IsOfKind(FigureLineView line) => line.Id.StartsWith(Figure.Kinds, StringComparison.Ordinal);
 

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading;
@@ -46,7 +47,7 @@ public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, 
         var context = views.Context(viewer, language);
         var work = await late.CachedAsync(filter.Unit);
         var units = work.ByResponsibleUnit(filter);
-        var skipped = int.TryParse(cursor, out var number) ? Math.Clamp(number, 0, units.Length) : 0;
+        var skipped = Math.Min(Cursor.ReadNumber(cursor) ?? 0, units.Length);
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
         OverdueGroup[] shown = [.. units.Skip(skipped).Take(UnitsOnPage)];
         var history = await followUps.OfAsync(shown.SelectMany(unit => unit.Items));

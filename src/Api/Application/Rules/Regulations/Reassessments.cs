@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
@@ -117,6 +118,8 @@ public sealed class Reassessments(
     private async Task<Question?> QuestionAsync(string? rule, string? regulation, CancellationToken cancel)
     {
         var data = await referenceData.RefreshAsync(cancel);
+        if (rule is not null && regulation is not null)
+            QueryValues.Refuse("regulation");
         if (rule is not null)
             return data.Rules.Knows(rule) ? new(data, [rule], ReferenceData.UnknownFounding) : null;
         if (data.Regulations.FirstOrDefault(uploaded => uploaded.Id == regulation) is not { } text)

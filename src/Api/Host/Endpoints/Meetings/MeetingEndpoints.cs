@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 
@@ -13,6 +14,7 @@ internal static class MeetingEndpoints
             .MapGroup("/api/meetings")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Meetings")
+            .RefusesUnknownParameters()
             .MapGet("figures", Figures)
             .Describe("GetMeetingFigures", "Get cell meeting statistics");
 
@@ -26,7 +28,7 @@ internal static class MeetingEndpoints
         TypedResults.Ok(
             await figures.OfAsync(
                 caller.Viewer,
-                Math.Clamp(year ?? caller.Viewer.Today.Year, 1, 9998),
+                QueryValues.Year(year, caller.Viewer.Today),
                 caller.Language,
                 organisation is { } unit ? new OrganisationId(unit) : null,
                 caller.Aborted

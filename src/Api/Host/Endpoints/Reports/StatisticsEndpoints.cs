@@ -46,7 +46,11 @@ internal static class StatisticsEndpoints
 
     public static void MapStatistics(this IEndpointRouteBuilder routes)
     {
-        var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
+        var statistics = routes
+            .MapGroup("/api/statistics")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Figures")
+            .RefusesUnknownParameters();
 
         statistics.MapGet("columns", Columns).Describe("ListReportColumns", "List the columns of a procedure's report");
         statistics.MapGet("cases", Cases).Describe("GetCaseReport", "Count, sum or list the cases of a procedure");
@@ -69,20 +73,23 @@ internal static class StatisticsEndpoints
         statistics.MapSavedViews();
     }
 
-    private static async Task<Results<Ok<Page<ReportColumn>>, ProblemHttpResult>> Columns(
+    private static Results<Ok<Page<ReportColumn>>, ProblemHttpResult> Columns(
         string procedure,
         Caller caller,
         ReportSelector selector
     )
     {
-        var selection = await selector.SelectAsync(caller.Viewer, new(procedure), caller.Language, caller.Aborted);
-        return caller.OkOrRefuse(selection.Map(selected => new Page<ReportColumn>(selected.Columns, null)));
+        var columns = selector.ColumnsOf(caller.Viewer, procedure, caller.Language);
+        return caller.OkOrRefuse(columns.Map(found => new Page<ReportColumn>(found, null)));
     }
 
     /// <summary>
     /// A filter is <c>column:test:value</c>, with a percent-encoded value. Numbers and dates take <c>lt</c>, <c>le</c>,
     /// <c>is</c>, <c>ge</c> and <c>gt</c>. Choices take <c>is</c> and <c>not</c>. Every column takes <c>filled</c> and
     /// <c>empty</c>. For <c>contains</c>, use <c>POST /api/statistics/search</c>, so that no name is in a URL.
+    ///
+    /// A report is never partial. While many changes wait to be counted, it is refused with <c>still-counting</c>: try again
+    /// later. If one of its cases is damaged, it is refused with <c>case-unreadable</c>.
     /// </summary>
     /// <param name="version">the id of a version; by default, all versions</param>
     /// <param name="period">when the cases were opened: 2026, 2026-H1, 2026-01-01..2026-03-31, this-year, this-month or last-month</param>

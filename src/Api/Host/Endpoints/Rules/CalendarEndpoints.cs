@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 using Procedures.Api.Portal.Shared.Http;
@@ -37,7 +38,7 @@ internal static class CalendarEndpoints
         int? organisation
     ) =>
         caller.OkOrNotFound(
-            await calendars.YearAsync(caller.Viewer, year ?? clock.Today.Year, organisation, caller.Language)
+            await calendars.YearAsync(caller.Viewer, QueryValues.Year(year, clock.Today), organisation, caller.Language)
         );
 
     private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(

@@ -93,6 +93,7 @@ public static class Problems
         ["issued-nationally"] = StatusCodes.Status409Conflict,
         ["paper-not-approved"] = StatusCodes.Status409Conflict,
         ["paper-is-out"] = StatusCodes.Status409Conflict, // already sent or acted on
+        ["case-unreadable"] = StatusCodes.Status409Conflict, // a report waits for a damaged case
         ["book-closed"] = StatusCodes.Status409Conflict,
         ["number-taken"] = StatusCodes.Status409Conflict,
         ["too-large"] = StatusCodes.Status413PayloadTooLarge,
@@ -102,6 +103,7 @@ public static class Problems
         ["too-many-files"] = StatusCodes.Status429TooManyRequests,
         ["unexpected"] = StatusCodes.Status500InternalServerError,
         ["busy"] = StatusCodes.Status503ServiceUnavailable,
+        ["still-counting"] = StatusCodes.Status503ServiceUnavailable, // a report waits for a backlog
         ["outcome-unknown"] = StatusCodes.Status503ServiceUnavailable,
         ["store-away"] = StatusCodes.Status503ServiceUnavailable, // the database is unavailable
     }.ToImmutableDictionary();

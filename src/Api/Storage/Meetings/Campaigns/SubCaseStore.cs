@@ -52,6 +52,8 @@ public sealed record OpenWork(
 /// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
 public sealed class SubCaseStore(IDatabase database)
 {
+    public const int CursorParts = 3;
+
     /// <summary>The number of days on which a plan is compared with the actual progress.</summary>
     public const int PlanDays = 5;
     private static readonly ImmutableArray<Statement> ReadPlan =
@@ -132,11 +134,11 @@ public sealed class SubCaseStore(IDatabase database)
     )
     {
         if (ConditionOf(filter.Show, settings) is not { } condition)
-            return ([], null);
+            throw RefusedQueryException.WrongValue("show");
         if (filter.Units?.MilestoneIn(settings) is { } only)
             condition += $" and {SubCaseStatements.Has(only)}";
         var (afterDue, afterPath, afterRow) =
-            Cursor.Read(filter.Cursor, 3) is [var due, var unit, var number]
+            Cursor.Read(filter.Cursor, CursorParts) is [var due, var unit, var number]
             && Dates.ParseIsoOrNull(due) is { } day
             && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
                 ? (day, unit, last)

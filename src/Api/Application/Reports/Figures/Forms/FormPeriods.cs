@@ -5,6 +5,8 @@ namespace Procedures.Api.Application.Reports.Figures.Forms;
 /// <summary>The ids of periods in URLs: 2026, 2026-H1, 2026-01-01..2026-11-20.</summary>
 public static class FormPeriods
 {
+    public const string Examples = "2026, 2026-H1, 2026-01-01..2026-03-31";
+
     /// <summary>A period stays the current one for this many days after its end.</summary>
     private const int ReportingDays = 45;
 

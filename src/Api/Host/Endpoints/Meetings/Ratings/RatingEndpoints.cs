@@ -11,7 +11,11 @@ internal static class RatingEndpoints
 {
     public static void MapRatings(this IEndpointRouteBuilder routes)
     {
-        var ratings = routes.MapGroup("/api/ratings").RequireAuthorization(Policies.SignedIn).WithTags("Ratings");
+        var ratings = routes
+            .MapGroup("/api/ratings")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Ratings")
+            .RefusesUnknownParameters();
         ratings.MapGet("", List).Describe("ListRatings", "List the ratings behind a figure");
         ratings.MapGet("figures", Figures).Describe("GetRatingFigures", "Get rating totals for a year");
         ratings.MapGet("due", Due).Describe("ListDueAwards", "List those who may qualify for an award");
@@ -33,7 +37,7 @@ internal static class RatingEndpoints
             await figures.OfAsync(
                 caller.Viewer,
                 QueryOf(caller, year, @object, unit, only),
-                by ?? RatingFigures.ByUnit,
+                RatingFigures.RowsBy(by),
                 caller.Language,
                 caller.Aborted
             )
@@ -84,5 +88,5 @@ internal static class RatingEndpoints
 
     /// <summary>The default is the case clock's current year.</summary>
     private static RatingQuery QueryOf(Caller caller, int? year, string? @object, int? unit, string? only) =>
-        new(Math.Clamp(year ?? caller.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);
+        RatingQuery.Read(year, @object, unit, only, caller.Viewer.Today);
 }

@@ -12,6 +12,7 @@ internal static class RecordEndpoints
     {
         var group = routes
             .MapGroup("/api/units/{id:int}/records")
+            .RefusesUnknownParameters()
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Records");
         group

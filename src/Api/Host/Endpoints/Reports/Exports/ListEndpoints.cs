@@ -62,7 +62,10 @@ internal static class ListEndpoints
                     )
                 )
                     ?? []
-            ),
+            )
+            {
+                IsFromApi = true,
+            },
             request.Purpose,
             caller,
             lists

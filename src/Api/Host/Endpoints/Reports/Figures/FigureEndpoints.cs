@@ -27,7 +27,11 @@ internal static class FigureEndpoints
 
     public static void MapFigures(this IEndpointRouteBuilder routes)
     {
-        var figures = routes.MapGroup("/api/figures").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
+        var figures = routes
+            .MapGroup("/api/figures")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Figures")
+            .RefusesUnknownParameters();
         figures.MapGet("", Board).Describe("GetFigures", "Get an organisation's figures");
         figures.MapGet("list/{figure}", List).Describe("ListBehindFigure", "List the items behind a figure");
         figures.MapPost("entries", Write).Describe("EnterFigure", "Enter a target or a number");

@@ -17,7 +17,11 @@ internal static class ReportFormEndpoints
 {
     public static void MapReportForms(this IEndpointRouteBuilder routes)
     {
-        var forms = routes.MapGroup("/api/figures/forms").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
+        var forms = routes
+            .MapGroup("/api/figures/forms")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Figures")
+            .RefusesUnknownParameters();
         forms.MapGet("", Get).Describe("GetReportForms", "Get the report forms for a period");
         forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "Export the report forms to Excel");
         forms

@@ -1,0 +1,28 @@
+using Microsoft.AspNetCore.Http.Metadata;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Http;
+
+/// <summary>A figure does not show by what it was filtered, so a misspelt parameter would give a wrong one unnoticed.</summary>
+internal static class UnknownParameters
+{
+    /// <summary>Every route takes it.</summary>
+    private const string Language = "lang";
+
+    public static RouteGroupBuilder RefusesUnknownParameters(this RouteGroupBuilder group) =>
+        group.AddEndpointFilter(
+            (context, next) =>
+            {
+                var http = context.HttpContext;
+                var known = http.GetEndpoint()!
+                    .Metadata.GetOrderedMetadata<IParameterBindingMetadata>()
+                    .Select(parameter => parameter.Name)
+                    .Append(Language);
+                if (
+                    http.Request.Query.Keys.Except(known, StringComparer.OrdinalIgnoreCase).FirstOrDefault() is { } name
+                )
+                    throw RefusedQueryException.UnknownParameter(name);
+                return next(context);
+            }
+        );
+}
