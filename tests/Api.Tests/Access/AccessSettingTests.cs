@@ -1,4 +1,3 @@
-using System.Net;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
@@ -20,17 +19,14 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
             };
     }
 
-    [Theory]
-    [InlineData("inspection-head")]
-    [InlineData("inspection-officer")]
-    public Task An_inspection_post_works_only_with_a_second_factor(string role) =>
-        ShouldRequireSecondFactorAsync(host.UserWith(role));
-
     [Fact]
     public async Task An_administrator_works_only_with_a_second_factor_and_the_servers_command_removes_a_lost_one()
     {
         var administrator = host.UserWith("administrator");
-        await ShouldRequireSecondFactorAsync(administrator);
+        var browser = await PortalSession.SignInAsync(host, administrator);
+        await browser.Client.GetAsync("/api/users").ProblemAsync(403, "second-factor-to-set-up");
+        await Phone.SetUpAsync(browser, host.Now);
+        await browser.Client.GetAsync("/api/users").JsonAsync();
 
         using var line = CommandLine.Read([CommandList.ResetAdministrator]);
         using var output = new StringWriter();
@@ -47,7 +43,7 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
     }
 
     [Fact]
-    public async Task Other_posts_need_no_second_factor_and_the_idle_time_ends_browsers_but_not_tokens()
+    public async Task Ordinary_work_needs_no_second_factor_and_the_idle_time_ends_browsers_but_not_tokens()
     {
         var browser = (await PortalSession.SignInAsync(host, host.Secretary)).Client;
         var program = await host.ApiClientAsync(host.Secretary);
@@ -63,24 +59,10 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
         var browser = await host.SignInOnOwnDeviceAsync(host.Secretary);
         browser.Page.ShouldNotContain("ownDevice");
         browser.Page.ShouldNotContain("data-passkey");
-        (await browser.Client.GetAsync("/account/passkeys")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+        (await browser.GetAsync(Phone.Page)).ShouldNotContain("data-passkey");
 
         host.AdvanceTime(TimeSpan.FromMinutes(30));
 
         await browser.Client.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
-    }
-
-    private async Task ShouldRequireSecondFactorAsync(string user)
-    {
-        var program = await host.ApiClientAsync(user);
-        await program.GetAsync("/api/cases").ProblemAsync(403, "second-factor-to-set-up");
-        var browser = await PortalSession.SignInAsync(host, user);
-        (await browser.Client.GetAsync("/cases")).Headers.Location!.OriginalString.ShouldBe(Phone.Page);
-
-        await Phone.SetUpAsync(browser, host.Now);
-
-        await browser.Client.GetAsync("/api/cases").JsonAsync();
-        await program.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
-        (await Phone.PostAsync(browser, ("password", "demo"), ("act", "remove"))).Errors().ShouldContain("bắt buộc");
     }
 }

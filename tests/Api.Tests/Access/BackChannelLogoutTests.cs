@@ -39,7 +39,8 @@ public sealed class BackChannelLogoutTests(SecretInFormHost host, PostgresServer
         using var office = await SignInAsync();
         using var phone = await SignInAsync();
         using var withPassword = new ProviderVisitor(host);
-        await withPassword.PostAsync("/sign-in", "sign-in", ("userName", host.Secretary), ("password", "demo"));
+        var colleague = host.UserWith("clerk");
+        await withPassword.PostAsync("/sign-in", "sign-in", ("userName", colleague), ("password", "demo"));
 
         await host.LogOutAsync(await TokenAsync(("sub", OidcPeer.Second)));
         await host.LogOutAsync(await TokenAsync(("iat", Now - 3600)));
@@ -49,7 +50,7 @@ public sealed class BackChannelLogoutTests(SecretInFormHost host, PostgresServer
 
         (await office.WhoAmIAsync()).ShouldBeNull();
         (await phone.WhoAmIAsync()).ShouldBeNull();
-        (await withPassword.WhoAmIAsync()).ShouldBe(host.Secretary);
+        (await withPassword.WhoAmIAsync()).ShouldBe(colleague);
     }
 
     [Fact]

@@ -44,14 +44,14 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
                 ).Content.ReadAsStringAsync()
             )
             .ShouldContain("mật khẩu không đúng");
-        // an account that is linked already is not taken over by whoever knows its password
+        // an account that is linked already is not taken over by whoever knew its password
         WebUtility
             .HtmlDecode(
                 await (
                     await first.PostAsync(Page, "link", ("userName", host.Secretary), ("password", "demo"))
                 ).Content.ReadAsStringAsync()
             )
-            .ShouldContain("đã gắn với một tài khoản cơ quan khác");
+            .ShouldContain("mật khẩu không đúng");
         (
             await first.PostAsync(Page, "link", ("userName", user), ("password", "demo"))
         ).Headers.Location!.OriginalString.ShouldEndWith("/cases");
@@ -187,8 +187,9 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         query["post_logout_redirect_uri"].ShouldBe("http://localhost/signed-out");
         (await visitor.WhoAmIAsync()).ShouldBeNull();
 
-        await visitor.PostAsync("/sign-in", "sign-in", ("userName", host.Secretary), ("password", "demo"));
-        (await visitor.WhoAmIAsync()).ShouldBe(host.Secretary);
+        var unlinked = host.UserWith("administrator");
+        await visitor.PostAsync("/sign-in", "sign-in", ("userName", unlinked), ("password", "demo"));
+        (await visitor.WhoAmIAsync()).ShouldBe(unlinked);
         (await visitor.PostAsync("/sign-out", "sign-out")).Headers.Location!.OriginalString.ShouldEndWith("/sign-in");
     }
 

@@ -33,6 +33,7 @@ public sealed class OwnPasswordTests(AccountsHost host) : IClassFixture<Accounts
     public async Task A_password_is_masked_and_a_password_manager_can_fill_it_in(string address, string purposes)
     {
         var browser = await PortalSession.SignInAsync(host, user);
+        host.AdvanceTime(TimeSpan.FromMinutes(10));
 
         using var page = new HtmlParser().ParseDocument(await browser.Client.GetStringAsync(address));
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Operation;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Tests;
@@ -92,6 +93,8 @@ internal sealed partial class ProviderVisitor(AHost host) : IDisposable
     private readonly HttpClient hostClient = host.Factory.CreateClient(
         new WebApplicationFactoryClientOptions { AllowAutoRedirect = false, HandleCookies = true }
     );
+
+    public PortalSession Browser => new(hostClient);
 
     /// <summary>The address at the provider to which the sign-in has led.</summary>
     public Uri Challenge { get; private set; } = HostAddress;

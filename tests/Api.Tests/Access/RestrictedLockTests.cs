@@ -96,8 +96,8 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
         (await ConfirmAsync(Head, page.TextOf("#confirmation-code"))).StatusCode.ShouldBe(HttpStatusCode.NoContent);
     }
 
-    [Theory, InlineData("slip"), InlineData("own password")]
-    public async Task A_link_to_an_office_account_keeps_the_lock_and_ends_with_the_next_password(string next)
+    [Fact]
+    public async Task A_link_to_an_office_account_keeps_the_lock_and_ends_with_the_next_one_time_password()
     {
         await RegainAccessAsync("slip");
         var owner = new ActingUser(before.Person, before.Name, Administrator: false);
@@ -106,11 +106,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
             .DoAsync(owner, new LinkAtSignIn(before.Person, "https://sign-in.example", "ban"));
 
         linked.Account!.Unconfirmed.ShouldNotBeNull();
-        if (next == "slip")
-            await GiveSlipAsync();
-        else
-            await host.Get<UserCommands>()
-                .DoAsync(owner, new ChangePassword(before.Person, ChangedPassword, "câu này chỉ mình tôi biết"));
+        await GiveSlipAsync();
 
         (await host.AccountAsync(Keeper)).Sub.ShouldBeNull();
     }

@@ -78,16 +78,23 @@ public abstract class SecondFactorTests(AccountsHost host)
     public async Task Nothing_is_set_up_without_the_password_and_a_right_code_of_the_same_person()
     {
         var browser = await PortalSession.SignInAsync(host, user);
-        (await Phone.PostAsync(browser, ("password", "wrong"))).Errors().ShouldContain("không đúng");
-        var offer = await Phone.PostAsync(browser, ("password", "demo"));
-        var key = offer.QuerySelector("#authenticator-key")!.TextContent;
+        host.AdvanceTime(TimeSpan.FromMinutes(10));
+        var offer = await browser.Client.GetAsync(Phone.Page).PageAsync();
+        var key = Phone.ShownOn(offer).Key;
         var link = offer.QuerySelector("a[href^='otpauth://totp/']")!.GetAttribute("href")!;
         link.ShouldContain($"secret={key.Replace(" ", "", StringComparison.Ordinal)}&");
+        var code = await Oathtool.CodeAsync(key, host.Now);
 
-        var refused = await Phone.PostAsync(browser, offer.Proof(), ("code", "12345"));
-        refused.QuerySelector("#authenticator-key")!.TextContent.ShouldBe(key);
+        foreach (var (password, typedCode) in new[] { ("", code), ("wrong", code), ("demo", "12345") })
+        {
+            var refused = await browser
+                .PostAsync(Phone.Page, offer, ("password", password), ("code", typedCode))
+                .PageAsync();
+            Phone.ShownOn(refused).Key.ShouldBe(key);
+        }
         var colleague = await PortalSession.SignInAsync(host, host.NextUser());
-        await Phone.PostAsync(colleague, offer.Proof(), ("code", await Oathtool.CodeAsync(key, host.Now)));
+        var stolen = offer.QuerySelector("[name=offer]")!.GetAttribute("value")!;
+        (await Phone.PostAsync(colleague, ("offer", stolen), ("code", code))).Errors().ShouldContain("không đúng");
 
         (await host.AccountAsync(user)).SecondFactor.ShouldBeNull();
     }
@@ -101,6 +108,7 @@ public abstract class SecondFactorTests(AccountsHost host)
         await ShouldRefuseAsync(lost.RecoveryCodes[0]);
         await ShouldRefuseAsync(await lost.CodeAsync(host.Now.AddSeconds(30)));
 
+        host.AdvanceTime(TimeSpan.FromMinutes(10));
         await Phone.PostAsync(browser, ("password", "wrong"), ("act", "remove"));
         await host.TrySignInAsync(user).ProblemAsync(401, "code-needed");
         await Phone.PostAsync(browser, ("password", "demo"), ("act", "remove"));

@@ -230,7 +230,11 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         );
         await host.Get<MorningStore>().WriteAsync(new(account.Person, Inspector) { Mails = { brief } }, now);
         var session = await host.Get<Sessions>()
-            .BeginAsync(account, SessionKind.Provider, new("", ""), idToken: Denouncer);
+            .BeginAsync(
+                account,
+                new(SessionKind.Provider, HasSecondFactor: false) { IdToken = Denouncer },
+                new("", "")
+            );
         using var scan = new ByteArrayContent(Encoding.UTF8.GetBytes(Letter));
         scan.Headers.ContentType = new("application/octet-stream");
         var file = await inspector.PostAsync("/api/files?name=don.pdf", scan).JsonAsync();

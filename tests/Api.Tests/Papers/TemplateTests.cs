@@ -2,7 +2,6 @@ using System.Text.Json;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Operation.Setup;
 using Procedures.Api.Tests.Shared.Endpoints;
 
@@ -127,8 +126,7 @@ public sealed class TemplateTests(AnOffice office)
     [Fact]
     public async Task The_pages_show_the_fields_by_their_names_and_what_the_mail_will_read()
     {
-        var browser = new PortalSession(office.Client());
-        await browser.SignInAsync(SampleRegister.Administrator, SampleRegister.Password);
+        var browser = await office.BrowserAsync();
         var page = await browser.GetAsync("/rules/template/admission-decision/change");
         page.ShouldContain("Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên");
         page.ShouldContain("Phần chung: đầu văn bản");

@@ -24,10 +24,14 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         var database = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("office.db") };
         var oneTimePassword = await CreateAdministratorAsync(database);
         await using var app = await AppHost.StartAsync(database);
-        var page = await browser.NewPageAsync(app.Url, Widths.Desk);
+        // a passkey belongs to a domain name
+        var page = await browser.NewPageAsync(app.Url.Replace("127.0.0.1", "localhost"), Widths.Desk);
+        await PasskeyJourney.AddAuthenticatorAsync(page);
         var clicks = 0;
 
         await SignInFirstTimeAsync("quantri", oneTimePassword);
+        await page.ShouldSuitBothWidthsAsync();
+        await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Tạo khóa truy cập trên máy này" }));
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/administration/begin$"));
         await page.ShouldSuitBothWidthsAsync();
         await ImportAsync("Tổ chức đảng", "organisations.xlsx", "Ghi 12 dòng vào sổ");

@@ -18,10 +18,8 @@ public sealed class PasskeyJourney(Browser browser)
         await AddAuthenticatorAsync(page);
         await official.SignInAsync(Accounts.CellSecretary);
 
-        await page.GotoAsync("/account/passkeys");
-        await page.GetByLabel("Mật khẩu hiện tại").FillAsync("demo");
-        await official.PressAsync("Thêm khóa truy cập");
-        await page.GetByText("Tạo khóa trên máy này").ClickAsync();
+        await page.GotoAsync("/account/second-factor");
+        await page.GetByText("Tạo khóa truy cập trên máy này").ClickAsync();
         await Expect(page.Locator("main")).ToContainTextAsync("Đã thêm khóa truy cập");
         await page.ShouldSuitBothWidthsAsync();
 
@@ -34,7 +32,7 @@ public sealed class PasskeyJourney(Browser browser)
         var replayed = await page.APIRequest.FetchAsync(signIn, new() { MaxRedirects = 0 });
         replayed.Status.ShouldNotBe(302);
 
-        await page.GotoAsync("/account/passkeys");
+        await page.GotoAsync("/account/second-factor");
         await official.PressAsync("Bỏ khóa này");
         await UsePasskeyAsync(page);
         await Expect(page.Locator(".errors")).ToContainTextAsync("Khóa truy cập này không dùng được");
@@ -48,7 +46,7 @@ public sealed class PasskeyJourney(Browser browser)
         await page.GetByText("Dùng vân tay, khuôn mặt").ClickAsync();
     }
 
-    private static async Task AddAuthenticatorAsync(IPage page)
+    internal static async Task AddAuthenticatorAsync(IPage page)
     {
         var chromium = await page.Context.NewCDPSessionAsync(page);
         var options = new

@@ -4,7 +4,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>An administrator follows the advice of the setup page. oathtool plays the phone.</summary>
+/// <summary>An administrator sets up an authenticator app. oathtool plays the phone.</summary>
 [Trait("needs", "browser")]
 public sealed class SecondFactorJourney(Browser browser)
 {
@@ -16,9 +16,9 @@ public sealed class SecondFactorJourney(Browser browser)
         await using var app = await DemoApp.StartAsync();
         var office = await Official.CreateAsync(browser, app.Url, width);
         await office.SignInAsync(Accounts.Administrator);
-        await office.Page.GotoAsync("/administration/begin");
-        await office.Page.GetByRole(AriaRole.Link, new() { Name = "xác thực hai bước" }).ClickAsync();
-        var (key, recoveryCodes) = await SetUpAsync(office, "Bắt đầu cài");
+        await office.Page.GotoAsync("/account");
+        await office.Page.GetByRole(AriaRole.Link, new() { Name = "Xác thực hai bước" }).ClickAsync();
+        var (key, recoveryCodes) = await SetUpAsync(office);
 
         // At home, the password alone is not enough. The present code was used for setting up, so the next one is typed.
         var home = await Official.CreateAsync(browser, app.Url, width);
@@ -41,7 +41,8 @@ public sealed class SecondFactorJourney(Browser browser)
         await GivePasswordAsync(office);
         await GiveCodeAsync(office, recoveryCodes[0]);
         await Expect(office.Page.Locator("main")).ToContainTextAsync("còn 9 mã dự phòng");
-        var (newKey, _) = await SetUpAsync(office, "Cài lại");
+        await office.Page.GetByText("Cài lại: đổi điện thoại").ClickAsync();
+        var (newKey, _) = await SetUpAsync(office);
 
         await GivePasswordAsync(home);
         await GiveCodeAsync(home, recoveryCodes[1]);
@@ -50,23 +51,17 @@ public sealed class SecondFactorJourney(Browser browser)
         await Expect(home.Page).ToHaveURLAsync(new Regex("/account$"));
     }
 
-    private static async Task<(string Key, IReadOnlyList<string> RecoveryCodes)> SetUpAsync(
-        Official official,
-        string button
-    )
+    private static async Task<(string Key, IReadOnlyList<string> RecoveryCodes)> SetUpAsync(Official official)
     {
         var page = official.Page;
-        await page.GetByLabel("Mật khẩu hiện tại").FillAsync("demo");
-        await page.ShouldSuitBothWidthsAsync();
-        await official.PressAsync(button);
+        await Expect(page.Locator("#recovery-codes code")).ToHaveCountAsync(10);
+        var recoveryCodes = await page.Locator("#recovery-codes code").AllInnerTextsAsync();
         var key = await page.Locator("#authenticator-key").InnerTextAsync();
         await page.ShouldSuitBothWidthsAsync();
         await page.GetByLabel("Mã 6 số").FillAsync(await Oathtool.CodeAsync(key, Now));
         await official.PressAsync("Bật xác thực hai bước");
-        var recoveryCodes = page.Locator("#recovery-codes code");
-        await Expect(recoveryCodes).ToHaveCountAsync(10);
-        await page.ShouldSuitBothWidthsAsync();
-        return (key, await recoveryCodes.AllInnerTextsAsync());
+        await Expect(page.Locator("main")).ToContainTextAsync("Đã cài ứng dụng");
+        return (key, recoveryCodes);
     }
 
     /// <summary>In a browser that is signed out, the account's page leads to the sign-in.</summary>

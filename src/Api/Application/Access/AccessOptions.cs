@@ -1,6 +1,3 @@
-using Procedures.Api.Application.Access.Viewing;
-using Procedures.Organisations;
-
 namespace Procedures.Api.Application.Access;
 
 /// <summary>The settings under "Access".</summary>
@@ -18,15 +15,13 @@ public sealed class AccessOptions
     /// <summary>People may add passkeys and sign in with them.</summary>
     public bool Passkeys { get; set; } = true;
 
-    /// <summary>Administrators and holders of inspection posts must have a second factor to work with a password.</summary>
-    public bool RequireSecondFactor { get; set; }
-
-    public bool RequiresSecondFactorOf(Viewer viewer) =>
-        RequireSecondFactor && (viewer.Administrator || viewer.May(PostRight.Inspect));
+    /// <summary>Administration, approvals and restricted content need a second factor. In a demo, the default is false.</summary>
+    public bool RequireSecondFactor { get; set; } = true;
 
     internal static void Register(IServiceCollection services, IConfiguration configuration) =>
         services
             .AddOptions<AccessOptions>()
+            .Configure(options => options.RequireSecondFactor = !configuration.GetValue("Demo:Enabled", false))
             .Bind(configuration.GetSection("Access"))
             .Validate(
                 options => options.IdleMinutes >= 5,

@@ -119,7 +119,7 @@ public sealed record GiveOneTimePassword(PersonId Person) : UserAct(Person)
         new(context.Account is { } account ? context.PutOneTimePassword(account) : NoAccount);
 }
 
-/// <summary>Links the account to the person's id at an identity provider. If issuer and id are both null, unlinks it.</summary>
+/// <summary>Links the account to the person's id at an identity provider. If issuer and id are both null, unlinks it. Both remove the password.</summary>
 public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAct(Person)
 {
     public override string Name => Sub is null ? UserAudit.SubjectUnlinked.Code : UserAudit.SubjectLinked.Code;
@@ -128,8 +128,12 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
     {
         if (context.Account is not { } account)
             return NoAccount;
+        var withoutPassword = account with { PasswordHash = null, OneTime = false, RecoveryAddress = null };
         if (Sub is null && Issuer is null)
-            return context.SaveAccount(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
+        {
+            var unlinked = withoutPassword with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() };
+            return account.Sub is null ? null : context.SaveAccount(unlinked);
+        }
         if (!Uri.TryCreate(Issuer, UriKind.Absolute, out var issuer) || issuer.Scheme is not ("https" or "http"))
             return Refusal.Invalid(
                 "issuer",
@@ -155,22 +159,11 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
                 "This account is linked to a different office account. Contact your administrator."
             );
         context.Entry = new(Other: Issuer, Reason: Sub);
-        var linked = account with
-        {
-            Issuer = Issuer,
-            Sub = Sub.Trim(),
-            OneTime = account is { OneTime: true, PasswordHash: not null },
-        };
-        if (IsOwn && account is { Sub: null, Unconfirmed: { } locked })
-            linked = linked with { Unconfirmed = locked with { HasNewLink = true } };
-        // The user has proved their identity with the one-time password, so it is used up.
-        return context.SaveAccount(
-            IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked
-        );
+        return context.SaveAndSignOut(withoutPassword with { Issuer = Issuer, Sub = Sub.Trim() });
     }
 }
 
-/// <summary>Links the user's own account. The user has just signed in both at the provider and here, with a password.</summary>
+/// <summary>Links the user's own account. The user has just signed in both at the provider and here.</summary>
 public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : LinkSubject(Person, Issuer, Sub)
 {
     public override bool IsOwn => true;
@@ -209,9 +202,5 @@ public sealed record SignOutEverywhere(PersonId Person) : UserAct(Person)
     public override bool IsOwn => true;
 
     internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
-        new(
-            context.Account is { } account
-                ? context.SaveAccount(account with { Stamp = Credentials.NewStamp() })
-                : NoAccount
-        );
+        new(context.Account is { } account ? context.SaveAndSignOut(account) : NoAccount);
 }

@@ -54,8 +54,9 @@ public sealed class AccountConfirmations(
         // a password that this session did not choose may have been chosen by the person who saw the slip
         var wasChosenInSession =
             unconfirmed.ChosenAt is { } chosenAt && viewer.Session?.BeganAt <= chosenAt + SameVisit;
+        var hasPassword = account.PasswordHash is not null && viewer.Session?.Kind != SessionKind.Provider;
         return new(
-            wasChosenInSession || account.PasswordHash is null ? CodeOf(account) : null,
+            wasChosenInSession || !hasPassword ? CodeOf(account) : null,
             [.. confirmers.Select(post => $"{post.Name}, {PostLabel(post, context)}")],
             [.. nearer.Select(post => $"{post.Name}, {PostLabel(post, context)}")]
         );

@@ -71,9 +71,15 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
         // whoever has seen the password must not redirect the owner's emails
         var setsOwnEmail = changed.Any(change => change.Person == viewer.Person && change.Email is not null);
         if (viewer.IsUnconfirmed && setsOwnEmail && stored[viewer.Person].Email is not null)
-            return Refusal.At(ContactChange.EmailPath(viewer.Person), Refusals.Unconfirmed.Code, ConfirmFirst);
+        {
+            var advice = viewer.NeedsProof ? viewer.WhyUnconfirmed.Sentence : ConfirmFirst;
+            return Refusal.At(ContactChange.EmailPath(viewer.Person), viewer.WhyUnconfirmed.Code, advice);
+        }
 
-        if (viewer.IsUnconfirmed && changed.Any(change => change.Person == viewer.Person && change.Phone is not null))
+        if (
+            viewer.MayBeSomebodyElse
+            && changed.Any(change => change.Person == viewer.Person && change.Phone is not null)
+        )
             return Refusal.At(
                 ContactChange.PhonePath(viewer.Person),
                 Refusals.Unconfirmed.Code,

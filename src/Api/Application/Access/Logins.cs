@@ -3,6 +3,7 @@ using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
@@ -12,13 +13,23 @@ public sealed class Logins(
     ReferenceDataCache referenceData,
     CaseClock clock,
     Sessions sessions,
-    IOptions<AccessOptions> options
+    IOptions<AccessOptions> options,
+    IConfiguration configuration
 )
 {
+    public static readonly Refusal UsesProvider = new(
+        "uses-provider",
+        "Tài khoản này chỉ đăng nhập bằng tài khoản cơ quan. Đề nghị chọn “Đăng nhập bằng tài khoản cơ quan”.",
+        "This account is linked to your office account. Choose “Sign in with your office account”."
+    );
+
     /// <summary>A user name as it is stored, however it was typed.</summary>
     public static string KeyOf(string userName) => AccountStore.Key(userName);
 
     public Task<Account?> FindAsync(string userName, CancellationToken cancel) => accounts.FindAsync(userName, cancel);
+
+    /// <summary>A linked account has no way round the identity provider, so that the provider can shut its owner out.</summary>
+    public bool MustUseProvider(Account account) => account.Sub is not null && configuration.NamesIdentityProvider();
 
     public Task RenewHashAsync(Account account, string password) =>
         accounts.RenewHashAsync(account, PasswordHashes.Hash(password));
@@ -31,6 +42,8 @@ public sealed class Logins(
         // another host may have ended a post, or the account, a moment ago
         var (current, account, session) = await referenceData.RefreshWithAccountAsync(userName, sessionId);
         if (account is not { Enabled: true } || account.Stamp != stamp)
+            return null;
+        if (MustUseProvider(account) && session?.Kind != SessionKind.Provider)
             return null;
         if (sessionId is not null)
         {
@@ -46,20 +59,16 @@ public sealed class Logins(
             current.Directory,
             clock.Today
         );
-        var byPasswordAlone =
-            account.SecondFactor is null && session?.Kind is not (SessionKind.Provider or SessionKind.Passkey);
-        var needsProof = session is not null && sessions.NeedsProof(session);
-        if (needsProof)
-            viewer = viewer.WithoutAdministration();
-        return viewer with
+        viewer = viewer with
         {
             Now = clock.Now,
             Session = session,
-            IsUnconfirmed = account.Unconfirmed is not null || needsProof,
-            NeedsProof = needsProof,
+            HasUnconfirmedAccount = account.Unconfirmed is not null,
+            MustSignInAgain = session is not null && sessions.MustSignInAgain(session),
+            LacksSecondFactor = options.Value.RequireSecondFactor && session is not { HasSecondFactor: true },
             HasEmail = account.Email is not null,
             HasRecoveryAddress = account.RecoveryAddress is not null,
-            LacksSecondFactor = byPasswordAlone && options.Value.RequiresSecondFactorOf(viewer),
         };
+        return viewer.NeedsProof ? viewer.WithoutAdministration() : viewer;
     }
 }

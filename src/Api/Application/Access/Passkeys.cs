@@ -1,8 +1,8 @@
 using System.Buffers.Text;
+using System.Security.Cryptography;
 using Fido2NetLib;
 using Fido2NetLib.Objects;
 using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Access.Auditing;
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
@@ -16,11 +16,12 @@ namespace Procedures.Api.Application.Access;
 /// <param name="MadeAt">real time</param>
 public sealed record PasskeyChallenge(string Options, Instant MadeAt);
 
-public sealed record PasskeyView(string Id, string Device, DateTimeOffset AddedAt);
+/// <summary>A passkey that has answered its challenge.</summary>
+public sealed record UsedPasskey(string Id, Account Account);
 
 /// <summary>
 /// Adds passkeys and checks their signatures. The device must verify its owner, so a passkey also counts as the second factor.
-/// The <c>site</c> of a method is the address under which the browser sees the host.
+/// The <c>site</c> of a method is the public address of the installation.
 /// </summary>
 public sealed class Passkeys(
     IDatabase database,
@@ -33,11 +34,12 @@ public sealed class Passkeys(
 {
     public static readonly Refusal NotAccepted = new(
         "passkey-refused",
-        "Khóa truy cập này không dùng được, hoặc trang đã mở quá lâu. Đề nghị thử lại, hoặc dùng mật khẩu.",
-        "This passkey was not accepted, or the page was open too long. Try again, or use your password."
+        "Khóa truy cập này không dùng được, hoặc trang đã mở quá lâu. Đề nghị thử lại, hoặc chọn cách khác.",
+        "This passkey was not accepted, or the page was open too long. Try again, or choose another way."
     );
 
     private const int MaxPerAccount = 10;
+    private const int UserHandleBytes = 32;
 
     private static readonly Refusal TooMany = new(
         NotAccepted.Code,
@@ -49,14 +51,9 @@ public sealed class Passkeys(
 
     public bool AreOn => options.Value.Passkeys;
 
-    public async Task<IReadOnlyList<PasskeyView>> OfAsync(Viewer viewer) =>
-        [
-            .. (await store.OfAccountAsync(viewer.Account)).Select(key => new PasskeyView(
-                key.Id,
-                key.Device,
-                clock.FromReal(key.AddedAt).InVietnam
-            )),
-        ];
+    /// <summary>Whether the account has a passkey, even a lost one, and no authenticator app. Its password then vouches for too little.</summary>
+    public async Task<bool> AreOnlySecondFactorAsync(Account account) =>
+        AreOn && account.SecondFactor is null && (await store.OfAccountAsync(account.UserName)).Count > 0;
 
     /// <summary>The browser offers the passkeys that it has for the site, so nobody types a name.</summary>
     public PasskeyChallenge ChallengeToSignIn(Uri site)
@@ -71,12 +68,12 @@ public sealed class Passkeys(
 
     public async Task<PasskeyChallenge> ChallengeToAddAsync(Uri site, Account account)
     {
-        var known = await store.OfAccountAsync(account.UserName);
+        var known = (await store.OfAccountAsync(account.UserName)).Where(key => !key.IsLost);
         var request = new RequestNewCredentialParams
         {
             User = new()
             {
-                Id = HandleOf(account),
+                Id = RandomNumberGenerator.GetBytes(UserHandleBytes),
                 Name = account.UserName,
                 DisplayName = account.Name,
             },
@@ -94,17 +91,17 @@ public sealed class Passkeys(
         return new(LibraryFor(site).RequestNewCredential(request).ToJson(), clock.Real);
     }
 
+    /// <summary>The caller has checked the password. The session then counts as having shown a second factor.</summary>
     /// <param name="answer">what the browser's call has returned, as JSON</param>
     public async Task<Refusal?> AddAsync(
         Uri site,
+        Viewer owner,
         Account account,
         PasskeyChallenge challenge,
         string answer,
         SignInOrigin origin
     )
     {
-        if ((await store.OfAccountAsync(account.UserName)).Count >= MaxPerAccount)
-            return TooMany;
         if (!IsFresh(challenge) || await OrNullAsync(VerifyAsync) is not { } created)
             return NotAccepted;
         var id = Base64Url.EncodeToString(created.Id);
@@ -123,20 +120,27 @@ public sealed class Passkeys(
         )
         {
             ChallengedAt = challenge.MadeAt,
+            UserHandle = Base64Url.EncodeToString(created.User.Id),
         };
-        await WriteAsync(
-            [PasskeyStore.DroppingEnded(), PasskeyStore.Adding(key)],
-            SignInAudit.PasskeyAdded,
-            account,
-            origin
-        );
-        return null;
+        return await ChangeAsync(owner, account, async (transaction, held) =>
+        {
+            if (held.WorkingPasskeys.Count() >= MaxPerAccount)
+                return TooMany;
+            await transaction.CommitAsync([
+                PasskeyStore.DroppingEnded(),
+                PasskeyStore.DroppingLost(account),
+                PasskeyStore.Adding(key),
+                SessionStore.MarkingSecondFactor(owner.Session!, key.Id),
+                .. await log.AnnouncingAsync(transaction, owner, AccountChange.PasskeyAdded, account, origin),
+            ]);
+            return null;
+        });
 
         async Task<RegisteredPublicKeyCredential?> VerifyAsync()
         {
             var asked = CredentialCreateOptions.FromJson(challenge.Options);
             var response = JsonSerializer.Deserialize<AuthenticatorAttestationRawResponse>(answer);
-            if (response is null || !asked.User.Id.SequenceEqual(HandleOf(account)))
+            if (response is null || asked.User.Name != account.UserName)
                 return null;
             return await LibraryFor(site)
                 .MakeNewCredentialAsync(
@@ -150,42 +154,53 @@ public sealed class Passkeys(
         }
     }
 
-    /// <summary>Returns the account whose passkey has answered the challenge; null for any other answer.</summary>
-    public async Task<Account?> SignInAsync(Uri site, PasskeyChallenge challenge, string answer)
+    /// <summary>Returns the passkey that has answered the challenge. Any other answer gets null and an entry in the audit log.</summary>
+    public async Task<UsedPasskey?> UseAsync(Uri site, PasskeyChallenge challenge, string answer, SignInOrigin origin)
     {
         var response = await OrNullAsync(() =>
             Task.FromResult(JsonSerializer.Deserialize<AuthenticatorAssertionRawResponse>(answer))
         );
-        if (!IsFresh(challenge) || response?.RawId is null)
-            return null;
-        if (await store.FindAsync(Base64Url.EncodeToString(response.RawId)) is not { } key)
-            return null;
-        if (await accounts.FindAsync(key.UserName) is not { Enabled: true, OneTime: false } account)
-            return null;
+        var key = response?.RawId is null ? null : await store.FindAsync(Base64Url.EncodeToString(response.RawId));
+        var account = key is null ? null : await accounts.FindAsync(key.UserName);
+        if (account is { Enabled: true, OneTime: false } && IsFresh(challenge) && await IsValidAsync(key!, account))
+            return new(key!.Id, account);
+        await log.RecordFailureAsync(SignInAudit.PasskeyRefused, account, origin);
+        return null;
 
-        var assertion = new MakeAssertionParams
+        async Task<bool> IsValidAsync(Passkey stored, Account owner)
         {
-            AssertionResponse = response,
-            OriginalOptions = AssertionOptions.FromJson(challenge.Options),
-            StoredPublicKey = Base64Url.DecodeFromChars(key.PublicKey),
-            StoredSignatureCounter = (uint)key.SignCount,
-            IsUserHandleOwnerOfCredentialIdCallback = (user, _) =>
-                Task.FromResult(user.UserHandle.SequenceEqual(HandleOf(account))),
-        };
-        var verified = await OrNullAsync<VerifyAssertionResult>(async () =>
-            await LibraryFor(site).MakeAssertionAsync(assertion)
-        );
-        return verified is not null && await store.TryUseAsync(key.Id, verified.SignCount, challenge.MadeAt)
-            ? account
-            : null;
+            var assertion = new MakeAssertionParams
+            {
+                AssertionResponse = response!,
+                OriginalOptions = AssertionOptions.FromJson(challenge.Options),
+                StoredPublicKey = Base64Url.DecodeFromChars(stored.PublicKey),
+                StoredSignatureCounter = (uint)stored.SignCount,
+                IsUserHandleOwnerOfCredentialIdCallback = (user, _) =>
+                    Task.FromResult(user.UserHandle.SequenceEqual(HandleOf(stored, owner))),
+            };
+            var verified = await OrNullAsync<VerifyAssertionResult>(async () =>
+                await LibraryFor(site).MakeAssertionAsync(assertion)
+            );
+            return verified is not null && await store.TryUseAsync(stored.Id, verified.SignCount, challenge.MadeAt);
+        }
     }
 
-    public async Task RemoveAsync(Viewer viewer, string id, SignInOrigin origin)
-    {
-        var key = await store.FindAsync(id);
-        if (key?.UserName == viewer.Account && await accounts.FindAsync(viewer.Account) is { } account)
-            await WriteAsync([PasskeyStore.Dropping(key)], SignInAudit.PasskeyRemoved, account, origin);
-    }
+    /// <summary>Also ends the sessions in which the passkey was used. The owner's present session stays, unless it began with it.</summary>
+    public Task<Refusal?> RemoveAsync(Viewer owner, Account account, string id, SignInOrigin origin) =>
+        ChangeAsync(owner, account, async (transaction, held) =>
+        {
+            if (held.WorkingPasskeys.FirstOrDefault(key => key.Id == id) is not { } removed)
+                return null;
+            var ended = (await SessionStore.OfAccountAsync(transaction, account.UserName))
+                .Where(session => session.RestsOn(removed))
+                .Where(session => session.Id != owner.Session!.Id || session.Kind == SessionKind.Passkey);
+            await transaction.CommitAsync([
+                PasskeyStore.Dropping(removed),
+                .. ended.Select(SessionStore.Dropping),
+                .. await log.AnnouncingAsync(transaction, owner, AccountChange.PasskeyRemoved, account, origin),
+            ]);
+            return null;
+        });
 
     private bool IsFresh(PasskeyChallenge challenge) => AreOn && clock.Real < challenge.MadeAt + ChallengeLifetime;
 
@@ -203,18 +218,25 @@ public sealed class Passkeys(
         }
     }
 
-    private Task<bool> WriteAsync(Call[] calls, AuditAct act, Account account, SignInOrigin origin) =>
+    private Task<Refusal?> ChangeAsync(
+        Viewer owner,
+        Account account,
+        Func<ITransaction, HeldFactors, Task<Refusal?>> write
+    ) =>
         database.RunAsync(
             async transaction =>
             {
-                await AuditLog.LockAsync(transaction);
-                await transaction.CommitAsync([.. calls, await log.AddingAsync(transaction, act, account, origin)]);
-                return true;
+                if (await HeldFactors.LockAsync(transaction, account) is not { } held)
+                    return SecondFactors.ChangedMeanwhile;
+                return held.MayBeChangedIn(owner.Session, options.Value)
+                    ? await write(transaction, held)
+                    : SecondFactors.ShowFactorFirst;
             },
             alone: true
         );
 
-    private static byte[] HandleOf(Account account) => BitConverter.GetBytes(account.Person.Value);
+    private static byte[] HandleOf(Passkey key, Account account) =>
+        key.UserHandle is { } handle ? Base64Url.DecodeFromChars(handle) : BitConverter.GetBytes(account.Person.Value);
 
     private static Fido2 LibraryFor(Uri site) =>
         new(

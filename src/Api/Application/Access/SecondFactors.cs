@@ -3,42 +3,56 @@ using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Meetings;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <param name="HasPassword">false for an account that signs in only at the identity provider</param>
-public sealed record SecondFactorView(bool IsOn, bool IsRequired, bool HasPassword, int RecoveryCodesLeft);
+public sealed record PasskeyView(string Id, string Device, DateTimeOffset AddedAt);
 
-/// <summary>The account after a change of its second factor, or the refusal.</summary>
-public sealed record SecondFactorResult(Account? Account, Refusal? Refusal = null)
+/// <param name="HasPassword">false for an account that signs in at the identity provider</param>
+/// <param name="MayChange">false until the session has shown one of the factors that the account has</param>
+public sealed record SecondFactorView(
+    bool HasApp,
+    int RecoveryCodesLeft,
+    IReadOnlyList<PasskeyView> Passkeys,
+    bool HasPassword,
+    bool MayChange
+)
 {
-    /// <summary>To be shown once. Only their hashes are stored.</summary>
-    public IReadOnlyList<string> RecoveryCodes { get; init; } = [];
+    public bool IsOn => HasApp || Passkeys.Count > 0;
 }
 
-/// <summary>Sets up, checks and removes the second factor of an account. The caller has checked the password.</summary>
+/// <summary>What the owner gets for a new authenticator app. Only hashes of the recovery codes are stored.</summary>
+public sealed record NewAuthenticator(AuthenticatorKey Key, IReadOnlyList<string> RecoveryCodes)
+{
+    private const int RecoveryCodeCount = 10;
+
+    public static NewAuthenticator Create() =>
+        new(AuthenticatorKey.New(), [.. Enumerable.Range(0, RecoveryCodeCount).Select(_ => OneTimePasswords.New())]);
+}
+
+/// <summary>Sets up, checks and removes the authenticator app of an account. Before a change, the caller has checked the password.</summary>
 public sealed class SecondFactors(
     IDatabase database,
     AccountStore accounts,
+    PasskeyStore passkeys,
     SignInLog log,
     CaseClock clock,
     IOptions<AccessOptions> options
 )
 {
-    public const int RecoveryCodeCount = 10;
-
     public static readonly Refusal WrongCode = new(
         "wrong-code",
         "Mã không đúng hoặc đã dùng rồi. Đề nghị nhập mã mới.",
         "The code is incorrect or has already been used. Enter a new one."
     );
-    private static readonly Refusal Required = new(
+    internal static readonly Refusal ShowFactorFirst = new(
         "second-factor-required",
-        "Chức danh của đồng chí bắt buộc có xác thực hai bước.",
-        "Your post requires two-step verification."
+        "Tài khoản đã có xác thực hai bước. Đề nghị dùng khóa truy cập hoặc mã xác thực đang có, rồi mới thay đổi.",
+        "This account already has two-step verification. Use its passkey or a code before you change it."
     );
-    private static readonly Refusal ChangedMeanwhile = new(
+    internal static readonly Refusal ChangedMeanwhile = new(
         "changed-meanwhile",
         "Tài khoản vừa thay đổi. Đề nghị đăng nhập lại.",
         "The account has just changed. Sign in again."
@@ -46,42 +60,45 @@ public sealed class SecondFactors(
 
     public async Task<SecondFactorView> OfAsync(Viewer viewer)
     {
-        var account = await accounts.FindAsync(viewer.Account);
+        var account = (await accounts.FindAsync(viewer.Account))!;
+        var held = new HeldFactors(
+            account,
+            options.Value.Passkeys ? await passkeys.OfAccountAsync(viewer.Account) : []
+        );
+        var keys = held.WorkingPasskeys.Select(key => new PasskeyView(
+            key.Id,
+            key.Device,
+            clock.FromReal(key.AddedAt).InVietnam
+        ));
         return new(
-            IsOn: account?.SecondFactor is not null,
-            IsRequired: options.Value.RequiresSecondFactorOf(viewer),
-            HasPassword: account is { PasswordHash: not null, OneTime: false },
-            RecoveryCodesLeft: account?.SecondFactor?.RecoveryHashes.Length ?? 0
+            HasApp: account.SecondFactor is not null,
+            RecoveryCodesLeft: account.SecondFactor?.RecoveryHashes.Length ?? 0,
+            Passkeys: [.. keys],
+            HasPassword: account.PasswordHash is not null && viewer.Session?.Kind != SessionKind.Provider,
+            MayChange: held.MayBeChangedIn(viewer.Session, options.Value)
         );
     }
 
-    /// <summary>Replaces any earlier key and recovery codes, and ends all sessions.</summary>
-    /// <param name="code">proves that the app has the key</param>
-    public async Task<SecondFactorResult> SetUpAsync(
+    /// <summary>Replaces any earlier key and recovery codes, and ends all sessions. Returns the changed account.</summary>
+    /// <param name="code">proves that the app has the key; null for a program, which needs no such check</param>
+    public async Task<Result<Account>> SetUpAsync(
+        Viewer owner,
         Account account,
-        AuthenticatorKey key,
-        string code,
+        NewAuthenticator app,
+        string? code,
         SignInOrigin origin
     )
     {
-        if (account.OneTime)
-            return new(null, Refusal.NotAllowed);
-        if (key.TimeStepOf(code, clock.Real) is not { } step)
-            return new(null, WrongCode);
-        var recoveryCodes = Enumerable.Range(0, RecoveryCodeCount).Select(_ => OneTimePasswords.New()).ToArray();
-        var secret = database.Cipher.Encrypt(key.Base32);
-        var factor = new SecondFactor(secret, step, [.. recoveryCodes.Select(OneTimePasswords.Hash)]);
-        var result = await ReplaceAsync(account, factor, origin);
-        return result.Refusal is null ? result with { RecoveryCodes = recoveryCodes } : result;
+        if ((code is null ? 0 : app.Key.TimeStepOf(code, clock.Real)) is not { } step)
+            return WrongCode;
+        var secret = database.Cipher.Encrypt(app.Key.Base32);
+        var factor = new SecondFactor(secret, step, [.. app.RecoveryCodes.Select(OneTimePasswords.Hash)]);
+        return await ReplaceAsync(owner, account, factor, origin);
     }
 
-    /// <summary>Also ends all sessions.</summary>
-    public async Task<SecondFactorResult> RemoveAsync(Viewer owner, Account account, SignInOrigin origin)
-    {
-        if (options.Value.RequiresSecondFactorOf(owner))
-            return new(null, Required);
-        return account.SecondFactor is null ? new(account) : await ReplaceAsync(account, factor: null, origin);
-    }
+    /// <summary>Also ends all sessions. Returns the changed account.</summary>
+    public async Task<Result<Account>> RemoveAsync(Viewer owner, Account account, SignInOrigin origin) =>
+        account.SecondFactor is null ? account : await ReplaceAsync(owner, account, factor: null, origin);
 
     /// <summary>Whether this is an unused code of the app, or an unused recovery code.</summary>
     public bool Accepts(SecondFactor factor, string code) => AfterUse(factor, code) is not null;
@@ -93,7 +110,7 @@ public sealed class SecondFactors(
         database.RunAsync(
             async transaction =>
             {
-                var current = await LockAsync(transaction, account);
+                var current = (await HeldFactors.LockAsync(transaction, account))?.Account;
                 if (current?.SecondFactor is not { } before || AfterUse(before, code) is not { } after)
                     return false;
                 List<Call> calls = [AccountStore.Putting(current with { SecondFactor = after })];
@@ -120,29 +137,27 @@ public sealed class SecondFactors(
     private static string? RecoveryHashOf(SecondFactor factor, string code) =>
         factor.RecoveryHashes.FirstOrDefault(hash => OneTimePasswords.Matches(hash, code));
 
-    private Task<SecondFactorResult> ReplaceAsync(Account account, SecondFactor? factor, SignInOrigin origin) =>
-        database.RunAsync(
-            async transaction =>
-            {
-                if (await LockAsync(transaction, account) is not { } current)
-                    return new SecondFactorResult(null, ChangedMeanwhile);
-                var changed = current with { SecondFactor = factor, Stamp = Credentials.NewStamp() };
-                var act = factor is null ? SignInAudit.FactorRemoved : SignInAudit.FactorSet;
-                await transaction.CommitAsync([
-                    AccountStore.Putting(changed),
-                    await log.AddingAsync(transaction, act, changed, origin),
-                ]);
-                return new SecondFactorResult(changed);
-            },
-            alone: true
-        );
-
-    /// <summary>Reads the account again while no other act can change it. Null when it got a new stamp after its password was checked.</summary>
-    private static async Task<Account?> LockAsync(ITransaction transaction, Account account)
+    private Task<Result<Account>> ReplaceAsync(Viewer owner, Account account, SecondFactor? factor, SignInOrigin origin)
     {
-        await AuditLog.LockAsync(transaction);
-        Account? current = null;
-        await transaction.ReadAsync(AccountStore.Reading(account.UserName, found => current = found));
-        return current?.Stamp == account.Stamp ? current : null;
+        return database.RunAsync(WriteAsync, alone: true);
+
+        async Task<Result<Account>> WriteAsync(ITransaction transaction)
+        {
+            if (await HeldFactors.LockAsync(transaction, account) is not { Account: var before } held)
+                return ChangedMeanwhile;
+            if (!held.MayBeChangedIn(owner.Session, options.Value))
+                return ShowFactorFirst;
+            var after = before with { SecondFactor = factor, Stamp = Credentials.NewStamp() };
+            var change = factor is null ? AccountChange.AppRemoved : AccountChange.AppSet;
+            await transaction.CommitAsync([
+                AccountStore.Putting(after),
+                PasskeyStore.DroppingLost(before),
+                PasskeyStore.Keeping(before, after),
+                CalendarFeedStore.Keeping(before, after),
+                SessionStore.MarkingSecondFactor(owner.Session!),
+                .. await log.AnnouncingAsync(transaction, owner, change, after, origin),
+            ]);
+            return after;
+        }
     }
 }

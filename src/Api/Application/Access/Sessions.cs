@@ -21,8 +21,7 @@ public sealed class Sessions(
     /// <summary>A browser's requests cause one write in this time at most.</summary>
     private static readonly TimeSpan TouchInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>A stolen session must not be able to prolong itself, so a device is marked only just after a sign-in.</summary>
-    private static readonly TimeSpan TimeToMarkDevice = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan JustAfterSignIn = TimeSpan.FromMinutes(10);
 
     /// <summary>How long a session on one's own device lasts. 0: the operator has switched this off.</summary>
     public int OwnDeviceDays => options.Value.OwnDeviceDays;
@@ -30,26 +29,27 @@ public sealed class Sessions(
     /// <summary>Stores the session and its entry in the audit log.</summary>
     public Task<Session> BeginAsync(
         Account account,
-        SessionKind kind,
+        SignInMethod method,
         SignInOrigin origin,
-        string? idToken = null,
         bool isOwnDevice = false
     ) =>
         database.RunAsync(
             async transaction =>
             {
                 var number = await AuditLog.LockAsync(transaction);
-                var session = New(kind, origin) with
+                var session = New(method.Kind, origin) with
                 {
                     UserName = account.UserName,
                     Stamp = account.Stamp,
                     AuditEntry = number,
+                    HasSecondFactor = method.HasSecondFactor,
+                    Passkey = method.Passkey,
                 };
-                if (isOwnDevice)
+                if (isOwnDevice && MayMarkOwnDevice(session))
                     session = OnOwnDevice(session);
                 await transaction.CommitAsync([
                     SessionStore.DroppingExpired(session.BeganAt),
-                    store.Adding(session, idToken),
+                    store.Adding(session, method.IdToken),
                     await signInLog.AddingAsync(transaction, SignInAudit.SignedIn, account, origin),
                 ]);
                 return session;
@@ -65,10 +65,18 @@ public sealed class Sessions(
         return session;
     }
 
+    /// <summary>Whether the sign-in itself still vouches for the user. A session that is stolen later must not entrench itself.</summary>
+    public bool HasJustBegun(Session session) => Since(session.BeganAt) < JustAfterSignIn;
+
+    /// <summary>A provider may shut somebody out without telling us, so its sessions are never prolonged.</summary>
     public bool MayMarkOwnDevice(Session session) =>
         OwnDeviceDays > 0
-        && session is { IsOwnDevice: false, Kind: not SessionKind.Token }
-        && Since(session.BeganAt) < TimeToMarkDevice;
+        && session is { IsOwnDevice: false, Kind: SessionKind.Password or SessionKind.Passkey }
+        && HasJustBegun(session);
+
+    /// <summary>The caller has checked a code or a passkey of the session's account.</summary>
+    public Task MarkSecondFactorAsync(Session session, string? passkey) =>
+        database.WriteAsync([SessionStore.MarkingSecondFactor(session, passkey)]);
 
     public async Task<Session> MarkOwnDeviceAsync(Session session)
     {
@@ -114,7 +122,7 @@ public sealed class Sessions(
     }
 
     /// <summary>On one's own device, a sign-in is proof enough for restricted work and administration only as long as the idle time.</summary>
-    internal bool NeedsProof(Session session) => session.IsOwnDevice && Since(session.BeganAt) >= IdleTime;
+    internal bool MustSignInAgain(Session session) => session.IsOwnDevice && Since(session.BeganAt) >= IdleTime;
 
     /// <summary>Resets the idle timeout, at most once a minute.</summary>
     internal async Task TouchAsync(Session session)
@@ -127,13 +135,11 @@ public sealed class Sessions(
     private TimeSpan IdleTime => TimeSpan.FromMinutes(options.Value.IdleMinutes);
 
     private Session OnOwnDevice(Session session) =>
-        OwnDeviceDays == 0
-            ? session
-            : session with
-            {
-                IsOwnDevice = true,
-                EndsAt = session.BeganAt + TimeSpan.FromDays(OwnDeviceDays),
-            };
+        session with
+        {
+            IsOwnDevice = true,
+            EndsAt = session.BeganAt + TimeSpan.FromDays(OwnDeviceDays),
+        };
 
     private TimeSpan Since(Instant instant) =>
         TimeSpan.FromMilliseconds(clock.Real.Milliseconds - instant.Milliseconds);

@@ -52,6 +52,17 @@ public static class SignInAudit
         new($"Bỏ một khóa truy cập của tài khoản {account}", $"Removed a passkey of {account}")
     );
 
+    public static readonly AuditAct PasskeyRefused = Act(SignInActs.PasskeyRefused, account =>
+        account is null
+            ? new("Từ chối một khóa truy cập không có trong hệ thống", "Refused an unknown passkey")
+            : new($"Từ chối một khóa truy cập của tài khoản {account}", $"Refused a passkey of {account}")
+    );
+
+    /// <summary>The origin of its entry is the lost device.</summary>
+    public static readonly AuditAct DeviceLost = Act(SignInActs.DeviceLost, account =>
+        new($"Báo mất một máy của tài khoản {account}", $"Reported a device of {account} as lost")
+    );
+
     /// <summary>"Chrome, Windows, 10.0.0.7"</summary>
     public static string DescribeOrigin(SignInOrigin origin) =>
         string.Join(", ", new[] { origin.Device, origin.Address }.Where(part => part.Length > 0));

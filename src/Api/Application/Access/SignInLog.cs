@@ -1,7 +1,9 @@
 using Procedures.Api.Application.Access.Auditing;
+using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Access;
 
@@ -9,7 +11,7 @@ namespace Procedures.Api.Application.Access;
 /// Writes the entries of the audit log about signing in. Only a few failures are recorded between two successful sign-ins, so a stranger cannot fill the log.
 /// A name that belongs to no account is never recorded: it may be a password in the wrong field.
 /// </summary>
-public sealed class SignInLog(IDatabase database, CaseClock clock)
+public sealed class SignInLog(IDatabase database, SignInLogStore store, Outbox outbox, CaseClock clock)
 {
     /// <summary>The limit for each kind of failure, until the account signs in again.</summary>
     public const int MaxFailuresOfAccount = 10;
@@ -39,6 +41,33 @@ public sealed class SignInLog(IDatabase database, CaseClock clock)
     /// <summary>The entry about something that the owner of an account did.</summary>
     internal Task<Call> AddingAsync(ITransaction transaction, AuditAct act, Account owner, SignInOrigin origin) =>
         AuditLog.AddingAsync(transaction, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
+
+    /// <summary>The entry about a change of the ways into an account, and the email that tells the owner of it.</summary>
+    internal async Task<Call[]> AnnouncingAsync(
+        ITransaction transaction,
+        Viewer by,
+        AccountChange change,
+        Account owner,
+        SignInOrigin origin
+    )
+    {
+        var number = await AuditLog.LockAsync(transaction);
+        var entry = await AuditLog.AddingAsync(
+            transaction,
+            clock.Now,
+            by.Person,
+            by.Name,
+            change.Act,
+            EntryOf(owner, origin)
+        );
+        if (owner.Email is null)
+            return [entry];
+        var key = $"{MailKinds.Account}/{number}/{owner.Person}";
+        var mail = new AccountMail(change.News);
+        return [entry, outbox.Queuing(key, MailKinds.Account, owner.Person, owner.Name, mail, clock.Now)];
+    }
+
+    public Task<long> CountLostDevicesAsync(Account account) => store.CountAsync(account.Person, SignInActs.DeviceLost);
 
     private static AuditLogEntry EntryOf(Account? account, SignInOrigin origin) =>
         new(

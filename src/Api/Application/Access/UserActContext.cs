@@ -65,30 +65,36 @@ internal sealed class UserActContext(
         return null;
     }
 
-    /// <summary>Stores the password that the owner has chosen. This ends every session.</summary>
-    public Refusal? PutChosenPassword(Account stored)
+    /// <summary>Also ends every session. The passkeys stay, because otherwise the password alone could remove a second factor.</summary>
+    public Refusal? SaveAndSignOut(Account updated)
     {
-        var cleaned = stored.WithoutDoubtfulLink();
-        return SaveAccount(
-            cleaned with
+        var signedOut = updated with { Stamp = Credentials.NewStamp() };
+        changes.KeepPasskeys(updated, signedOut);
+        return SaveAccount(signedOut);
+    }
+
+    /// <summary>Stores the password that the owner has chosen. This ends every session.</summary>
+    public Refusal? PutChosenPassword(Account stored) =>
+        SaveAndSignOut(
+            stored with
             {
                 PasswordHash = hash,
                 OneTime = false,
-                Stamp = Credentials.NewStamp(),
-                Unconfirmed = cleaned.Unconfirmed is { } locked ? locked with { ChosenAt = RealNow } : null,
+                Unconfirmed = stored.Unconfirmed is { } locked ? locked with { ChosenAt = RealNow } : null,
             }
         );
-    }
 
     public Refusal? PutOneTimePassword(Account stored)
     {
         if (stored.SecondFactor is not null)
+            changes.Log(SignInAudit.FactorRemoved, new(person, name, stored.UserName));
+        if (stored.Sub is not null)
         {
             Warn(
-                "Xác thực hai bước của tài khoản này cũng bị tắt.",
-                "Two-step verification will also be turned off for this account."
+                "Tài khoản sẽ bỏ gắn với tài khoản cơ quan. Người dùng gắn lại bằng mật khẩu một lần này.",
+                "The account will be unlinked from its office account. The user links it again with this one-time password."
             );
-            changes.Log(SignInAudit.FactorRemoved, new(person, name, stored.UserName));
+            changes.Log(UserAudit.SubjectUnlinked, new(person, name, stored.UserName));
         }
         return SaveAccount(guard.WithOneTimePassword(stored, hash, oneTimeEnd));
     }

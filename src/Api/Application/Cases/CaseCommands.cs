@@ -52,7 +52,7 @@ public sealed class CaseCommands(
                 Refusal.At("procedure", "unknown-procedure", new("Không có quy trình này.", "Procedure not found."))
             );
         if (viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
-            return CommandResult.Refused(Refusals.Unconfirmed);
+            return CommandResult.Refused(viewer.WhyUnconfirmed);
         if (request.Organisation is not { } organisation)
             return CommandResult.Refused(
                 Refusal.Invalid(

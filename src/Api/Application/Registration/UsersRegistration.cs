@@ -22,6 +22,7 @@ internal static class UsersRegistration
             .AddSingleton<SessionQueries>()
             .AddSingleton<Passkeys>()
             .AddSingleton<EditLocks>()
+            .AddSingleton<LostDevices>()
             .AddSingleton<SentForms>();
         services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
         services

@@ -3,6 +3,7 @@
 /** The server's options. Binary values are in base64url. Only the options for a new passkey name a user. */
 interface Options extends Omit<PublicKeyCredentialCreationOptions, 'challenge' | 'user' | 'excludeCredentials'> {
   challenge: string;
+  rpId?: string;
   user?: { id: string; name: string; displayName: string };
   excludeCredentials?: { id: string; type: PublicKeyCredentialType }[];
 }
@@ -37,8 +38,11 @@ function responseOf(response: AuthenticatorResponse): object {
   };
 }
 
-async function answer(button: HTMLButtonElement, form: HTMLFormElement): Promise<void> {
-  const options = JSON.parse(button.dataset['passkey'] ?? '') as Options;
+async function answer(options: Options, form: HTMLFormElement): Promise<void> {
+  // the server would refuse the new passkey without the password, and the device would keep it
+  const password = form.querySelector<HTMLInputElement>('[data-before-passkey]');
+  if (password) password.required = true;
+  if (password?.reportValidity() === false) return;
   // the call fails if the owner cancels it, or the device has no passkey for this site
   const credential = await callDevice(options).catch(() => null);
   const input = form.querySelector<HTMLInputElement>('[name=passkey]');
@@ -55,10 +59,12 @@ async function answer(button: HTMLButtonElement, form: HTMLFormElement): Promise
 export function offerPasskey(): void {
   const button = document.querySelector<HTMLButtonElement>('[data-passkey]');
   const form = button?.form;
-  // a passkey belongs to a domain name, so it cannot be used at an IP address
-  const isAtAddress = /^[\d.]+$|:/.test(location.hostname);
-  if (!button || !form || !('PublicKeyCredential' in window) || isAtAddress) return;
+  if (!button || !form || !('PublicKeyCredential' in window)) return;
+  const options = JSON.parse(button.dataset['passkey'] ?? '') as Options;
+  // a passkey belongs to the installation's domain name, so it cannot be used at another name or at an IP address
+  const domain = options.user ? options.rp.id : options.rpId;
+  if (location.hostname !== domain || /^[\d.]+$|:/.test(domain)) return;
   button.hidden = false;
   form.querySelector('[data-without-passkey]')?.remove();
-  button.addEventListener('click', () => void answer(button, form));
+  button.addEventListener('click', () => void answer(options, form));
 }

@@ -30,6 +30,7 @@ internal static class AccessRegistration
         services.AddSingleton<SignInThrottle>();
         services.AddSingleton<KnownBrowsers>();
         services.AddSingleton<PasswordProofs>();
+        services.AddSingleton<AuthenticatorOffers>();
         services.AddSingleton<PasskeyForms>();
         services.AddSingleton<SentCodes>();
         services.AddSingleton<SignIns>();

@@ -103,7 +103,7 @@ internal sealed class ProviderSignInEvents(
         }
         else if (account.Enabled)
         {
-            await browser.SignInAsync(http, account, idToken);
+            await browser.SignInAsync(http, account, ProviderSignIn.MethodOf(idToken, configuration));
             context.HandleResponse();
             context.Response.Redirect(Addresses.Local(context.Properties!.RedirectUri));
         }

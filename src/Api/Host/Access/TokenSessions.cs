@@ -15,7 +15,8 @@ internal sealed class TokenSessions(Sessions sessions, AccessTokens tokens)
 
     public async Task<IssuedToken> SignInAsync(HttpContext http, Account account)
     {
-        var session = await sessions.BeginAsync(account, SessionKind.Token, http.Origin());
+        var method = SignInMethod.PasswordAndAnyCode(account) with { Kind = SessionKind.Token };
+        var session = await sessions.BeginAsync(account, method, http.Origin());
         var token = tokens.Issue(account.UserName, account.Name, account.Stamp, account.OneTime, session.Id);
         return new(token, LifetimeSeconds);
     }

@@ -14,29 +14,13 @@ public sealed class BrowserSessions(Sessions sessions)
     private const string Scheme = CookieAuthenticationDefaults.AuthenticationScheme;
 
     /// <summary>Begins a session, and ends the one that this browser had.</summary>
-    /// <param name="idToken">of a sign-in at the identity provider</param>
-    public async Task SignInAsync(HttpContext http, Account account, string? idToken = null)
+    /// <param name="isOwnDevice">null if no form has asked: the device then stays the account's own, if it was</param>
+    public async Task SignInAsync(HttpContext http, Account account, SignInMethod method, bool? isOwnDevice = null)
     {
-        var kind = idToken is null ? SessionKind.Password : SessionKind.Provider;
-        var staysOwnDevice = await OwnerOfDeviceAsync(http) == account.UserName;
-        await BeginAsync(http, account, kind, staysOwnDevice, idToken);
-    }
-
-    /// <summary>As <see cref="SignInAsync"/>, for a form that asks whether the device is one's own.</summary>
-    public async Task BeginAsync(
-        HttpContext http,
-        Account account,
-        SessionKind kind,
-        bool isOwnDevice,
-        string? idToken = null
-    )
-    {
+        isOwnDevice ??= await OwnerOfDeviceAsync(http) == account.UserName;
         await EndAsync(http);
-        await WriteCookieAsync(
-            http,
-            account,
-            await sessions.BeginAsync(account, kind, http.Origin(), idToken, isOwnDevice)
-        );
+        var session = await sessions.BeginAsync(account, method, http.Origin(), isOwnDevice.Value);
+        await WriteCookieAsync(http, account, session);
     }
 
     /// <summary>Returns the user name of whoever is signed in here and has marked the device as their own; null if nobody has.</summary>

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.DataProtection;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;
@@ -12,7 +13,7 @@ namespace Procedures.Api.Portal.Access;
 public sealed record PasskeyForm(string Options, string Sealed);
 
 /// <summary>Gives pages their passkey challenges, and reads the answers that <c>PasskeyButton</c> posts.</summary>
-public sealed class PasskeyForms(Passkeys passkeys, IDataProtectionProvider protection)
+public sealed class PasskeyForms(Passkeys passkeys, IDataProtectionProvider protection, IConfiguration configuration)
 {
     public const string ChallengeField = "challenge",
         AnswerField = "passkey";
@@ -25,18 +26,23 @@ public sealed class PasskeyForms(Passkeys passkeys, IDataProtectionProvider prot
     public PasskeyForm? ToSignIn(HttpContext http) =>
         passkeys.AreOn ? Seal(passkeys.ChallengeToSignIn(SiteOf(http))) : null;
 
-    public async Task<PasskeyForm> ToAddAsync(HttpContext http, Account account) =>
-        Seal(await passkeys.ChallengeToAddAsync(SiteOf(http), account));
+    /// <summary>Returns null if the operator has switched passkeys off.</summary>
+    public async Task<PasskeyForm?> ToAddAsync(HttpContext http, Account account) =>
+        passkeys.AreOn ? Seal(await passkeys.ChallengeToAddAsync(SiteOf(http), account)) : null;
 
-    public async Task<Account?> SignInAsync(HttpContext http) =>
-        Open(http) is { } challenge ? await passkeys.SignInAsync(SiteOf(http), challenge, AnswerOf(http)) : null;
-
-    public async Task<Refusal?> AddAsync(HttpContext http, Account account) =>
+    public async Task<UsedPasskey?> UseAsync(HttpContext http) =>
         Open(http) is { } challenge
-            ? await passkeys.AddAsync(SiteOf(http), account, challenge, AnswerOf(http), http.Origin())
+            ? await passkeys.UseAsync(SiteOf(http), challenge, AnswerOf(http), http.Origin())
+            : null;
+
+    public async Task<Refusal?> AddAsync(HttpContext http, Viewer owner, Account account) =>
+        Open(http) is { } challenge
+            ? await passkeys.AddAsync(SiteOf(http), owner, account, challenge, AnswerOf(http), http.Origin())
             : Passkeys.NotAccepted;
 
-    public static string AnswerOf(HttpContext http) => http.Request.Form[AnswerField].ToString();
+    public static bool HasAnswer(HttpContext http) => AnswerOf(http).Length > 0;
+
+    private static string AnswerOf(HttpContext http) => http.Request.Form[AnswerField].ToString();
 
     private PasskeyForm Seal(PasskeyChallenge challenge) =>
         new(
@@ -52,5 +58,9 @@ public sealed class PasskeyForms(Passkeys passkeys, IDataProtectionProvider prot
         return new(content.Options, Instant.From(content.MadeAt));
     }
 
-    private static Uri SiteOf(HttpContext http) => new($"{http.Request.Scheme}://{http.Request.Host}");
+    /// <summary>The caller chooses the Host header, so it never names the site. Without a public address, passkeys work only on this machine.</summary>
+    private Uri SiteOf(HttpContext http) =>
+        configuration["Public:Url"] is { Length: > 0 } address
+            ? new(address)
+            : new UriBuilder(http.Request.Scheme, "localhost", http.Request.Host.Port ?? -1).Uri;
 }

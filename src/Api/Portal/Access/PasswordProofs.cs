@@ -6,13 +6,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <param name="NewKey">the key that is being set up; null during a sign-in</param>
-public sealed record PasswordProof(Account Account, AuthenticatorKey? NewKey);
-
 /// <summary>Carries the fact that a password was right to the form that asks for a code, in a hidden field that only this installation can write and read.</summary>
 public sealed class PasswordProofs(IDataProtectionProvider protection, Logins logins, TimeProvider clock)
 {
-    /// <summary>Long enough to install an app.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(20);
 
     public static readonly Refusal Expired = new(
@@ -23,23 +19,21 @@ public sealed class PasswordProofs(IDataProtectionProvider protection, Logins lo
 
     private readonly IDataProtector protector = protection.CreateProtector("access.password-proofs");
 
-    private sealed record Content(string UserName, string Stamp, DateTimeOffset Until, string? NewKey);
+    private sealed record Content(string UserName, string Stamp, DateTimeOffset Until);
 
-    public string Write(Account account, AuthenticatorKey? newKey = null)
+    public string Write(Account account)
     {
-        var content = new Content(account.UserName, account.Stamp, clock.GetUtcNow() + Lifetime, newKey?.Base32);
+        var content = new Content(account.UserName, account.Stamp, clock.GetUtcNow() + Lifetime);
         return protector.Protect(JsonSerializer.Serialize(content));
     }
 
     /// <summary>Null when the proof is forged or old, or the account has changed since.</summary>
-    public async Task<PasswordProof?> ReadAsync(string proof, CancellationToken cancel)
+    public async Task<Account?> ReadAsync(string proof, CancellationToken cancel)
     {
         if (Open(proof) is not { } content || content.Until <= clock.GetUtcNow())
             return null;
         var account = await logins.FindAsync(content.UserName, cancel);
-        if (account is not { Enabled: true } || account.Stamp != content.Stamp)
-            return null;
-        return new(account, content.NewKey is null ? null : new(content.NewKey));
+        return account is { Enabled: true } && account.Stamp == content.Stamp ? account : null;
     }
 
     private Content? Open(string proof) =>

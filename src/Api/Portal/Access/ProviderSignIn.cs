@@ -1,6 +1,8 @@
+using System.Buffers.Text;
 using Microsoft.AspNetCore.Authentication;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Portal.Access;
 
@@ -34,6 +36,25 @@ public static partial class ProviderSignIn
             LogUnavailable(log, exception);
             return Results.LocalRedirect(Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", to)));
         }
+    }
+
+    /// <summary>The sign-in has had a second factor if its id_token says so, or if the operator vouches for every sign-in at the provider.</summary>
+    /// <param name="idToken">it has been validated</param>
+    public static SignInMethod MethodOf(string idToken, IConfiguration configuration)
+    {
+        var hasSecondFactor =
+            configuration.GetValue("OpenIdConnect:RequiresSecondFactor", false) || NamesSecondFactor(idToken);
+        return new(SessionKind.Provider, hasSecondFactor) { IdToken = idToken };
+    }
+
+    /// <summary>Reads the authentication methods of RFC 8176.</summary>
+    private static bool NamesSecondFactor(string idToken)
+    {
+        using var claims = JsonDocument.Parse(Base64Url.DecodeFromChars(idToken.Split('.')[1]));
+        if (!claims.RootElement.TryGetProperty("amr", out var listed) || listed.ValueKind != JsonValueKind.Array)
+            return false;
+        var methods = listed.EnumerateArray().Select(method => method.ToString()).ToHashSet();
+        return methods.Contains("mfa") || (methods.Contains("pwd") && methods.Overlaps(["otp", "hwk", "swk", "sms"]));
     }
 
     /// <summary>Where the browser signs out at the provider. Null when the provider has no such page or does not answer.</summary>

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.DataProtection;
@@ -55,7 +56,7 @@ public sealed class SentCodes(
         if (!throttle.MaySendCode(userName, ClientNetwork.Of(http.Connection.RemoteIpAddress)))
             return TooMany;
         var account = await logins.FindAsync(userName, http.RequestAborted);
-        return Send(userName, account is { Enabled: true } ? account : null, newAddress: null);
+        return Send(userName, MayRecover(account) ? account : null, newAddress: null);
     }
 
     /// <summary>The caller has checked the password.</summary>
@@ -81,10 +82,13 @@ public sealed class SentCodes(
             return WrongCode;
         var account = await logins.FindAsync(ticket.UserName, CancellationToken.None);
         var address = ticket.NewAddress ?? account?.RecoveryAddress;
-        return account is { Enabled: true } && address is not null && SealOf(account) == ticket.Seal
+        return MayRecover(account) && address is not null && SealOf(account) == ticket.Seal
             ? new ProvenCode(account, address)
             : WrongCode;
     }
+
+    private bool MayRecover([NotNullWhen(true)] Account? account) =>
+        account is { Enabled: true } && !logins.MustUseProvider(account);
 
     private string Send(string userName, Account? account, string? newAddress)
     {

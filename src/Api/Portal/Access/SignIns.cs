@@ -39,6 +39,11 @@ public sealed class SignIns(
         "Ở đây đã nhập sai nhiều lần. Đề nghị thử lại sau 5 phút, hoặc đăng nhập ở máy đã dùng trước đây.",
         "Too many failed attempts. Try again in five minutes, or use a browser you have signed in with before."
     );
+    public static readonly Refusal PasswordNeeded = new(
+        WrongPassword.Code,
+        "Đề nghị nhập mật khẩu hiện tại, rồi làm lại.",
+        "Enter your current password, and try again."
+    );
     private static readonly Refusal WrongOwnPassword = new(
         WrongPassword.Code,
         "Mật khẩu hiện tại không đúng.",
@@ -100,12 +105,9 @@ public sealed class SignIns(
         return result.Refusal == WrongPassword ? new(null, WrongOwnPassword) : result;
     }
 
-    /// <summary>Checks the password of a user who is already signed in, and the code if the account has a second factor.</summary>
-    public async Task<SignInResult> ConfirmOwnerAsync(HttpContext http, Viewer viewer, string password, string? code)
-    {
-        var result = await ConfirmPasswordAsync(http, viewer, password);
-        return result.Account is { } account ? await CheckCodeAsync(http, account, code) : result;
-    }
+    /// <summary>Checks a code of a user who is already signed in. Returns null if it is right.</summary>
+    public async Task<Refusal?> ConfirmCodeAsync(HttpContext http, Account account, string? code) =>
+        account.SecondFactor is null ? SecondFactors.WrongCode : (await CheckCodeAsync(http, account, code)).Refusal;
 
     /// <summary>Counts a wrong old password before a change of the password, so that a stolen session cannot guess it.</summary>
     /// <returns>the refusal once there were too many</returns>
@@ -117,9 +119,9 @@ public sealed class SignIns(
 
     private async Task<SignInResult> CheckSecondStepAsync(HttpContext http, string proof, string? code)
     {
-        if (await proofs.ReadAsync(proof, http.RequestAborted) is not { NewKey: null } proven)
+        if (await proofs.ReadAsync(proof, http.RequestAborted) is not { } account)
             return new(null, PasswordProofs.Expired);
-        var result = await CheckCodeAsync(http, proven.Account, code);
+        var result = await CheckCodeAsync(http, account, code);
         return result.Account is null ? result with { Proof = proof } : result;
     }
 
@@ -151,6 +153,11 @@ public sealed class SignIns(
             throttle.RecordFailure(userName, place);
             await RecordAsync(http, SignInAudit.Failed, account, locksOut: throttle.IsLockedOut(userName, place));
             return new(null, WrongPassword);
+        }
+        if (logins.MustUseProvider(account))
+        {
+            await RecordAsync(http, SignInAudit.Failed, account, locksOut: false);
+            return new(null, Logins.UsesProvider);
         }
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until)
         {

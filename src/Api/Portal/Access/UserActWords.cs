@@ -24,8 +24,8 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             "password",
             new("Cấp mật khẩu một lần", "Issue one-time password"),
             new(
-                "Mật khẩu cũ không dùng được nữa và mọi phiên đang mở kết thúc. Mật khẩu mới chỉ hiện một lần.",
-                "The old password will stop working and all sessions will be signed out. The new password is shown only once."
+                "Mật khẩu cũ, ứng dụng xác thực, khóa truy cập không dùng được nữa và mọi phiên đang mở kết thúc. Mật khẩu mới chỉ hiện một lần.",
+                "The old password, the authenticator app and all passkeys will stop working, and all sessions will be signed out. The new password is shown only once."
             ),
             new("Cấp mật khẩu", "Issue password"),
             new("Đã cấp mật khẩu.", "Password issued.")
@@ -37,8 +37,8 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             "subject",
             new("Gắn với hệ thống đăng nhập", "Link to identity provider"),
             new(
-                "Người này đăng nhập được bằng tài khoản cơ quan. Để trống cả hai mục để bỏ gắn.",
-                "The user will be able to sign in with their office account. Leave both fields blank to unlink it."
+                "Người này chỉ còn đăng nhập bằng tài khoản cơ quan; mật khẩu ở đây bị xóa. Để trống cả hai mục để bỏ gắn.",
+                "The user will sign in only with their office account, and their password here is deleted. Leave both fields blank to unlink it."
             ),
             new("Lưu", "Save"),
             new("Đã lưu.", "Saved.")
@@ -50,8 +50,8 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             "unlink",
             new("Bỏ gắn hệ thống đăng nhập", "Unlink from identity provider"),
             new(
-                "Tài khoản cơ quan đang gắn không vào đây được nữa; mọi phiên đang mở kết thúc. Lần sau đăng nhập bằng tài khoản cơ quan, người dùng nhập lại một lần tên và mật khẩu ở đây.",
-                "The linked office account will lose access and all sessions will be signed out. To link an office account again, the user must re-enter their username and password."
+                "Tài khoản cơ quan đang gắn không vào đây được nữa; mọi phiên đang mở kết thúc. Để vào lại, người dùng cần mật khẩu một lần.",
+                "The linked office account will lose access and all sessions will be signed out. To sign in again, the user needs a one-time password."
             ),
             new("Bỏ gắn", "Unlink"),
             new("Đã bỏ gắn.", "Account unlinked.")
@@ -148,6 +148,10 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
         {
             null => null,
             "contact" => new Text("Đã lưu thư điện tử, số di động.", "Contact details saved."),
+            "lost" => new Text(
+                "Máy bị mất không vào được nữa. Nếu máy có lưu mật khẩu hoặc ứng dụng xác thực, chủ tài khoản cần đổi mật khẩu và cài lại ứng dụng.",
+                "The lost device has been shut out. If it held the password or the authenticator app, change the password and set up the app again."
+            ),
             _ => Find(name)?.Done,
         };
 }

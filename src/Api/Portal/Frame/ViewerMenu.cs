@@ -71,7 +71,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     public static ViewerMenu Of(ViewContext context)
     {
         var viewer = context.Viewer;
-        if (viewer.Posts.IsEmpty)
+        if (viewer.Posts.IsEmpty && !viewer.HasAdministratorPost)
         {
             MenuEntry[] few = [Work, new($"/members/{viewer.Person}", "user", "Về tôi", "About me"), Cases, Guide];
             return new([.. few.Select(MenuGroup.Of)], few);
@@ -115,8 +115,8 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         yield return new("chart-column", new("Thống kê", "Statistics"), [.. OnlyIf(reports, Forms), .. FigureEntries]);
         yield return MenuGroup.Of(Guide);
 
-        var settings = viewer.Administrator ? AdministratorEntries : OnlyIf(viewer.MayEditRules(), Rules);
-        var approvals = OnlyIf(viewer.IsApprover || viewer.MayEditRules(), Approvals);
+        var settings = viewer.HasAdministratorPost ? AdministratorEntries : OnlyIf(viewer.MayEditRules(), Rules);
+        var approvals = OnlyIf(viewer.IsApprover || viewer.HasAdministratorPost || viewer.MayEditRules(), Approvals);
         yield return new("wrench", new("Quản trị", "Administration"), [.. settings, .. approvals]);
     }
 
@@ -131,7 +131,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     private static MenuEntry[] BarOf(Viewer viewer, MenuEntry[] entries)
     {
         var first = entries[0];
-        if (viewer.Administrator)
+        if (viewer.HasAdministratorPost)
             return [Work, Cases, Users, FailedCases];
         if (first == Work)
             return [Work, Cases, entries.Contains(Papers) ? Papers : Members, Deadlines];

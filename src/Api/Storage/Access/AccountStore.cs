@@ -32,24 +32,18 @@ public sealed record Account(
     /// <summary>While this is set, the account has no access to restricted content.</summary>
     public Unconfirmed? Unconfirmed { get; init; }
 
-    /// <summary>Removes a link to the identity provider that was made while the account was unconfirmed. Somebody else may have made it.</summary>
-    public Account WithoutDoubtfulLink() =>
-        Unconfirmed is { HasNewLink: true }
-            ? this with
-            {
-                Issuer = null,
-                Sub = null,
-                Unconfirmed = Unconfirmed with { HasNewLink = false },
-            }
-            : this;
-
-    /// <summary>Sets a password that somebody else gives out. This ends every session, and removes the second factor and the recovery address.</summary>
+    /// <summary>
+    /// Sets a password that somebody else gives out. This ends every session, and removes every other way in: the second factors, the
+    /// recovery address and the link to the identity provider.
+    /// </summary>
     public Account WithOneTime(string? hash, Instant until) =>
-        WithoutDoubtfulLink() with
+        this with
         {
             PasswordHash = hash,
             OneTime = true,
             OneTimeUntil = until,
+            Issuer = null,
+            Sub = null,
             SecondFactor = null,
             RecoveryAddress = null,
             Stamp = Credentials.NewStamp(),

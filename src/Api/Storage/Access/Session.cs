@@ -47,4 +47,13 @@ public sealed record Session
 
     /// <summary>The owner has marked the device as their own. The session then outlasts the idle time, but only for ordinary work.</summary>
     public bool IsOwnDevice { get; init; }
+
+    /// <summary>The user has shown a second factor, at the sign-in or later.</summary>
+    public bool HasSecondFactor { get; init; }
+
+    /// <summary>The id of the passkey that was first used or added in this session.</summary>
+    public string? Passkey { get; init; }
+
+    /// <summary>A session that began with a passkey and names none may have begun with any of them.</summary>
+    public bool RestsOn(Passkey key) => Passkey is null ? Kind == SessionKind.Passkey : Passkey == key.Id;
 }

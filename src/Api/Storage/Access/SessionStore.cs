@@ -10,7 +10,7 @@ public sealed record ProviderSession(string Id, string UserName, string IdToken)
 public sealed class SessionStore(IDatabase database)
 {
     private const string Columns =
-        "id, user_name, stamp, kind, began_at, seen_at, ends_at, device, address, audit_entry, own_device";
+        "id, user_name, stamp, kind, began_at, seen_at, ends_at, device, address, audit_entry, own_device, second_factor, passkey";
 
     private const string FromProvider = "select id, user_name, id_token from sessions where id_token is not null";
 
@@ -30,7 +30,7 @@ public sealed class SessionStore(IDatabase database)
     private static readonly Statement Add = new(
         $"""
         insert into sessions ({Columns}, id_token)
-        values ($1:text, $2:text, $3:text, $4:int, $5:long, $6:long, $7:long, $8:text, $9:text, $10:int, $11:flag, $12:text)
+        values ($1:text, $2:text, $3:text, $4:int, $5:long, $6:long, $7:long, $8:text, $9:text, $10:int, $11:flag, $12:flag, $13:text, $14:text)
         """
     );
     private static readonly Statement PutSeen = new("update sessions set seen_at = $2:long where id = $1:text");
@@ -38,11 +38,17 @@ public sealed class SessionStore(IDatabase database)
     private static readonly Statement PutOwnDevice = new(
         "update sessions set own_device = $2:flag, ends_at = $3:long where id = $1:text"
     );
+    private static readonly Statement PutSecondFactor = new(
+        "update sessions set second_factor = $2:flag, passkey = coalesce(passkey, $3:text) where id = $1:text"
+    );
     private static readonly Statement Drop = new("delete from sessions where id = $1:text and user_name = $2:text");
     private static readonly Statement DropExpired = new("delete from sessions where ends_at <= $1:long");
 
     /// <summary>The sessions that have the account's present stamp, the newest first.</summary>
     public Task<List<Session>> OfAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
+
+    public static Task<List<Session>> OfAccountAsync(ITransaction transaction, string userName) =>
+        transaction.ListAsync(ByAccount.With(userName), Read);
 
     public async Task<string?> IdTokenAsync(string id) =>
         (await database.ListAsync(ReadIdToken.With(id), row => row.DecryptedText(0))).SingleOrDefault();
@@ -84,6 +90,12 @@ public sealed class SessionStore(IDatabase database)
 
     public static Call Dropping(ProviderSession session) => Drop.With(session.Id, session.UserName);
 
+    public static Call Dropping(Session session) => Drop.With(session.Id, session.UserName);
+
+    /// <param name="passkey">the id of the passkey, if that was the second factor</param>
+    public static Call MarkingSecondFactor(Session session, string? passkey = null) =>
+        PutSecondFactor.With(session.Id, true, passkey);
+
     public static Call DroppingExpired(Instant now) => DropExpired.With(now);
 
     public Call Adding(Session session, string? idToken) =>
@@ -99,6 +111,8 @@ public sealed class SessionStore(IDatabase database)
             session.Origin.Address,
             session.AuditEntry,
             session.IsOwnDevice,
+            session.HasSecondFactor,
+            session.Passkey,
             database.Cipher.Encrypt(idToken)
         );
 
@@ -118,5 +132,7 @@ public sealed class SessionStore(IDatabase database)
             Origin = new(row.Text(7), row.Text(8)),
             AuditEntry = row.Int(9),
             IsOwnDevice = row.Flag(10),
+            HasSecondFactor = row.Flag(11),
+            Passkey = row.TextOrNull(12),
         };
 }

@@ -15,6 +15,8 @@ public static class SignInActs
     public const string RecoveryCodeUsed = "recovery-code-used";
     public const string PasskeyAdded = "passkey-added";
     public const string PasskeyRemoved = "passkey-removed";
+    public const string PasskeyRefused = "passkey-refused";
+    public const string DeviceLost = "device-lost";
 
     internal static readonly string[] All =
     [
@@ -27,6 +29,8 @@ public static class SignInActs
         RecoveryCodeUsed,
         PasskeyAdded,
         PasskeyRemoved,
+        PasskeyRefused,
+        DeviceLost,
     ];
 
     /// <summary>For <c>act not in (…)</c>.</summary>

@@ -13,6 +13,7 @@ public sealed class SignInLogStore(IDatabase database)
     private static readonly Statement Latest = new(
         $"select at, other_name, detail from {SignIns} and person = $1:int and number <> $2:int order by number desc limit 1"
     );
+    private static readonly Statement CountAll = new(Count);
     private static readonly Statement CountSinceOwn = new(
         $"{Count} and number > coalesce((select max(number) from {SignIns} and person = $1), 0)"
     );
@@ -25,6 +26,9 @@ public sealed class SignInLogStore(IDatabase database)
             row.Instant(0),
             new(row.Text(1), row.DecryptedText(2))
         ));
+
+    public Task<long> CountAsync(PersonId person, string act) =>
+        database.SingleAsync(CountAll.With(person, act), row => row.Long(0));
 
     /// <summary>Counts the entries of an act about a person since that person last signed in.</summary>
     /// <param name="person">null counts the entries about nobody, since anybody last signed in</param>

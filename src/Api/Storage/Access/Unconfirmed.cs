@@ -12,9 +12,6 @@ public sealed record Unconfirmed(PersonId? SeenBy)
     /// <summary>When the present password was chosen, in real time.</summary>
     public Instant? ChosenAt { get; init; }
 
-    /// <summary>The link to the identity provider was made meanwhile, so it may lead to that other person.</summary>
-    public bool HasNewLink { get; init; }
-
     internal string ToJson() => JsonSerializer.Serialize(this, CaseJson.Options);
 
     internal static Unconfirmed? FromJson(string? json) =>

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -26,6 +27,9 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
     );
     private static readonly Statement ReadOwn = new($"select 1 from {ActiveFeeds} where f.person = $1:int");
     private static readonly Statement Delete = new("delete from calendar_feeds where person = $1:int");
+    private static readonly Statement PutStamp = new(
+        "update calendar_feeds set stamp = $3:text where person = $1:int and stamp = $2:text"
+    );
 
     private static readonly Statement Put = new(
         """
@@ -67,7 +71,13 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
 
     public Task SetAsync(string userName, string tokenHash) => database.WriteAsync([Put.With(userName, tokenHash)]);
 
-    public Task RevokeAsync(PersonId person) => database.WriteAsync([Delete.With(person)]);
+    public Task RevokeAsync(PersonId person) => database.WriteAsync([Revoking(person)]);
+
+    public static Call Revoking(PersonId person) => Delete.With(person);
+
+    /// <summary>Keeps the feed of an account that gets a new stamp.</summary>
+    public static Call Keeping(Account before, Account after) =>
+        PutStamp.With(before.Person, before.Stamp, after.Stamp);
 
     public async Task<Dictionary<CaseId, EntryStamp>> LatestEntriesAsync(IEnumerable<CaseId> cases)
     {

@@ -85,6 +85,7 @@ internal sealed partial record Answer(int Status, string Text, string Normalised
             .Replace(outsider.Scene.Case.ToString(), "{case}", StringComparison.Ordinal)
             .Replace(office.Past.Case.ToString(), "{past}", StringComparison.Ordinal);
         normalised = OpaqueToken().Replace(normalised, "{sealed}");
+        normalised = OfferedSecret().Replace(normalised, "{secret}");
         normalised = GeneratedId().Replace(normalised, "{id}");
         normalised = IdSuffix().Replace(normalised, "$1-#");
         normalised = Time().Replace(normalised, "{time}");
@@ -137,6 +138,14 @@ internal sealed partial record Answer(int Status, string Text, string Normalised
         """data:image/png;base64,[\w+/=]+|CfDJ8[\w-]+|eyJ[\w.-]+|nonce[-=]"?[\w+/=]+"?|"(?:traceId|challenge)":"[^"]*"|"next":"[^"]*"|cursor=[\w%=-]+"""
     )]
     private static partial Regex OpaqueToken();
+
+    /// <summary>The user handle of a new passkey, and the key and the recovery codes of a new authenticator app.</summary>
+    [GeneratedRegex(
+        """
+            "id":"[\w-]{43}"|secret=[A-Z2-7]{32}|(?:[A-Z2-7]{4} ){7}[A-Z2-7]{4}|<li><code>\w{4}(?:-\w{4}){3}<
+            """
+    )]
+    private static partial Regex OfferedSecret();
 
     [GeneratedRegex(
         @"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}|[0-9a-f]{32}|\b[0-9a-f]{16}\b|\b[0-9a-f]{8}(?: [0-9a-f]{8}){7}\b"

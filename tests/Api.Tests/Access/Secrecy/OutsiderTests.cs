@@ -31,6 +31,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         "/end",
         "/disable",
         "/password",
+        "/second-factor",
         "/sign-out-everywhere",
     ];
 

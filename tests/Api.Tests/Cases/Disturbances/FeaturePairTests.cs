@@ -303,7 +303,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         await store.PutAsync("removal", [new([1], sample.Person, sample.Place, removal)], Today, default);
         var restricted = (await SuggestionsOfAsync(officer)).Except(ordinary).ShouldHaveSingleItem();
         var work = shared.Office.Get<SuggestedWork>();
-        var unconfirmed = shared.Turn.Staff.ViewerOf(officer) with { IsUnconfirmed = true };
+        var unconfirmed = shared.Turn.Staff.ViewerOf(officer) with { HasUnconfirmedAccount = true };
 
         var shown = await work.WaitingAsync(unconfirmed, null, Language.Vietnamese);
 

@@ -1,5 +1,7 @@
 using System.Net.Http.Headers;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Tests.Access;
+using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Tests;
 
@@ -42,7 +44,19 @@ public class AnOffice : IAsyncLifetime
         var http = Client();
         var answer = await http.PostAsJsonAsync("/api/sign-in", new { userName, password }).JsonAsync();
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", answer.Text("accessToken"));
+        await Services.ShowSecondFactorAsync(userName);
         return http;
+    }
+
+    internal async Task<PortalSession> BrowserAsync(
+        string userName = SampleRegister.Administrator,
+        string password = SampleRegister.Password
+    )
+    {
+        var browser = new PortalSession(Client());
+        await browser.SignInAsync(userName, password);
+        await Services.ShowSecondFactorAsync(userName);
+        return browser;
     }
 
     public async ValueTask DisposeAsync()

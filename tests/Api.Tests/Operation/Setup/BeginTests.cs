@@ -1,6 +1,7 @@
 using System.Net;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Tests;
@@ -25,6 +26,9 @@ public sealed class BeginTests(AnOffice shared)
         await office.InitializeAsync();
         var session = await FirstAdministratorAsync(office);
         (await session.Client.GetAsync("/work")).Headers.Location!.ToString().ShouldEndWith("/administration/begin");
+        var asked = (await session.Client.GetAsync("/administration/begin")).Headers.Location!.OriginalString;
+        asked.ShouldBe($"{Phone.Page}?to=%2Fadministration%2Fbegin");
+        await Phone.SetUpAsync(session, TimeProvider.System.GetUtcNow());
         var page = await session.GetAsync("/administration/begin");
         page.ShouldContain("Ghi tên, mã tỉnh");
         page.ShouldContain("Sổ văn bản");

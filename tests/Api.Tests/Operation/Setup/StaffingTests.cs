@@ -2,7 +2,6 @@ using Procedures.Api.Application.Operation.Health;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Access;
-using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Walkers;
 using Procedures.Tests;
@@ -188,9 +187,7 @@ public sealed class StaffingTests : IAsyncLifetime
 
     private async Task<Screen> SignInAsync(string userName, string password)
     {
-        var browser = new PortalSession(office.Client());
-        var form = await browser.GetAsync("/sign-in");
-        await browser.PostAsync("/sign-in", form, "sign-in", ("userName", userName), ("password", password));
+        var browser = await office.BrowserAsync(userName, password);
         return new(browser.Client, _ => { });
     }
 

@@ -32,8 +32,7 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
     public async Task A_procedure_that_needs_an_order_is_hidden_until_the_order_is_entered()
     {
         var http = office.Administrator;
-        var pages = new PortalSession(office.Client());
-        await pages.SignInAsync(SampleRegister.Administrator, SampleRegister.Password);
+        var pages = await office.BrowserAsync();
         foreach (var list in Lists)
             (
                 await (list.StartsWith("/api/", StringComparison.Ordinal) ? http : pages.Client).GetStringAsync(list)

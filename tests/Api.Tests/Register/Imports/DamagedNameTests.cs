@@ -1,7 +1,6 @@
 using System.Net;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Operation.Setup;
 using Procedures.Organisations;
 
@@ -14,8 +13,7 @@ public sealed class DamagedNameTests(DamagedNameTests.Office office) : IClassFix
 
     private async Task<string> MembersPageAsync(string userName)
     {
-        var pages = new PortalSession(office.Client());
-        await pages.SignInAsync(userName, SampleRegister.Password);
+        var pages = await office.BrowserAsync(userName);
         return WebUtility.HtmlDecode(await pages.GetAsync("/members"));
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Host.Operation;
+using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Tests;
 
@@ -51,6 +52,7 @@ internal sealed class OfficeSetup(ProgramFactory program, HttpClient administrat
         var client = program.NewClient();
         await TakeTokenAsync("/api/sign-in", new { userName, password });
         await TakeTokenAsync("/api/account/password", new { old = password, @new = RealOffice.Password });
+        await program.Services.ShowSecondFactorAsync(userName);
         return client;
 
         async Task TakeTokenAsync(string route, object body)

@@ -1,3 +1,4 @@
+using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Walkers;
@@ -24,6 +25,7 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
         await office.BeginAsync();
         var administrator = await PortalSession.OpenAsync(office, "/sign-in");
         await administrator.SignInAsync(OfficeSetup.AdministratorName, RealOffice.Password);
+        await office.Factory.Services.ShowSecondFactorAsync(OfficeSetup.AdministratorName);
 
         var gaps = (await administrator.Client.GetAsync("/api/gaps").JsonAsync()).Items();
 

@@ -12,7 +12,7 @@ internal static class LeftOut
         ),
         (
             "It concerns only signing in, or what one person is mailed.",
-            "/sign-in /sign-out /signed-out /api/sign-in /account/password /account/recovery /account/second-factor /account/passkeys /account/sessions /api/account/password /api/account/sessions /api/account/sign-out-everywhere /api/users/*/one-time-password /api/users/*/subject /api/digest /api/outbox"
+            "/sign-in /sign-out /signed-out /api/sign-in /account/password /account/recovery /account/second-factor /account/passkeys /account/sessions /api/account/password /api/account/second-factor /api/account/sessions /api/account/sign-out-everywhere /api/users/*/one-time-password /api/users/*/subject /api/digest /api/outbox"
         ),
         ("The storm drives the clock itself.", "/clock /api/simulation /demo"),
         (

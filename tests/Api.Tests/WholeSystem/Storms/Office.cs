@@ -15,6 +15,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.Backup;
 using Procedures.Api.Storage.Operation.Encryption;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.Shared.Portal;
@@ -191,7 +192,9 @@ internal sealed class Office : IAsyncDisposable
                 return reply;
         }
         var signIn = new { userName = await UserNameAsync(request.By), password = Password };
-        tokens[request.By] = (await Http.PostAsJsonAsync("/api/sign-in", signIn).JsonAsync()).Text("accessToken");
+        var signedIn = await Http.PostAsJsonAsync("/api/sign-in", signIn).JsonAsync();
+        await ShowAnySecondFactorAsync(signIn.userName);
+        tokens[request.By] = signedIn.Text("accessToken");
         return await request.SendAsync(Http, tokens[request.By]);
     }
 
@@ -204,7 +207,9 @@ internal sealed class Office : IAsyncDisposable
         await screen.OpenAsync(address);
         if (!screen.Address.StartsWith("/sign-in", StringComparison.Ordinal))
             return screen;
-        await new PortalSession(browser).SignInAsync(await UserNameAsync(person), Password);
+        var userName = await UserNameAsync(person);
+        await new PortalSession(browser).SignInAsync(userName, Password);
+        await ShowAnySecondFactorAsync(userName);
         await screen.OpenAsync(address);
         return screen;
     }
@@ -216,6 +221,9 @@ internal sealed class Office : IAsyncDisposable
             await Line.DisposeAsync();
         folder.Dispose();
     }
+
+    private Task ShowAnySecondFactorAsync(string userName) =>
+        IsReal ? factory.Services.ShowSecondFactorAsync(userName) : Task.CompletedTask;
 
     /// <summary>Whoever has got a new account or a one-time password has chosen the password that everybody has.</summary>
     private async Task<string> UserNameAsync(PersonId person)

@@ -56,6 +56,6 @@ internal sealed class Staff(Office office)
         Viewer.Of("", person, "", "", office.Tree, office.Today) with
         {
             Now = office.Now,
-            IsUnconfirmed = office.Unconfirmed.Contains(person),
+            HasUnconfirmedAccount = office.Unconfirmed.Contains(person),
         };
 }

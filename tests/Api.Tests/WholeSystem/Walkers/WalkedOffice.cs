@@ -12,6 +12,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Register.Imports;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Definitions;
@@ -144,6 +145,7 @@ public class WalkedOffice : AHost
         var account = await Get<AccountStore>().OfAsync(person);
         var session = await PortalSession.OpenAsync(this, "/sign-in");
         await session.SignInAsync(account!.UserName, Password);
+        await Factory.Services.ShowSecondFactorAsync(account.UserName);
         browsers = browsers.Add(person, session.Client);
         return session.Client;
     }

@@ -11,6 +11,6 @@ public sealed record ActingUser(PersonId? Person, string Name, bool Administrato
         new(viewer.Person, viewer.Name, viewer.Administrator)
         {
             Approval = viewer.Approval,
-            IsUnconfirmed = viewer.IsUnconfirmed,
+            IsUnconfirmed = viewer.MayBeSomebodyElse,
         };
 }

@@ -1,7 +1,9 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
+using Procedures.Api.Storage.Cases.Running;
 using Procedures.Guarding;
 using Procedures.Organisations;
+using Procedures.Running;
 
 namespace Procedures.Api.Application.Access.Viewing;
 
@@ -32,9 +34,6 @@ public sealed record Viewer(
     /// <summary>The viewer signed in with a one-time password and can only choose a new password.</summary>
     public bool HasOneTimePassword { get; init; }
 
-    /// <summary>The viewer's post requires a second factor that is not set up. The viewer can only set it up.</summary>
-    public bool LacksSecondFactor { get; init; }
-
     /// <summary>The session of the request. Null in background work, and for a token from a release that kept no sessions.</summary>
     public Session? Session { get; init; }
 
@@ -54,13 +53,39 @@ public sealed record Viewer(
     /// <summary>The page will be stored on the viewer's device, so it shows nothing restricted or private.</summary>
     public bool IsOfflineCopy { get; init; }
 
-    /// <summary>Somebody else may know the password. The viewer reads nothing restricted, and takes no part in the two-person rule.</summary>
-    public bool IsUnconfirmed { get; init; }
+    /// <summary>Somebody else has seen the password, and no other person has confirmed the account since.</summary>
+    public bool HasUnconfirmedAccount { get; init; }
 
-    /// <summary>
-    /// The viewer signed in on their own device too long ago. Until they sign in again, they count as unconfirmed and administer nothing.
-    /// </summary>
-    public bool NeedsProof { get; init; }
+    /// <summary>The viewer signed in on their own device too long ago.</summary>
+    public bool MustSignInAgain { get; init; }
+
+    /// <summary>The installation requires a second factor for more than ordinary work, and this session has shown none.</summary>
+    public bool LacksSecondFactor { get; init; }
+
+    /// <summary>The session is valid only for ordinary work, until the viewer gives further proof of who they are.</summary>
+    public bool NeedsProof => MustSignInAgain || LacksSecondFactor;
+
+    /// <summary>The viewer reads nothing restricted, and approves nothing.</summary>
+    public bool IsUnconfirmed => HasUnconfirmedAccount || NeedsProof;
+
+    /// <summary>Not even the password vouches for the viewer. They cannot ask for an approval or change who votes.</summary>
+    public bool MayBeSomebodyElse => HasUnconfirmedAccount || MustSignInAgain;
+
+    /// <summary>Tells an unconfirmed viewer what to do next.</summary>
+    public Refusal WhyUnconfirmed =>
+        this switch
+        {
+            { MustSignInAgain: true } => ProofRefusals.SignInAgain,
+            { LacksSecondFactor: true } => ProofRefusals.SecondFactor,
+            _ => Refusals.Unconfirmed,
+        };
+
+    /// <summary>Also true while <see cref="Administrator"/> is false, because the session needs proof.</summary>
+    public bool HasAdministratorPost
+    {
+        get => field || Administrator;
+        private init;
+    }
 
     public bool HasEmail { get; init; }
 
@@ -70,7 +95,7 @@ public sealed record Viewer(
     internal Approval? Approval { get; init; }
 
     /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>
-    public bool IsApprover => !NeedsProof && Posts.Any(post => GuardedPosts.Approves(post.Role));
+    public bool IsApprover => Posts.Any(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>Creates a viewer with the posts that the person holds on a date.</summary>
     public static Viewer Of(
@@ -132,6 +157,7 @@ public sealed record Viewer(
     internal Viewer WithoutAdministration() =>
         this with
         {
+            HasAdministratorPost = HasAdministratorPost,
             Administrator = false,
             Posts = Posts.RemoveAll(post => post.Role == Roles.Administrator),
         };

@@ -221,7 +221,7 @@ public sealed class StartQueries(
     )
     {
         if (context.Viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
-            return new Hindrance(context.Say(Refusals.Unconfirmed.Sentence));
+            return new Hindrance(context.Say(context.Viewer.WhyUnconfirmed.Sentence));
         var subject = definition.SubjectKind switch
         {
             Subject.OrganisationKind => new Subject(Subject.OrganisationKind, null, place, ""),

@@ -19,6 +19,7 @@ public static class KnownSettings
         Access:TokenKey Backup:Key Clock:Start Database:Sqlite Database:Postgres Database:Key Database:OldKey
         Demo:Enabled Demo:Full Demo:LivedIn Files:MaxBytes Health:LeastFreeMegabytes Load:AtOnce Metrics:Key
         OpenIdConnect:Authority OpenIdConnect:ClientId OpenIdConnect:ClientSecret OpenIdConnect:NameClaim
+        OpenIdConnect:RequiresSecondFactor
         Offline:Enabled Proxy:Addresses Public:Url Register:NumberKey Signing:Roots Signing:RevocationLists
         """;
 

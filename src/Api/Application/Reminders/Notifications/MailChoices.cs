@@ -69,7 +69,7 @@ public sealed class MailChoices(
         {
             var stored = (await changes.ContactsAsync([viewer.Person]))[viewer.Person];
             var change = new ContactChange(viewer.Person, Phone: phone ?? "").DifferenceFrom(stored);
-            if (change is not null && viewer.IsUnconfirmed)
+            if (change is not null && viewer.MayBeSomebodyElse)
                 return Refusal.At("phone", Refusals.Unconfirmed.Code, ContactWords.PhoneNeedsConfirmation);
             change?.WriteTo(changes, stored.Name);
             changes.SetMailChoice(viewer.Person, new(rhythm, phone));

@@ -53,6 +53,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                     or MailKinds.AccessRequest
                     or MailKinds.VoteBase
                     or MailKinds.Password
+                    or MailKinds.Account
                     or MailKinds.Health
                     or MailKinds.Campaign
                     or MailKinds.CampaignWeek,
@@ -85,6 +86,8 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                 return VoteBaseNotices.Mail(voteBase, mail.Name, addresses, language);
             case PasswordMail password:
                 return PasswordContent.Of(password, mail.Name, PasswordContent.Hidden, addresses);
+            case AccountMail account:
+                return AccountContent.Of(account, mail.Name, addresses, language);
             case HealthMail health:
                 return HealthContent.Of(health, mail.Name, addresses, language);
             case CampaignMail campaign:

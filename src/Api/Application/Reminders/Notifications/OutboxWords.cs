@@ -28,6 +28,7 @@ public static class OutboxWords
         MailKinds.AccessRequest,
         MailKinds.VoteBase,
         MailKinds.Password,
+        MailKinds.Account,
         MailKinds.Health,
     ];
 
@@ -69,6 +70,7 @@ public static class OutboxWords
             "access-request" => new("Duyệt quyền", "Approval"),
             "vote-base" => new("Thay đổi người biểu quyết", "Change of voters"),
             "password" => new("Mật khẩu dùng một lần", "One-time password"),
+            "account" => new("Bảo mật tài khoản", "Account security"),
             "health" => new("Tình trạng hệ thống", "System health"),
             "invitation" => new("Mời họp", "Invitation"),
             "brief" => new("Bản tin tuần", "Weekly brief"),

@@ -60,6 +60,6 @@ internal static class DeviceEndpoints
     {
         var pages = await devices.PagesAsync(caller.Viewer, caller.Language);
         var leftOut = Math.Max(0, pages.Count - MaxCopies);
-        return new($"{caller.Viewer.Person}", tickets.Issue(caller.Http.User), pages.Take(MaxCopies), leftOut);
+        return new($"{caller.Viewer.Person}", await tickets.IssueAsync(caller.Viewer), pages.Take(MaxCopies), leftOut);
     }
 }

@@ -1,8 +1,8 @@
-using System.Security.Claims;
 using Microsoft.AspNetCore.DataProtection;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Portal.Shared.Callers;
+using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Portal.Cases.Devices;
 
@@ -10,7 +10,7 @@ internal enum OwnerState
 {
     Valid,
 
-    /// <summary>The owner has changed the password or signed out everywhere. The device removes its copies.</summary>
+    /// <summary>The owner has changed the password, signed out everywhere or lost a device. The device removes its copies.</summary>
     Revoked,
 
     /// <summary>The device also removes the owner's unsent work.</summary>
@@ -18,24 +18,29 @@ internal enum OwnerState
 }
 
 /// <summary>With its ticket, a device learns what has become of its owner's account while nobody is signed in. It grants no access.</summary>
-internal sealed class DeviceTickets(IDataProtectionProvider protection, Logins logins)
+internal sealed class DeviceTickets(IDataProtectionProvider protection, Logins logins, SignInLog log)
 {
     private readonly IDataProtector protector = protection.CreateProtector("portal.device-ticket");
 
-    public string Issue(ClaimsPrincipal owner) =>
-        protector.Protect(
-            $"{owner.FindFirstValue(AccountClaims.Stamp)}\n{owner.FindFirstValue(AccountClaims.Account)}"
-        );
+    public async Task<string> IssueAsync(Viewer owner)
+    {
+        var account = (await logins.FindAsync(owner.Account, default))!;
+        return protector.Protect($"{await SealOfAsync(account)}\n{account.UserName}");
+    }
 
     public async Task<OwnerState> CheckAsync(string ticket)
     {
-        if (protector.UnprotectOrNull(ticket)?.Split('\n', 2) is not [var stamp, var userName])
+        if (protector.UnprotectOrNull(ticket)?.Split('\n', 2) is not [var seal, var userName])
             return OwnerState.Revoked;
         return await logins.FindAsync(userName, default) switch
         {
             { Enabled: false } => OwnerState.Closed,
-            { } account when account.Stamp == stamp => OwnerState.Valid,
+            { } account when await SealOfAsync(account) == seal => OwnerState.Valid,
             _ => OwnerState.Revoked,
         };
     }
+
+    /// <summary>After a loss, the owner's other devices get a new ticket when the owner uses them. The lost one cannot.</summary>
+    private async Task<string> SealOfAsync(Account account) =>
+        await log.CountLostDevicesAsync(account) is > 0 and var lost ? $"{account.Stamp}/{lost}" : account.Stamp;
 }

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Operation.Demo;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
@@ -58,7 +59,9 @@ public static class DemoForms
             await signIns.CheckAsync(http, seat.UserName, DemoMode.Password, code: null) is not { Account: { } account }
         )
             return Results.LocalRedirect(Addresses.With("/sign-in", ("to", seat.Address)));
-        await http.RequestServices.GetRequiredService<BrowserSessions>().SignInAsync(http, account);
+        await http
+            .RequestServices.GetRequiredService<BrowserSessions>()
+            .SignInAsync(http, account, SignInMethod.PasswordAlone);
         FollowedCase.Keep(http, seat);
         return Results.LocalRedirect(seat.Address);
     }

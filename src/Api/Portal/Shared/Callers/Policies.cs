@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Authorization;
+using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Cases.Closings;
 using Procedures.Api.Application.Rules;
 
@@ -10,7 +11,7 @@ public static class Policies
     /// <summary>Requires an enabled account. What it sees depends on its posts and the tree.</summary>
     public const string SignedIn = "signed-in";
 
-    /// <summary>As <see cref="SignedIn"/>, also for somebody who must first choose a password or set up a second factor.</summary>
+    /// <summary>As <see cref="SignedIn"/>, also for somebody who must first choose a password.</summary>
     public const string Account = "account";
 
     /// <summary>Holds the post of administrator.</summary>
@@ -49,9 +50,11 @@ public sealed record KnownViewer(bool Administrator, bool AllowsUnfinishedAccoun
     public bool ClosesCases { get; init; }
 }
 
+/// <summary>Fails explicitly only if further proof would let the viewer in. Any other refusal leaves the requirement unmet.</summary>
 public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : AuthorizationHandler<KnownViewer>
 {
-    /// <summary>Officials who are no administrators also give posts and approve requests here.</summary>
+    private const string OwnRequests = "/approvals";
+
     private static readonly string[] AdministrationPaths = ["/administration", "/approvals", "/api/approvals"];
 
     protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, KnownViewer requirement)
@@ -62,23 +65,31 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
         )
             return;
         var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().OfAsync(context.User);
-        if (
-            viewer is not null
-            && (
-                viewer is { HasOneTimePassword: false, LacksSecondFactor: false } || requirement.AllowsUnfinishedAccount
-            )
-            && (!requirement.Administrator || viewer.Administrator)
-            && (!requirement.KeepsRules || viewer.MayEditRules())
-            && (!requirement.ClosesCases || viewer.MayCloseInBulk())
-            && !(viewer.NeedsProof && IsAdministration(requirement, http))
-        )
+        if (viewer is null || !HasPostsFor(requirement, viewer))
+            return;
+        if (viewer.HasOneTimePassword && !requirement.AllowsUnfinishedAccount)
+            return;
+        if (viewer.NeedsProof && IsAdministration(requirement, viewer, http.Request.Path))
+            context.Fail();
+        else
             context.Succeed(requirement);
     }
 
-    private static bool IsAdministration(KnownViewer requirement, HttpContext http) =>
-        requirement.KeepsRules
-        || requirement.ClosesCases
-        || AdministrationPaths.Any(path =>
-            http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
+    private static bool HasPostsFor(KnownViewer requirement, Viewer viewer) =>
+        viewer.HasAdministratorPost
+        || (
+            !requirement.Administrator
+            && (!requirement.KeepsRules || viewer.MayEditRules())
+            && (!requirement.ClosesCases || viewer.MayCloseInBulk())
         );
+
+    private static bool IsAdministration(KnownViewer requirement, Viewer viewer, PathString path)
+    {
+        if (requirement.Administrator || requirement.KeepsRules || requirement.ClosesCases)
+            return true;
+        // an ordinary edit may wait for approval, and its author must be able to see that
+        if (path == OwnRequests && viewer is { IsApprover: false, HasAdministratorPost: false, MustSignInAgain: false })
+            return false;
+        return AdministrationPaths.Any(prefix => path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase));
+    }
 }

@@ -46,6 +46,7 @@ public static class Problems
         ["signed-out"] = StatusCodes.Status401Unauthorized,
         ["wrong-password"] = StatusCodes.Status401Unauthorized,
         ["code-needed"] = StatusCodes.Status401Unauthorized,
+        ["uses-provider"] = StatusCodes.Status401Unauthorized,
         ["wrong-code"] = StatusCodes.Status401Unauthorized,
         ["wrong-signature"] = StatusCodes.Status401Unauthorized,
         ["one-time-over"] = StatusCodes.Status401Unauthorized, // the one-time password has expired

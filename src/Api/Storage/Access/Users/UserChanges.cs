@@ -181,6 +181,8 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
 
     public void Put(Account account) => calls.Add(AccountStore.Putting(account));
 
+    public void KeepPasskeys(Account before, Account after) => calls.Add(PasskeyStore.Keeping(before, after));
+
     public void Queue(Call mail) => calls.Add(mail);
 
     /// <summary>Adds a person who is on no list of members.</summary>

@@ -21,6 +21,7 @@ public static class MailKinds
         AccessRequest = "access-request",
         VoteBase = "vote-base",
         Password = "password",
+        Account = "account",
         Health = "health",
         Campaign = "campaign",
         CampaignWeek = "campaign-week";
@@ -214,6 +215,9 @@ public sealed record VoteBaseMail(string ByName, Text Title, OrganisationId Orga
 /// <param name="Stamp">the account's stamp; the email is not sent once the account has another</param>
 public sealed record PasswordMail(string Stamp, DateOnly LastDay) : MailModel;
 
+/// <summary>The ways into the recipient's account have changed.</summary>
+public sealed record AccountMail(Text News) : MailModel;
+
 /// <summary>Checks of the installation have begun to fail.</summary>
 public sealed record HealthMail(ImmutableArray<HealthMailLine> Lines) : MailModel;
 
@@ -265,6 +269,7 @@ public static class MailJson
             MailKinds.AccessRequest => JsonSerializer.Deserialize<AccessRequestMail>(json, CaseJson.Options),
             MailKinds.VoteBase => JsonSerializer.Deserialize<VoteBaseMail>(json, CaseJson.Options),
             MailKinds.Password => JsonSerializer.Deserialize<PasswordMail>(json, CaseJson.Options),
+            MailKinds.Account => JsonSerializer.Deserialize<AccountMail>(json, CaseJson.Options),
             MailKinds.Health => JsonSerializer.Deserialize<HealthMail>(json, CaseJson.Options),
             MailKinds.Restricted => JsonSerializer.Deserialize<RestrictedMail>(json, CaseJson.Options),
             MailKinds.CampaignWeek => JsonSerializer.Deserialize<CampaignWeekMail>(json, CaseJson.Options),

@@ -1,0 +1,19 @@
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Access.Viewing;
+
+/// <summary>The answers to a session that is valid only for ordinary work.</summary>
+public static class ProofRefusals
+{
+    public static readonly Refusal SecondFactor = new(
+        "second-factor-to-set-up",
+        "Việc này cần xác thực hai bước. Đồng chí vào Tài khoản của tôi → Xác thực hai bước.",
+        "This needs two-step verification. Go to My account → Two-step verification."
+    );
+
+    public static readonly Refusal SignInAgain = new(
+        "sign-in-again",
+        "Việc này cần đăng nhập lại. Trên máy riêng, hệ thống chỉ nhớ đăng nhập cho việc thường.",
+        "Sign in again to do this. Your own device stays signed in only for ordinary work."
+    );
+}

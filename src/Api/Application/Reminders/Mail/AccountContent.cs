@@ -1,0 +1,24 @@
+using Procedures.Api.Storage.Reminders.Mail;
+
+namespace Procedures.Api.Application.Reminders.Mail;
+
+/// <summary>The email that lets an owner notice when somebody else has changed the ways into their account.</summary>
+internal static class AccountContent
+{
+    public static MailContent Of(AccountMail mail, string to, MailLinks addresses, Language language) =>
+        new()
+        {
+            Language = language,
+            Subject = language.Say("Cách đăng nhập của đồng chí vừa thay đổi", "Your sign-in methods have changed"),
+            Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
+            Lead = mail.News.In(language),
+            Button = new(
+                language.Say("Xem nơi đang đăng nhập", "See where you are signed in"),
+                addresses.Of("/account/sessions")
+            ),
+            Footer = language.Say(
+                "Nếu đồng chí không biết việc này, đề nghị báo ngay người quản trị để được cấp mật khẩu một lần.",
+                "If you did not expect this, ask the administrator for a one-time password immediately."
+            ),
+        };
+}

@@ -1,0 +1,14 @@
+using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared;
+
+namespace Procedures.Api.Portal.Shared.Callers;
+
+/// <summary>The pages on which a session that is valid only for ordinary work gets its full rights.</summary>
+public static class ProofPages
+{
+    public const string SecondFactor = "/account/second-factor";
+
+    /// <param name="to">the page that the viewer wants to open afterwards</param>
+    public static string For(Viewer viewer, string to) =>
+        Addresses.With(viewer.MustSignInAgain ? "/sign-in" : SecondFactor, ("to", to));
+}
