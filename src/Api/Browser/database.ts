@@ -1,12 +1,20 @@
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPObjectStore } from 'idb';
+import type { Sealed } from './cipher';
 import type { Device } from './device/copies';
 import type { Item } from './outbox/items';
 
-/** Later releases must read what is stored here, because it may be somebody's only copy. */
+/** An encrypted item. It has no field `person`, so the script of an older offline copy leaves it alone. */
+export interface SealedItem extends Sealed {
+  id: string;
+  owner: string;
+  isUnsent: boolean;
+}
+
+/** Later releases must read what is stored here, because it may be somebody's only copy. Earlier ones did not encrypt. */
 interface Schema extends DBSchema {
-  outbox: { key: string; value: Item };
-  /** By the id of their item. Safari loses blobs, so these are plain bytes. */
-  files: { key: string; value: ArrayBuffer };
+  outbox: { key: string; value: SealedItem | Item };
+  /** By the id of their item. Safari loses blobs, so these are bytes. */
+  files: { key: string; value: Sealed | ArrayBuffer };
   device: { key: 'own'; value: Device };
 }
 

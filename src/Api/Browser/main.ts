@@ -21,11 +21,13 @@ import { importEarlierDrafts } from './outbox/earlierDrafts';
 import { showOutbox } from './outbox/list';
 import { loadOutbox } from './outbox/outbox';
 import { keepSending } from './outbox/sender';
+import { sealEarlierItems } from './outbox/storage';
 import { tidyOutbox } from './outbox/tidying';
 
 async function load(): Promise<void> {
   await Promise.all([loadDevice(), loadOutbox(), loadPersistence()]);
   await importEarlierDrafts();
+  await sealEarlierItems();
   await tidyOutbox();
 }
 

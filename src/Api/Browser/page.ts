@@ -5,6 +5,9 @@ export const main = document.querySelector('main') ?? document.body;
 /** The id of the signed-in person. Empty if nobody is signed in. */
 export const person = main.dataset['person'] ?? '';
 
+/** That person's key for what the browser stores, in hexadecimal. */
+export const draftKey = main.dataset['draftKey'] ?? '';
+
 /** False if the operator has switched off all storage on devices. */
 export const mayStore = main.hasAttribute('data-may-store');
 

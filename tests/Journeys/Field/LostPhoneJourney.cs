@@ -62,6 +62,37 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         (await phone.FilesWithAsync(Restricted, Private)).ShouldBeEmpty();
     }
 
+    [Fact]
+    public async Task On_a_shared_computer_unsent_work_is_unreadable_after_the_session_and_is_sent_in_the_next()
+    {
+        const string secretary = "bithu.o25";
+        await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
+        using var server = new SecretaryApi(await app.UrlAsync(), secretary);
+        var item = await server.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 825");
+        await using var computer = new Phone(browser, await app.UrlAsync());
+        await computer.SignInAsync(secretary);
+        await computer.Page.GotoAsync($"/cases/{item.Split('-')[0]}/comment");
+        await computer.Page.Locator("main textarea").FillAsync($"comment {Ordinary}");
+        await Eventually.TrueAsync(async () => (await computer.StorageAsync()).Contains($"comment {Ordinary}"));
+        await computer.Page.GotoAsync($"/work-items/{item}");
+        await TypeWithoutSignalAsync(computer);
+        await computer.Page.Locator("[name='upload.photo']").SetInputFilesAsync(Phone.Photo($"photo {Ordinary}"));
+        await Eventually.TrueAsync(async () => (await computer.StorageAsync()).Contains($"photo {Ordinary}"));
+
+        await computer.Page.Context.ClearCookiesAsync();
+        computer.Signal.SetReception(Reception.Good);
+        await computer.Page.GotoAsync("/sign-in");
+
+        await Expect(computer.Unsent).ToContainTextAsync("còn việc chưa gửi");
+        new[] { Ordinary, "Đảng 825" }.Where((await computer.StorageAsync()).Contains).ShouldBeEmpty();
+        await computer.RestartAsync();
+        await computer.SignInAsync(secretary);
+        await computer.Page.GotoAsync("/work");
+        await Expect(computer.Unsent).ToContainTextAsync("Chưa xong");
+        (await server.ValueAsync(item, "note")).GetString().ShouldBe(Ordinary);
+        (await server.ValueAsync(item, "photo")).GetRawText().ShouldNotBeOneOf("null", "[]");
+    }
+
     [Fact, Trait("part", "field")]
     public async Task Unsent_work_is_neither_shown_to_nor_sent_as_the_next_person()
     {

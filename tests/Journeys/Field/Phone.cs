@@ -15,15 +15,17 @@ internal sealed class Phone(Browser browser, string hostUrl) : IAsyncDisposable
         delete Element.prototype.replaceChildren;
         """;
 
-    private const string ReadStorage = """
+    private const string ReadStorage = $$"""
         async () => {
           const resultOf = request => new Promise(resolve => (request.onsuccess = () => resolve(request.result)));
+          const decrypt = {{PageWaits.Decrypt}};
           const texts = [...Object.entries(localStorage), ...Object.entries(sessionStorage)].flat();
+          for (const value of Object.values(sessionStorage)) texts.push(await decrypt(JSON.parse(value)));
           for (const { name } of await indexedDB.databases()) {
             const database = await resultOf(indexedDB.open(name));
             for (const store of database.objectStoreNames)
               for (const value of await resultOf(database.transaction(store).objectStore(store).getAll()))
-                texts.push(value instanceof ArrayBuffer ? new TextDecoder().decode(value) : JSON.stringify(value));
+                texts.push(JSON.stringify(value), new TextDecoder().decode(value instanceof ArrayBuffer ? value : value.data), await decrypt(value));
           }
           for (const name of await caches.keys()) {
             const cache = await caches.open(name);
@@ -96,7 +98,7 @@ internal sealed class Phone(Browser browser, string hostUrl) : IAsyncDisposable
         await chooser.SetFilesAsync(photo);
     }
 
-    /// <summary>Everything that the site has stored in the browser, as text.</summary>
+    /// <summary>Everything that the site has stored in the browser, as text. The open page's key decrypts what it can.</summary>
     public Task<string> StorageAsync() => Page.EvaluateAsync<string>(ReadStorage);
 
     /// <summary>Closes the browser, and returns the files of its profile that hold these words.</summary>

@@ -40,6 +40,21 @@ internal static class PageWaits
         await UntilAsync(page, "() => !document.querySelector('[data-preview][aria-busy]')");
     }
 
+    /// <summary>A script's function that returns the text of a stored value, or nothing if the page's key does not open it.</summary>
+    public const string Decrypt = """
+        async ({ iv, data }) => {
+          try {
+            const hex = document.querySelector('main').dataset.draftKey;
+            const bytes = Uint8Array.from(hex.match(/../g), pair => parseInt(pair, 16));
+            const key = await crypto.subtle.importKey('raw', bytes, 'AES-GCM', false, ['decrypt']);
+            const plain = await crypto.subtle.decrypt({ name: 'AES-GCM', iv: new Uint8Array(iv) }, key, new Uint8Array(data));
+            return new TextDecoder().decode(plain);
+          } catch {
+            return '';
+          }
+        }
+        """;
+
     /// <summary>Waits until the device's outbox holds a value that was typed into a form. It is stored in the background.</summary>
     /// <param name="isSaved">whether the server must have confirmed the draft</param>
     public static Task WaitUntilStoredAsync(this IPage page, string typed, bool isSaved = false) =>
@@ -49,8 +64,9 @@ internal static class PageWaits
             async () => {
               const resultOf = request => new Promise(resolve => (request.onsuccess = () => resolve(request.result)));
               const database = await resultOf(indexedDB.open('procedures'));
-              const items = await resultOf(database.transaction('outbox').objectStore('outbox').getAll());
+              const stored = await resultOf(database.transaction('outbox').objectStore('outbox').getAll());
               database.close();
+              const items = (await Promise.all(stored.map({{Decrypt}}))).filter(Boolean).map(text => JSON.parse(text));
               const typed = {{JsonSerializer.Serialize(typed)}};
               const holding = items.filter(item => item.entries?.some(([, value]) => value === typed));
               return holding.some(item => (item.savedRevision === item.revision) === {{(isSaved ? "true" : "false")}});

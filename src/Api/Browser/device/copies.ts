@@ -1,7 +1,7 @@
 // Stores offline copies of a person's task pages on the device that they have marked as their own.
 import { inTransaction } from '../database';
 import { isUnsent } from '../outbox/items';
-import { allItems, notify, ownItems, remove } from '../outbox/outbox';
+import { lockedItems, notify, ownItems, remove } from '../outbox/outbox';
 import { isCopy, language, mayStore, person } from '../page';
 import { jsonOf, readSession, request, type Reply } from '../server';
 import { CACHE, DEVICE_PAGE } from '../worker/cache';
@@ -116,10 +116,15 @@ export function refreshCopies(all = false): Promise<void> {
   return refreshing;
 }
 
+const itemsOf = (owner: string): { id: string }[] => [
+  ...ownItems().filter((item) => item.person === owner),
+  ...lockedItems().filter((item) => item.owner === owner),
+];
+
 async function refresh(marked: Device, all: boolean): Promise<boolean> {
   const session = await readSession(marked.ticket);
   if (!session) return false;
-  if (session.owner === 'closed') await remove(allItems().filter((item) => item.person === marked.person));
+  if (session.owner === 'closed') await remove(itemsOf(marked.person));
   const isOwnerHere = session.person === marked.person;
   const hasLostOwner = !isOwnerHere && (session.person !== null || session.owner !== 'valid');
   if (hasLostOwner || !session.mayStore) {

@@ -1,4 +1,5 @@
 // Forms without a draft on the server. The browser sends them itself, unless that would lose what was typed.
+import { sealJson, unsealJson } from '../cipher';
 import type { Entry } from '../outbox/items';
 import { element, isCopy, person, render, translate } from '../page';
 import { connect } from '../server';
@@ -14,7 +15,9 @@ const openedAt = Date.now();
 const prefix = `typed:${person}:`;
 
 interface StoredForm {
-  entries: Entry[];
+  /** The encrypted entries. */
+  iv?: number[];
+  data?: number[];
   submitted: boolean;
 }
 
@@ -67,16 +70,33 @@ function forgetSentForms(): void {
   for (const key of ofOtherPages) if (read(key)?.submitted) sessionStorage.removeItem(key);
 }
 
-/** Keeps what is typed until it is sent or the tab is closed. */
+async function entriesIn({ iv, data }: StoredForm): Promise<Entry[] | undefined> {
+  return iv && data && unsealJson<Entry[]>({ iv: Uint8Array.from(iv), data: Uint8Array.from(data).buffer });
+}
+
+/** Keeps what is typed, encrypted, until it is sent or the tab is closed. */
 function keepInTab(form: HTMLFormElement): void {
   const key = prefix + location.pathname;
   const { isPrivate } = permitOf(form);
-  const save = (submitted: boolean): void => {
-    const entries = entriesOf(form).filter(([name]) => !isPrivate(name));
-    sessionStorage.setItem(key, JSON.stringify({ entries, submitted } satisfies StoredForm));
-  };
   const earlier = read(key);
-  if (earlier) fill(form, earlier.entries);
-  form.addEventListener('input', () => save(false));
-  form.addEventListener('submit', (event) => save(!event.defaultPrevented));
+  let submitted = false;
+  let revision = 0;
+  const store = (stored: StoredForm | null): void =>
+    sessionStorage.setItem(key, JSON.stringify({ ...stored, submitted } satisfies StoredForm));
+  const save = async (): Promise<void> => {
+    const saved = ++revision;
+    const sealed = await sealJson(entriesOf(form).filter(([name]) => !isPrivate(name)));
+    if (sealed && saved === revision) store({ iv: [...sealed.iv], data: [...new Uint8Array(sealed.data)], submitted });
+  };
+  if (earlier) void entriesIn(earlier).then((entries) => entries && revision === 0 && fill(form, entries));
+  form.addEventListener('input', () => {
+    submitted = false;
+    void save();
+  });
+  form.addEventListener('submit', (event) => {
+    submitted = !event.defaultPrevented;
+    // the page may be gone before the cipher answers
+    store(read(key));
+    void save();
+  });
 }

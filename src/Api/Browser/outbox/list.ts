@@ -3,7 +3,7 @@ import { saveFile, saveFrom } from '../device/downloads';
 import { storageWarning } from '../device/persistence';
 import { button, element, formatTime, main, person, render, translate, signInAddress, work } from '../page';
 import { awaitsCheck, fileIdsOf, isUnsent, type FileItem, type FormItem, type Item } from './items';
-import { contentOf, allItems, notify, ownForms, ownItems, remove, update, watchOutbox } from './outbox';
+import { contentOf, lockedItems, notify, ownForms, ownItems, remove, update, watchOutbox } from './outbox';
 import { obstacleOf, send } from './sender';
 
 /** A draft that goes out at once should not flash up on the next page. */
@@ -13,8 +13,22 @@ export function showOutbox(): void {
   const container = element('div', { className: 'unsent no-print', hidden: true });
   container.setAttribute('aria-live', 'polite');
   main.prepend(container);
-  watchOutbox(() => render(container, person ? ownItems().filter(isListed).map(noteOf) : signedOutNote()));
+  watchOutbox(() => render(container, person ? ownNotes() : signedOutNote()));
   setTimeout(notify, QUIET_MILLISECONDS);
+}
+
+const ownNotes = (): HTMLElement[] => [...ownItems().filter(isListed).map(noteOf), ...unreadableNote()];
+
+/** The person's key has changed, because another installation now has this address. */
+function unreadableNote(): HTMLElement[] {
+  const unreadable = lockedItems().filter((item) => item.owner === person && item.isUnsent);
+  if (unreadable.length === 0) return [];
+  const text = translate(
+    'Máy này có việc chưa gửi của đồng chí nhưng không đọc được nữa. Đề nghị xem lại Việc của tôi và nhập lại.',
+    'This device has unsent work of yours that can no longer be read. Check your tasks, and enter it again.',
+  );
+  const dismiss = button(translate('Xóa khỏi máy', 'Delete from this device'), () => remove(unreadable));
+  return [element('div', { className: 'note late' }, element('p', {}, text, ' ', dismiss))];
 }
 
 function isListed(item: Item): boolean {
@@ -30,7 +44,7 @@ function isListed(item: Item): boolean {
 
 /** Nobody is signed in, so the note says nothing about the work itself. */
 function signedOutNote(): HTMLElement[] {
-  if (!allItems().some(isUnsent)) return [];
+  if (!lockedItems().some((item) => item.isUnsent)) return [];
   const text = translate(
     'Máy này còn việc chưa gửi. Người đã nhập đăng nhập thì việc sẽ được gửi.',
     'This device has unsent work. It will be sent when its author signs in.',

@@ -1,20 +1,18 @@
-// The items of this device. Several windows may change them, so each change is one transaction.
-import { inTransaction } from '../database';
-import { person } from '../page';
+// The items of the signed-in person on this device. Several windows may change them.
 import type { FileItem, FormItem, Item } from './items';
+import { changeItem, deleteFile, deleteItem, readFile, readItems, writeFile, type LockedItem } from './storage';
 
 /** The items as this window saw them last, and those that only this window has. */
 const cachedItems = new Map<string, Item>();
 const filesInMemory = new Map<string, ArrayBuffer>();
 const listeners: (() => void)[] = [];
+let locked: LockedItem[] = [];
 
-export const allItems = (): Item[] => [...cachedItems.values()];
+/** The stored items that this page cannot read, because they are somebody else's. */
+export const lockedItems = (): LockedItem[] => locked;
 
-/** The signed-in person's items, oldest first. */
-export const ownItems = (): Item[] =>
-  allItems()
-    .filter((item) => item.person === person)
-    .sort((left, right) => left.changedAt - right.changedAt);
+/** Oldest first. */
+export const ownItems = (): Item[] => [...cachedItems.values()].sort((left, right) => left.changedAt - right.changedAt);
 
 export const ownForms = (): FormItem[] => ownItems().filter((item) => item.kind === 'form');
 
@@ -33,10 +31,11 @@ export function notify(): void {
 }
 
 export async function loadOutbox(): Promise<void> {
-  const stored = await inTransaction(({ outbox }) => outbox.getAll());
+  const stored = await readItems();
   if (!stored) return;
-  for (const item of allItems()) if (!item.isInMemory) cachedItems.delete(item.id);
-  for (const item of stored) if (!cachedItems.has(item.id)) cachedItems.set(item.id, item);
+  locked = stored.locked;
+  for (const item of ownItems()) if (!item.isInMemory) cachedItems.delete(item.id);
+  for (const item of stored.own) if (!cachedItems.has(item.id)) cachedItems.set(item.id, item);
   notify();
 }
 
@@ -46,7 +45,7 @@ export async function loadOutbox(): Promise<void> {
  */
 export async function update<T extends Item>(id: string, change: (item: T) => T, initial?: T): Promise<T | undefined> {
   const isInMemory = (find(id) ?? initial)?.isInMemory;
-  const stored = isInMemory ? undefined : await updateStored(id, change, initial);
+  const stored = isInMemory ? undefined : await changeItem(id, change, initial);
   const before = find<T>(id) ?? initial;
   const after = stored ? stored.after : before && { ...change(before), isInMemory: true };
   cachedItems.delete(id);
@@ -55,47 +54,33 @@ export async function update<T extends Item>(id: string, change: (item: T) => T,
   return after;
 }
 
-function updateStored<T extends Item>(
-  id: string,
-  change: (item: T) => T,
-  initial?: T,
-): Promise<{ after: T | undefined } | undefined> {
-  return inTransaction(async ({ outbox }) => {
-    const before = ((await outbox.get(id)) as T | undefined) ?? initial;
-    const after = before && change(before);
-    if (after) await outbox.put(after);
-    if (after && after.id !== id) await outbox.delete(id);
-    return { after };
-  });
-}
-
 export async function add(item: Item): Promise<void> {
   await update(item.id, () => item, item);
 }
 
 export async function addFile(item: FileItem, content: ArrayBuffer): Promise<void> {
   cachedItems.set(item.id, item);
-  const isStored =
-    !item.isInMemory &&
-    (await inTransaction(({ files, outbox }) => Promise.all([files.put(content, item.id), outbox.put(item)])));
+  const isStored = !item.isInMemory && (await writeFile(item, content));
   if (!isStored) filesInMemory.set(item.id, content);
   cachedItems.set(item.id, { ...item, isInMemory: !isStored });
   notify();
 }
 
 export async function contentOf(file: FileItem): Promise<ArrayBuffer | undefined> {
-  return filesInMemory.get(file.id) ?? inTransaction(({ files }) => files.get(file.id));
+  return filesInMemory.get(file.id) ?? readFile(file.id);
 }
 
 export async function dropContent(id: string): Promise<void> {
   filesInMemory.delete(id);
-  await inTransaction(({ files }) => files.delete(id));
+  await deleteFile(id);
 }
 
 export async function remove(items: { id: string }[]): Promise<void> {
   for (const { id } of items) {
-    await Promise.all([dropContent(id), inTransaction(({ outbox }) => outbox.delete(id))]);
+    filesInMemory.delete(id);
+    await deleteItem(id);
     cachedItems.delete(id);
+    locked = locked.filter((item) => item.id !== id);
   }
   notify();
 }

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 
 namespace Procedures.Api.Storage.Database;
 
@@ -54,6 +55,10 @@ public sealed class SettingStore(IDatabase database)
     public byte[] SubjectKey =>
         subjectKey
         ?? throw new InvalidOperationException("The settings cannot be read until the host has prepared its storage.");
+
+    /// <summary>Derives a key that lasts as long as the installation's data. It reveals nothing about any other key.</summary>
+    public byte[] KeyFor(string purpose) =>
+        HKDF.DeriveKey(HashAlgorithmName.SHA256, SubjectKey, KeyBytes, info: Encoding.UTF8.GetBytes(purpose));
 
     internal async Task LoadAsync(CancellationToken cancel) =>
         subjectKey = await GetOrAddKeyAsync(SubjectKeySetting, cancel);

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.WorkItems;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -17,10 +18,18 @@ public sealed class DeviceQueries(
     CaseStore cases,
     DefinitionStore definitions,
     ViewContexts views,
+    SettingStore settings,
     IConfiguration configuration
 )
 {
     public bool MayStore { get; } = configuration.GetValue("Offline:Enabled", defaultValue: true);
+
+    /// <summary>
+    /// The key with which a browser encrypts the viewer's unsent work. Only the viewer's pages carry it, so nobody can read that work
+    /// after the session. It never changes, so the viewer's next session can.
+    /// </summary>
+    public string DraftKeyOf(Viewer viewer) =>
+        Convert.ToHexStringLower(settings.KeyFor($"device-drafts/{viewer.Person}"));
 
     /// <summary>The viewer's open ordinary work: the regular meeting first, then other meetings and sheets, then the other steps by their deadlines.</summary>
     public async Task<IReadOnlyList<PageToCopy>> PagesAsync(Viewer viewer, Language language)
