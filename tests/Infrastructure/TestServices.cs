@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using Microsoft.Extensions.Configuration;
 using Procedures.Api.Application.Meetings.Campaigns;
+using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Rules;
@@ -22,6 +24,11 @@ internal static class TestServices
         // a test may change the files of any other folder
         if (folder == Repository.Workflows || QuietProcedures.IsAt(folder))
             services.AddSingleton(Shipped.GetOrAdd((folder, province), _ => new(folder, province)));
+        // the port of a test's host is not known beforehand, so its links follow it as a demo's do
+        if (!settings.ContainsKey(PublicAddress.Setting))
+            services.AddSingleton(provider => new MailLinks(provider.GetRequiredService<IConfiguration>(), () =>
+                provider.GetService<IListeningAddress>()?.First
+            ));
         return services.AddSingleton<IScheduledWork>(new DayCounter(Costs.CurrentTestClass()));
     }
 

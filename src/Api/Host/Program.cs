@@ -57,7 +57,7 @@ try
     if (line.Command is not null)
         builder.Configuration.RemoveDatabaseTimeout();
     if (UpgradeCommands.CanRun(line))
-        return await UpgradeCommands.RunAsync(line, builder.Configuration, Console.Out);
+        return await UpgradeCommands.RunAsync(line, builder, Console.Out);
     builder.AddHost();
     builder.Services.AddStorage(builder.Configuration);
     builder.Services.AddApplication(builder.Configuration);

@@ -96,6 +96,9 @@ public static class StorageRegistration
             provider.GetRequiredService<DatabaseKey>(),
             provider.GetRequiredService<CommandProgress>()
         ));
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<Restoration>(provider, configuration));
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<BackupCopies>(provider, configuration));
+        services.AddSingleton<ClosedSignIn>();
         services.AddSingleton(_ => new DatabaseKey(configuration));
         services.AddSingleton(provider => new DatabaseEncryption(
             Store(provider),
@@ -223,6 +226,8 @@ public static class StorageRegistration
         await AccessLog.Chain.ChainOldRowsAsync(Store(services), settings, cancel);
         await new StoredSpelling(Store(services), settings).RenewAsync(cancel);
         await services.GetRequiredService<CaseClock>().LoadAsync(settings, cancel);
+        // a host that knows this from its start needs no database for it during an outage
+        await services.GetRequiredService<ClosedSignIn>().IsClosedAsync();
         await services.GetRequiredService<PaperEditionStore>().LoadAsync(cancel);
         await services.GetRequiredService<ReferenceDataCache>().RefreshAsync(cancel);
         await services.GetRequiredService<ReleaseImport>().RunAsync(cancel);

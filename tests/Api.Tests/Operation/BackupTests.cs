@@ -117,11 +117,10 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         var office = new Database("Database:Sqlite", folder.File("procedures.db"));
         string user,
             @case;
-        Dictionary<string, string> tokens = [];
         await using (var app = await StartAsync(office))
         {
             using var http = app.Client();
-            var officials = new Officials(http, tokens);
+            var officials = new Officials(http);
             var account = (await officials.AccountsAsync())[0];
             user = account.Text("userName");
             @case = (
@@ -142,7 +141,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         var target = new Database("Database:Sqlite", folder.File("again/procedures.db"));
         (await RunAsync("restore", office.Value, target.Argument)).ShouldSay(0, "everything agrees");
         await using var again = await RestartAsync(target);
-        await ShouldAcceptWorkAsync(new Officials(again.Http, tokens), user, @case);
+        await ShouldAcceptWorkAsync(new Officials(again.Http), user, @case);
     }
 
     [Fact]
@@ -217,11 +216,10 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         string @case,
             user;
         string before;
-        Dictionary<string, string> tokens = [];
         await using (var app = await StartAsync(office))
         {
             using var http = app.Client();
-            var officials = new Officials(http, tokens);
+            var officials = new Officials(http);
             var accounts = await officials.AccountsAsync();
             (user, var cell) = (
                 accounts[0].Text("userName"),
@@ -271,8 +269,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         {
             (await RunAsync("restore", backup, target.Argument)).ShouldSay(0, "everything agrees");
             await using var restored = await RestartAsync(target);
-            // existing sessions are still valid
-            var officials = new Officials(restored.Http, new(tokens));
+            var officials = new Officials(restored.Http);
             (await HistoryAsync(officials, user, @case)).ShouldBe(before);
             await ShouldAcceptWorkAsync(officials, user, @case);
         }

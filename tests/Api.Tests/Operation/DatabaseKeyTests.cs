@@ -50,19 +50,8 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
     [Fact]
     public async Task A_new_installation_gets_its_own_key_and_is_encrypted_from_the_first_command()
     {
-        var file = folder.File("appsettings.json");
-        var printed = await Bash.RunAsync(
-            $"cp tools/package/appsettings.json '{file}'; sh tools/package/make-keys '{file}'"
-        );
-        var settings = new ConfigurationBuilder().AddJsonFile(file).Build();
-        var key = settings["Database:Key"]!;
-        key.ShouldNotBe(settings["Backup:Key"]);
-        printed.ShouldContain($"Database:Key {key}");
-        printed.ShouldContain($"Backup:Key {settings["Backup:Key"]}");
-
-        var stored = await File.ReadAllTextAsync(file);
-        (await Bash.RunAsync($"sh tools/package/make-keys '{file}'")).ShouldNotContain(":Key");
-        (await File.ReadAllTextAsync(file)).ShouldBe(stored);
+        await InProcess.RunAsync("make-keys", "--contentRoot", folder.Path);
+        var key = new ConfigurationBuilder().AddJsonFile(folder.File("appsettings.json")).Build()["Database:Key"]!;
 
         var office = Sqlite("new.db");
         await office.RunAsync(key, "create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình");

@@ -34,7 +34,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         await InProcess.RunAsync(["create-administrator", "--user-name", "quantri", "--name", "Người Mẫu", .. data]);
         var (code, output) = await InProcess.RunAsync(["doctor", .. data]);
         code.ShouldBe(1);
-        output.ShouldMatch("(?s)NOW +backup: Chưa sao lưu.*procedures backup.*NOW +timers.*SOON +verification");
+        output.ShouldMatch("(?s)NOW +backup: Chưa sao lưu.*procedures nightly-backup.*NOW +verification.*NOW +timers");
         output.ShouldMatch($"ok +runtime: .* the server's .NET {Environment.Version}");
         output.ShouldMatch("ok +revocation: .* No revocation lists are in use");
 
@@ -46,7 +46,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
 
     [Theory]
     [InlineData("backup", HealthStore.Backup, 2, Urgency.Now)]
-    [InlineData("verification", HealthStore.Verification, 36, Urgency.ThisWeek)]
+    [InlineData("verification", HealthStore.Verification, 2, Urgency.Now)]
     public Task An_old_backup_or_verification_is_reported(string check, string @event, int days, Urgency urgency) =>
         ShouldFailAndRecoverAsync(
             check,
@@ -260,7 +260,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         var page = await host.OpenAsync("/work", await host.SignInAsync("quantri"));
         Screen.Words(page.Main).ShouldContain("Bản sao lưu gần nhất đã 3 ngày");
         host.Smtp.Mails.ShouldContain(mail =>
-            mail.Subject == "Bản sao lưu gần nhất đã 3 ngày" && mail.Text.Contains("procedures backup")
+            mail.Subject == "Bản sao lưu gần nhất đã 3 ngày" && mail.Text.Contains("procedures nightly-backup")
         );
         Screen
             .Words((await host.OpenAsync("/work", await host.SignInAsync(host.Secretary))).Main)

@@ -18,7 +18,12 @@ public sealed class InstalledTests : IDisposable
             Path.Combine(Repository.Root, "docs", "tutorials", "install-for-an-office.md")
         );
         var blocks = tutorial.Split("```bash").Skip(1).Select(rest => rest.Split("```")[0]);
-        var script = string.Concat(blocks).Replace("5080", $"{Repository.FreePort()}");
+        var script = string.Concat(blocks)
+            .Replace("5443", $"{Repository.FreePort()}")
+            .Replace(
+                "cp procedures/appsettings.json .",
+                $"sed s/5080/{Repository.FreePort()}/ procedures/appsettings.json >appsettings.json"
+            );
         File.Copy(await Packages.ArchiveAsync(), folder.File("procedures-linux-x64.tar.gz"));
 
         var output = await Bash.RunAsync("trap 'kill $(jobs -p)' EXIT\n" + script, folder.Path);

@@ -19,7 +19,7 @@ public sealed class InstallerTests : IAsyncLifetime
             --version) echo "Procedures @VERSION@, commit unknown, data format 1" ;;
             backup) echo data >"$2" ;;
             changes) echo "@VERSION@ compares itself with $2" ;;
-            set-aside | restore) ;;
+            set-aside | restore | carry-over | check-encryption | make-keys | set-address) ;;
             *) exec node -e 'http.createServer((request, answer) => answer.end()).listen(5080, "localhost")' "$0" ;;
         esac
         """;

@@ -93,7 +93,7 @@ public sealed partial class PackageTests : IAsyncLifetime
         await ShouldRunTheReleaseAsync(before);
 
         await Server.RunAsync("umount /var/backups/procedures; systemctl stop procedures");
-        await UpgradeAndGoBackAsync(InstallDebian, before, "The database is now in the folder");
+        var password = await UpgradeAndGoBackAsync(InstallDebian, before, "The database is now in the folder");
 
         // a setting that the release ignores, and that keeps today's program from starting
         await Server.RunAsync(
@@ -104,7 +104,7 @@ public sealed partial class PackageTests : IAsyncLifetime
         );
         (await Server.RunAsync("apt-get reinstall -y /mnt/new.deb")).ShouldContain("has not started");
         await Server.RunAsync("procedures go-back");
-        await ShouldRunTheReleaseAsync(before);
+        await ShouldRunTheReleaseAsync(password);
 
         await Server.RunAsync("apt-get remove -y procedures");
         await ShouldBeRemovedAsync();
@@ -147,7 +147,8 @@ public sealed partial class PackageTests : IAsyncLifetime
         return await NewPasswordAsync();
     }
 
-    private async Task UpgradeAndGoBackAsync(string upgrade, string passwordBefore, string setAside)
+    /// <returns>the password that the administrator got meanwhile, which stays</returns>
+    private async Task<string> UpgradeAndGoBackAsync(string upgrade, string passwordBefore, string setAside)
     {
         var settingsBefore = await Server.RunAsync($"cat {Settings}");
 
@@ -165,23 +166,25 @@ public sealed partial class PackageTests : IAsyncLifetime
             "for folder in /usr/lib /srv; do if [ -e $folder/procedures ]; then $folder/procedures/install; fi; done"
         );
         var passwordAfter = await NewPasswordAsync();
-        await Server.RunAsync($$"""sed -i '/"Backup"/s|"Key": "|&changed |' {{Settings}}""");
+        await Server.RunAsync($"jq '.Backup.Key += \" changed\"' {Settings} >/tmp/edited; cat /tmp/edited >{Settings}");
 
         var wentBack = await Server.RunAsync("procedures go-back");
 
         wentBack.ShouldContain("Backed up to /var/backups/procedures/before-going-back-");
         wentBack.ShouldContain(setAside);
-        await ShouldRunTheReleaseAsync(passwordBefore);
-        (await SignsInAsync(passwordAfter)).ShouldBeFalse();
+        await ShouldRunTheReleaseAsync(passwordAfter);
+        (await SignsInAsync(passwordBefore)).ShouldBeFalse();
         (await Server.RunAsync($"cat {Settings}")).ShouldBe(settingsBefore);
         // what was kept is enough to read the work that was undone
         await Server.RunAsync(
             $"""
             key=$(jq -j .Backup.Key {Settings}.2*)
+            database_key=$(jq -j .Database.Key {Settings}.2*)
             /opt/procedures.undone/Procedures.Api verify /var/backups/procedures/before-going-back-*.db \
-                --contentRoot /etc/procedures "--Backup:Key=$key"
+                --contentRoot /etc/procedures "--Backup:Key=$key" "--Database:Key=$database_key"
             """
         );
+        return passwordAfter;
     }
 
     private async Task ShouldRunTheReleaseAsync(string password)

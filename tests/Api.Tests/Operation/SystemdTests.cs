@@ -69,7 +69,7 @@ public sealed class SystemdTests : IAsyncLifetime
 
         await UntilBackedUpAsync();
         await Server.RunAsync($"cd {Backups}; test ! -e old.db; ls before-upgrade-old.db recent.db");
-        (await Server.RunAsync("procedures doctor || true")).ShouldMatch("ok +backup");
+        (await Server.RunAsync("procedures doctor || true")).ShouldMatch("(?s)ok +backup:.*ok +verification");
 
         await Server.RunAsync("systemctl stop procedures");
         (await PropertyAsync("procedures", "Result")).ShouldBe("success");

@@ -402,7 +402,10 @@ internal sealed class ARegister(AHost host, string series, string @class = "B")
     }
 
     /// <summary>Issues a paper in a new case and returns its number. An empty number means the next one.</summary>
-    public async Task<string> IssueAsync(string about, string number = "")
+    public async Task<string> IssueAsync(string about, string number = "") =>
+        (await TryIssueAsync(about, number).JsonAsync()).GetProperty("case").Items("papers").Single().Text("number");
+
+    public async Task<HttpResponseMessage> TryIssueAsync(string about, string number = "")
     {
         await publication.Value;
         var secretary = await host.AsAsync(host.Secretary);
@@ -424,11 +427,7 @@ internal sealed class ARegister(AHost host, string series, string @class = "B")
             )
             .JsonAsync();
         var item = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
-        return (await secretary.CompleteAsync(item, new JsonObject { ["number"] = number }, "issued").JsonAsync())
-            .GetProperty("case")
-            .Items("papers")
-            .Single()
-            .Text("number");
+        return await secretary.CompleteAsync(item, new JsonObject { ["number"] = number }, "issued");
     }
 
     public Task<HttpResponseMessage> NoteAsync(string numbers, string state) =>

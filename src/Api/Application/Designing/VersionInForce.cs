@@ -5,6 +5,7 @@ using Procedures.Api.Application.Access.TwoPeople;
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
@@ -26,6 +27,7 @@ public sealed class VersionInForce(
     VersionComparison comparison,
     OverrideCommands overrides,
     RecountService recounts,
+    RestrictedStorage storage,
     CaseClock clock
 )
 {
@@ -78,6 +80,8 @@ public sealed class VersionInForce(
         {
             var name = draft.Version.Name;
             var definition = WorkflowDocument.Parse(draft.Json).ToDefinition();
+            if (storage.RefusalOf(definition) is { } noKey)
+                return noKey;
             var entries = new PendingOverrides(definition, referenceData.Current, clock.Today).Entries;
             var change = await AccessChangeAsync(
                 new($"Công bố quy trình {name}", $"Publish the procedure {name}"),

@@ -20,10 +20,12 @@ public sealed class PaperQrCodes(MailLinks addresses)
         html.Contains("class=\"sign\"", StringComparison.Ordinal) ? Draw(addresses.OfPaper(@case, paper)) : null;
 
     /// <summary>For a form that is filled in by hand, and typed into its step later.</summary>
-    public byte[] OfStep(string workItem) => Draw(addresses.Of($"/work-items/{workItem}"));
+    public byte[]? OfStep(string workItem) => Draw(addresses.Of($"/work-items/{workItem}"));
 
-    private static byte[] Draw(string address)
+    private byte[]? Draw(string address)
     {
+        if (!addresses.HasAddress)
+            return null;
         using var squares = QRCodeGenerator.GenerateQrCode(address, QRCodeGenerator.ECCLevel.L);
         using var picture = new PngByteQRCode(squares);
         // with named colours the picture has a palette; PDFsharp cannot read the plain black and white one

@@ -1,6 +1,8 @@
 using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Application.Operation.Health;
+using Procedures.Api.Application.Operation.Setup;
 using Procedures.Api.Application.Reports;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -9,6 +11,10 @@ internal static class HealthRegistration
     public static IServiceCollection AddHealth(this IServiceCollection services) =>
         services
             .AddSingleton<IHealthChecks, BackupChecks>()
+            .AddSingleton<IHealthChecks, SafetyChecks>()
+            .AddSingleton(provider => new SiteCertificate(provider.GetRequiredService<IConfiguration>()))
+            .AddSingleton<RestrictedStorage>()
+            .AddSingleton<RestoreCommands>()
             .AddSingleton<IHealthChecks, ServerChecks>()
             .AddSingleton<IHealthChecks, ReplicationChecks>()
             .AddSingleton<IHealthChecks, SendingChecks>()

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -19,9 +20,11 @@ public static class MailRegistration
                 ? new SmtpTransport(smtp, provider.GetService<TimeProvider>() ?? TimeProvider.System)
                 : new NoMailServer()
         );
-        services.AddSingleton(provider => new MailLinks(configuration, () =>
-            provider.GetService<IListeningAddress>()?.First
-        ));
+        services.AddSingleton(provider =>
+            DemoMode.Of(configuration).On
+                ? new MailLinks(configuration, () => provider.GetService<IListeningAddress>()?.First)
+                : new MailLinks(configuration)
+        );
         services.AddSingleton<MailWriter>();
         services.AddSingleton<OutboxQueries>();
         services.AddSingleton<OutboxCommands>();

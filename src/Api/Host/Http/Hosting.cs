@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Timers;
 using Procedures.Api.Application.Shared;
@@ -43,6 +44,7 @@ internal static class Hosting
             options.AddServerHeader = false;
             options.Limits.MaxRequestBodySize = MaxBodyBytes;
         });
+        builder.WebHost.ConfigureKestrel(UseSiteCertificate);
         builder.Services.AddDataProtection().SetApplicationName("procedures").AddKeysFromStorage();
         builder.Services.AddSystemd();
         builder.Services.AddProxies(builder.Configuration);
@@ -61,12 +63,25 @@ internal static class Hosting
         });
     }
 
+    private static void UseSiteCertificate(KestrelServerOptions server)
+    {
+        var certificate = server.ApplicationServices.GetRequiredService<SiteCertificate>();
+        if (certificate.Own is null)
+            return;
+        server.ConfigureHttpsDefaults(https =>
+        {
+            https.ServerCertificate = certificate.Own;
+            https.ServerCertificateChain = certificate.Chain;
+        });
+    }
+
     public static void UseHost(this WebApplication app)
     {
         app.UseForwardedHeaders();
         app.UseHsts();
         app.UseSecurityHeaders();
         app.UseProblems("/status/500");
+        app.UseEntryGuards();
         app.UseAuthentication();
         app.UseAnonymousSignInPages();
         app.UseMiddleware<RefusalLog>();

@@ -14,6 +14,12 @@ internal static class CommandList
     public const string Restore = "restore";
     public const string Verify = "verify";
     public const string SetAside = "set-aside";
+    public const string CarryOver = "carry-over";
+    public const string OpenSignIn = "open-sign-in";
+    public const string CopyBackup = "copy-backup";
+    public const string MakeKeys = "make-keys";
+    public const string SetAddress = "set-address";
+    public const string CheckEncryption = "check-encryption";
     public const string Changes = "changes";
     public const string Reindex = "reindex";
     public const string ReplaceKeys = "replace-keys";
@@ -38,6 +44,13 @@ internal static class CommandList
     public const string Number = "--number";
     public const string Reason = "--reason";
     public const string Code = "--code";
+    public const string Move = "--move";
+    public const string Lock = "--lock";
+    public const string Sha256 = "--sha256";
+    public const string Certificate = "--certificate";
+    public const string Key = "--key";
+    public const string Proxy = "--proxy";
+    public const string LaterSettings = "--later-settings";
 
     private const string About = """
         Runs the written procedures of a Party committee. Without a command, it starts the server.
@@ -80,11 +93,46 @@ internal static class CommandList
                 .WithArgument("FILE", "The backup file to create"),
             OnDatabase(TestCopy, "Create a copy for testing, without restricted cases, keys or passwords")
                 .WithArgument("FILE", "The file to create"),
-            OnDatabase(Restore, "Restore a backup into a new database, and verify it")
+            OnDatabase(
+                    CopyBackup,
+                    "Copy a backup to the folder Backup:CopyTo, on another machine or disk",
+                    Value(Sha256, "HASH", "Copy nothing: another tool has made a copy elsewhere, and this is its hash")
+                )
+                .WithArgument("FILE", "The backup file"),
+            OnDatabase(
+                    Restore,
+                    "Restore a backup into a new database, and verify it",
+                    Switch(Move, "The office only moves: every host had stopped before this backup was made")
+                )
                 .WithArgument("FILE", "The backup file to restore"),
+            OnDatabase(
+                OpenSignIn,
+                "Let people sign in after a restore without a set-aside database",
+                Value(Lock, "NAME,NAME", "Disable these accounts first, and remove their passwords")
+            ),
             OnDatabase(Verify, "Replay every case, and compare the result with what is stored")
                 .WithArgument("FILE", "A backup to verify instead of the database", ArgumentArity.ZeroOrOne),
             OnDatabase(SetAside, "Move the database aside before a restore. Nothing is deleted"),
+            OnDatabase(
+                CarryOver,
+                "For go-back: take numbers and lock-outs from the set-aside database, after an earlier version's restore",
+                Value(LaterSettings, "FILE", "The settings with the key of the set-aside database")
+            ),
+            new Command(
+                MakeKeys,
+                "Add Database:Key and Backup:Key to the settings if they are missing, and print them"
+            ),
+            new Command(SetAddress, "Set the office's address, and serve it with HTTPS")
+            {
+                Value(Certificate, "FILE", "Your certificate with its chain, as PEM. Without it, one is made"),
+                Value(Key, "FILE", "The certificate's private key, as PEM"),
+                Switch(Proxy, "A proxy serves HTTPS. This is assumed if another program has the port"),
+            }.WithArgument(
+                "URL",
+                "Such as https://quytrinh.tinhuy.example. Without it, the present one is printed",
+                ArgumentArity.ZeroOrOne
+            ),
+            OnDatabase(CheckEncryption, "Before an upgrade: check that connections to other machines can be encrypted"),
             OnDatabase(
                     Changes,
                     "List what is new since an earlier version, and what it means for this office",

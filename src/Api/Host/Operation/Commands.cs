@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Operation.Setup;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
@@ -46,15 +47,11 @@ internal static class Commands
             case CommandList.ChangeDatabaseKey:
                 return await ChangeDatabaseKeyAsync(services, output);
             case CommandList.Restore:
-                await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
-                await output.WriteBilingualAsync(
-                    "Đã khôi phục; đang kiểm tra từng hồ sơ …",
-                    "Restored; verifying all cases …"
-                );
-                await services.PrepareStorageAsync();
-                if (services.GetRequiredService<DatabaseEncryption>() is { IsPending: true } encryption)
-                    await encryption.ChangeKeyAsync();
-                return await services.VerifyAsync(output);
+                return await RestoreAsync(services, line, output);
+            case CommandList.OpenSignIn:
+                return await OpenSignInAsync(services, line, output, errors);
+            case CommandList.CopyBackup:
+                return await CopyBackupAsync(services, line, output);
             case CommandList.Verify:
                 if (line.File is { } backup)
                     await services.GetRequiredService<Backups>().RestoreAsync(backup);
@@ -126,6 +123,52 @@ internal static class Commands
                 "Khi khôi phục cần cả Database:Key hiện nay.",
                 "You will also need the current Database:Key to restore it."
             );
+        return 0;
+    }
+
+    private static async Task<int> CopyBackupAsync(IServiceProvider services, CommandLine line, TextWriter output)
+    {
+        await services.RequireStorageAsync();
+        var copies = services.GetRequiredService<BackupCopies>();
+        if (line.ValueOf(CommandList.Sha256) is { } hash)
+        {
+            await copies.ConfirmAsync(line.File!, hash);
+            await output.WriteBilingualAsync("Đã ghi nhận bản chép.", "The copy has been recorded.");
+            return 0;
+        }
+        var copy = await copies.CopyAsync(line.File!);
+        await output.WriteBilingualAsync($"Đã chép sang {copy}.", $"Copied to {copy}.");
+        return 0;
+    }
+
+    private static async Task<int> RestoreAsync(IServiceProvider services, CommandLine line, TextWriter output)
+    {
+        var outcome = await services
+            .GetRequiredService<Restoration>()
+            .RestoreAsync(line.File!, line.Has(CommandList.Move));
+        await output.WriteBilingualAsync("Đã khôi phục; đang kiểm tra từng hồ sơ …", "Restored; verifying all cases …");
+        await services.PrepareStorageAsync();
+        if (services.GetRequiredService<DatabaseEncryption>() is { IsPending: true } encryption)
+            await encryption.ChangeKeyAsync();
+        await services.GetRequiredService<RestoreCommands>().FinishAsync(line.File!, outcome);
+        var exitCode = await services.VerifyAsync(output);
+        var report = RestoreReport.Of(outcome);
+        await output.WriteBilingualAsync(report.Vi, report.En);
+        return exitCode;
+    }
+
+    private static async Task<int> OpenSignInAsync(
+        IServiceProvider services,
+        CommandLine line,
+        TextWriter output,
+        TextWriter errors
+    )
+    {
+        await services.OpenExistingStorageAsync();
+        var locked = (line.ValueOf(CommandList.Lock) ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
+        if (await services.GetRequiredService<RestoreCommands>().OpenSignInAsync(locked) is { } refusal)
+            return await errors.FailAsync(refusal);
+        await output.WriteBilingualAsync("Mọi người đã đăng nhập lại được.", "People can sign in again.");
         return 0;
     }
 

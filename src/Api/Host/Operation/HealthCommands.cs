@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Operation.Health;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.Health;
@@ -14,7 +15,7 @@ internal static class HealthCommands
         var ofInstallation = await services.GetRequiredService<Doctor>().CheckAsync();
         var ofSender = await services.GetRequiredService<SenderDomainChecks>().RunAsync();
         Check[] checks = [.. ofInstallation.Concat(ofSender).OrderByDescending(check => check.Urgency)];
-        var site = services.GetRequiredService<IConfiguration>()["Public:Url"]?.TrimEnd('/');
+        var site = PublicAddress.Of(services.GetRequiredService<IConfiguration>())?.AbsoluteUri.TrimEnd('/');
         foreach (var check in checks)
         {
             await output.WriteLineAsync($"{MarkOf(check.Urgency), -5} {check.Id}: {check.State.Vi} / {check.State.En}");

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Options;
 using Npgsql;
 using Procedures.Api.Application.Papers.Signing;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.Backup;
 using Procedures.Api.Storage.Operation.Encryption;
@@ -30,6 +31,8 @@ internal static partial class StartFaults
         app.Services.GetService<BackupKey>();
         app.Services.GetService<DatabaseKey>();
         app.Services.GetService<SigningRoots>();
+        if (serves)
+            app.Services.GetService<SiteCertificate>();
     }
 
     private static void CheckPostgres(string? connection)
@@ -122,12 +125,21 @@ internal static partial class StartFaults
                 $"Database:Postgres: máy chủ trả lời {other.SqlState}: {other.MessageText}.",
                 $"Database:Postgres: the server returned {other.SqlState}: {other.MessageText}."
             ),
+            NpgsqlException when IsWithoutTls(fault) => Bilingual(
+                "Database:Postgres: máy chủ PostgreSQL không nhận kết nối mã hóa. Đề nghị đặt ssl = on ở đó (docs/operators/operation.md#postgresql).",
+                "Database:Postgres: the PostgreSQL server accepts no encrypted connections. Set ssl = on there (docs/operators/operation.md#postgresql)."
+            ),
             NpgsqlException => Bilingual(
                 $"Database:Postgres: cơ sở dữ liệu không trả lời ({fault.Message}). Đề nghị kiểm tra Host=…;Port=… và máy chủ PostgreSQL.",
                 $"Database:Postgres: the database is not responding ({fault.Message}). Check Host=…;Port=… and that PostgreSQL is running."
             ),
             _ => null,
         };
+
+    /// <summary>Npgsql has no code for this.</summary>
+    public static bool IsWithoutTls(Exception fault) =>
+        fault.Message.Contains("No SSL enabled connection", StringComparison.Ordinal)
+        || fault.InnerException is { } inner && IsWithoutTls(inner);
 
     private static string SqliteMessage(SqliteException fault) =>
         fault.SqliteErrorCode switch

@@ -6,6 +6,7 @@ using Npgsql;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reminders.Mail;
 
@@ -31,6 +32,7 @@ internal static class Telemetry
                 $"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.",
                 $"{Key}: the key must be at least {ShortestKey} characters long."
             );
+        RefusePlainText(builder.Configuration);
         if (string.IsNullOrEmpty(key) && !hasCollector)
             return;
         builder.Services.AddSingleton<OutboxGauge>().AddSingleton<HealthGauges>();
@@ -57,6 +59,20 @@ internal static class Telemetry
                 .AddNpgsql()
                 .AddOtlpExporter()
         );
+    }
+
+    public static void RefusePlainText(IConfiguration configuration)
+    {
+        string[] settings = [Collector, "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"];
+        foreach (var setting in settings)
+            if (
+                Uri.TryCreate(configuration[setting], UriKind.Absolute, out var address)
+                && !PublicAddress.IsProtected(address)
+            )
+                throw new ConfigurationFaultException(
+                    $"{setting}: đề nghị ghi địa chỉ https://; http:// chỉ dùng trên cùng máy.",
+                    $"{setting}: use an https:// address. http:// is allowed only on the same machine."
+                );
     }
 
     public static void MapMetrics(this WebApplication app)

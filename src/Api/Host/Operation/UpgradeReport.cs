@@ -36,6 +36,13 @@ internal static class UpgradeReport
                     + "a new password gives access to restricted content only after another person has confirmed it (docs/operators/sign-in.md)."
             )
         ),
+        (
+            27,
+            new(
+                "Máy khác chỉ còn vào được bằng HTTPS. Ghi vào Backup:CopyTo một thư mục ở máy khác để giữ bản sao lưu.",
+                "Other machines now need HTTPS. Set Backup:CopyTo to a folder on another machine, for the backups."
+            )
+        ),
     ];
 
     private static readonly Text ReviewUpdates = new(

@@ -41,18 +41,56 @@ public static partial class PostgresSettings
         $"Application Name={Product} {Environment.ProcessId}@{Environment.MachineName}";
 
     public static string ForStore(string connection) =>
-        $"{Pool};{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{connection};{NoDetails};{Name}";
+        $"{Pool};{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{Encrypted(connection)};{NoDetails};{Name}";
 
     public static string ForScheduler(string connection) =>
-        $"{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{connection};Minimum Pool Size=0;{SchedulerPool};{Name}";
+        $"{NoReset};{NoKerberos};{Prepared};{ProbingOf(connection)};{Encrypted(connection)};Minimum Pool Size=0;{SchedulerPool};{Name}";
 
     internal static string ForLockWatch(string connection) =>
-        $"{NoReset};{NoKerberos};{connection};Minimum Pool Size=0;Maximum Pool Size=1;Timeout=5;Command Timeout=5;{Name}";
+        $"{NoReset};{NoKerberos};{Encrypted(connection)};Minimum Pool Size=0;Maximum Pool Size=1;Timeout=5;Command Timeout=5;{Name}";
 
-    internal static string ForCreation(string connection) => WithoutTimeout($"{NoKerberos};{connection};Pooling=false");
+    internal static string ForCreation(string connection) =>
+        WithoutTimeout($"{NoKerberos};{Encrypted(connection)};Pooling=false");
 
     /// <summary>For work whose time grows with the database.</summary>
     public static string WithoutTimeout(string connection) => $"{connection};Command Timeout=0";
+
+    /// <summary>Requires TLS towards another machine. Npgsql's default would fall back to plain text.</summary>
+    /// <exception cref="ConfigurationFaultException">The string allows plain text towards another machine.</exception>
+    public static string Encrypted(string connection)
+    {
+        if (TryRead(connection) is not { Host: { } hosts } settings)
+            return connection;
+        var isEncrypted =
+            settings.SslMode >= SslMode.Require || settings.GssEncryptionMode == GssEncryptionMode.Require;
+        if (isEncrypted || hosts.Split(',', StringSplitOptions.TrimEntries).All(IsThisMachine))
+            return connection;
+        if (!NamedSslMode().IsMatch(connection))
+            return $"{connection};SSL Mode=Require";
+        throw new ConfigurationFaultException(
+            $"Database:Postgres: SSL Mode={settings.SslMode} có thể gửi dữ liệu không mã hóa sang máy khác. Đề nghị ghi SSL Mode=VerifyFull hoặc Require.",
+            $"Database:Postgres: SSL Mode={settings.SslMode} may send plain text to another machine. Use SSL Mode=VerifyFull or Require."
+        );
+    }
+
+    private static NpgsqlConnectionStringBuilder? TryRead(string connection)
+    {
+        try
+        {
+            return new(connection);
+        }
+        catch (Exception invalid) when (invalid is ArgumentException or FormatException)
+        {
+            return null;
+        }
+    }
+
+    private static bool IsThisMachine(string host) =>
+        host is "::1" or ['/' or '@', ..]
+        || Uri.TryCreate($"http://{host}", UriKind.Absolute, out var server) && server.IsLoopback;
+
+    [GeneratedRegex(@"(^|;)\s*SSL ?Mode\s*=", RegexOptions.IgnoreCase)]
+    private static partial Regex NamedSslMode();
 
     /// <summary>A socket of the file system refuses the options of TCP, and the connection would fail.</summary>
     private static string ProbingOf(string connection) =>

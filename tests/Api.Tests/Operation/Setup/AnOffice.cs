@@ -24,7 +24,9 @@ public class AnOffice : IAsyncLifetime
         var settings = new Dictionary<string, string?>(Settings);
         settings.TryAdd("Database:Sqlite", folder.File("procedures.db"));
         settings.TryAdd("Demo:Enabled", "false");
-        await PreparedDatabases.FillAsync(settings);
+        // a prepared database has no key
+        if (!settings.ContainsKey("Database:Key"))
+            await PreparedDatabases.FillAsync(settings);
         factory = new ProgramFactory(settings, TestServices.RemoveTickingWork);
         Anonymous = Client();
         await SeedAsync();

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
@@ -12,8 +13,10 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
     public sealed class Office : AnOffice
     {
         protected override IReadOnlyDictionary<string, string?> Settings =>
-            new Dictionary<string, string?> { ["Backup:Key"] = "một khóa đủ dài cho bản sao lưu" };
+            new Dictionary<string, string?> { ["Backup:Key"] = Key, ["Database:Key"] = Key };
     }
+
+    private const string Key = "một khóa đủ dài cho dữ liệu và bản sao lưu";
 
     private const string Procedure = "suspension",
         Name = "Đình chỉ sinh hoạt";
@@ -90,6 +93,16 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
             )
             .JsonAsync();
         (await administrator.GetStringAsync("/api/procedures")).ShouldContain(Name);
+    }
+
+    [Fact]
+    public void A_backup_key_alone_is_not_enough_for_a_restricted_procedure()
+    {
+        var settings = new ConfigurationBuilder().AddInMemoryCollection([new("Backup:Key", Key)]).Build();
+        var definitions = office.Services.GetRequiredService<ReferenceDataCache>().Current.Definitions;
+        var storage = new RestrictedStorage(new(settings), new(settings), new(On: false));
+
+        storage.RefusalOf(definitions.LatestEvenIfOff(Procedure)!).ShouldNotBeNull().Code.ShouldBe("no-database-key");
     }
 
     [Fact]

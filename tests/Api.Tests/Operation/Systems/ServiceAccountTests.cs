@@ -215,7 +215,13 @@ public abstract class ServiceAccountTests(ConnectedHost host)
         // another test of this class may have left a restricted case, and then a backup needs a key
         var key = $"--Backup:Key={Guid.NewGuid():N}";
         var saved = await InProcess.RunAsync(["backup", backup, key, .. source]);
-        var restored = await InProcess.RunAsync("restore", backup, key, $"--Database:Sqlite={folder.File("new.db")}");
+        var restored = await InProcess.RunAsync(
+            "restore",
+            backup,
+            "--move",
+            key,
+            $"--Database:Sqlite={folder.File("new.db")}"
+        );
 
         restored.Said.ShouldContain("everything agrees", customMessage: saved.Said);
         var stored = await File.ReadAllTextAsync(folder.File("new.db"));

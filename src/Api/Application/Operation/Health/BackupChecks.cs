@@ -1,21 +1,23 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Operation.Health;
 
 namespace Procedures.Api.Application.Operation.Health;
 
-/// <summary>Checks that the last backup is recent, and that a recent one was opened and verified.</summary>
-internal sealed class BackupChecks(HealthStore store) : IHealthChecks
+/// <summary>Checks that last night's backup was made, verified and copied to another place.</summary>
+internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthChecks
 {
     private const string Backup = "backup";
     private const string Verification = "verification";
+    private const string Copy = "backup-copy";
 
     /// <summary>One night may run late, but none may be missing.</summary>
     private static readonly TimeSpan MaxBackupAge = TimeSpan.FromHours(30);
-    private static readonly TimeSpan MaxVerificationAge = TimeSpan.FromDays(35);
 
     public async Task<Check[]> RunAsync() =>
         [
             CheckBackup(await store.SinceAsync(HealthStore.Backup)),
             CheckVerification(await store.SinceAsync(HealthStore.Verification)),
+            .. demo.On ? [] : new[] { CheckCopy(await store.SinceAsync(HealthStore.Copy)) },
         ];
 
     private static Check CheckBackup(TimeSpan? age)
@@ -28,20 +30,20 @@ internal sealed class BackupChecks(HealthStore store) : IHealthChecks
         return new(Backup, Urgency.Now, state)
         {
             Remedy = new(
-                "Máy hỏng là mất dữ liệu. Trên máy chủ, chạy “procedures backup TỆP”, rồi xem “systemctl status procedures-backup”.",
-                "If the server fails, data will be lost. On the server, run “procedures backup FILE”, then "
-                    + "check “systemctl status procedures-backup”."
+                "Máy hỏng là mất dữ liệu. Trên máy chủ, chạy “procedures nightly-backup”, rồi xem “journalctl -u procedures-backup”.",
+                "If the server fails, data will be lost. On the server, run “procedures nightly-backup”, then "
+                    + "check “journalctl -u procedures-backup”."
             ),
         };
     }
 
     private static Check CheckVerification(TimeSpan? age)
     {
-        if (age <= MaxVerificationAge)
+        if (age <= MaxBackupAge)
             return Check.Fine(
                 Verification,
-                "Bản sao lưu đã được mở thử trong tháng qua",
-                "A backup was verified within the last month"
+                "Bản sao lưu đã được mở thử trong một ngày qua",
+                "A backup was verified in the last 24 hours"
             );
         Text state = age is { Days: var days }
             ? new(
@@ -49,11 +51,29 @@ internal sealed class BackupChecks(HealthStore store) : IHealthChecks
                 $"No backup has been verified for {Plural.Of(days, "day")}"
             )
             : new("Chưa mở thử bản sao lưu nào", "No backup has been verified yet");
-        return new(Verification, Urgency.ThisWeek, state)
+        return new(Verification, Urgency.Now, state)
         {
             Remedy = new(
-                "Mỗi tháng một lần, trên máy chủ chạy “procedures verify TỆP” với bản sao lưu mới nhất.",
-                "Once a month, run “procedures verify FILE” on the server with the newest backup."
+                "Trên máy chủ, chạy “procedures nightly-backup” và đọc kết quả kiểm tra.",
+                "On the server, run “procedures nightly-backup”, and read what the verification reports."
+            ),
+        };
+    }
+
+    private static Check CheckCopy(TimeSpan? age)
+    {
+        if (age <= MaxBackupAge)
+            return Check.Fine(Copy, "Bản sao lưu mới nhất đã có ở nơi khác", "A recent backup is kept elsewhere");
+        var state = new Text(
+            "Chưa có bản sao lưu mới ở ngoài ổ đĩa này",
+            "No recent backup is kept away from this disk"
+        );
+        return new(Copy, Urgency.Now, state)
+        {
+            Remedy = new(
+                "Hỏng ổ đĩa là mất cả dữ liệu lẫn bản sao lưu. Ghi vào Backup:CopyTo một thư mục ở máy khác, rồi chạy “procedures nightly-backup”.",
+                "If the disk fails, the backups are lost with the data. Set Backup:CopyTo to a folder on another machine, "
+                    + "then run “procedures nightly-backup”."
             ),
         };
     }

@@ -6,7 +6,6 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Operation.Backup;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -32,8 +31,7 @@ public sealed class SwitchCommands(
     ReferenceDataCache referenceData,
     Assumptions assumptions,
     CaseClock clock,
-    BackupKey key,
-    DemoMode demo
+    RestrictedStorage storage
 )
 {
     private static readonly AuditAct SwitchedOn = new("procedure-switched-on", (row, words) =>
@@ -44,14 +42,6 @@ public sealed class SwitchCommands(
     );
 
     private const int MaxNumberLength = 60;
-    private static readonly Refusal NoKey = new(
-        "no-backup-key",
-        "Máy chủ chưa có khóa mã hóa bản sao lưu (Backup:Key) nên chưa bật được quy trình có hồ sơ hạn chế. Đề nghị người quản trị máy chủ đặt khóa trước.",
-        "The server has no key for its backups (Backup:Key), so a procedure with restricted cases cannot be switched on. Ask the server operator to set the key first."
-    );
-
-    // a demo has no secrets, and no nightly backup that would fail
-    private readonly bool lacksBackupKey = !key.IsSet && !demo.On;
 
     /// <summary>Lists the procedures that need an order, each with its order if there is one.</summary>
     public async Task<IReadOnlyList<SwitchView>> ListAsync(Language language)
@@ -135,9 +125,8 @@ public sealed class SwitchCommands(
                 || referenceData.Current.Definitions.LatestEvenIfOff(procedure) is not { } definition
             )
                 return Refusals.NotFound;
-            // A backup that contains restricted cases must be encrypted. Without a key, no backup would be made.
-            if (definition.Class.IsNeedToKnow() && lacksBackupKey)
-                return NoKey;
+            if (storage.RefusalOf(definition) is { } noKey)
+                return noKey;
             if (existing is not null)
                 return Refusal.At(
                     "procedures",

@@ -38,6 +38,10 @@ internal static class PaperAuditActs
         "paper-book-begun",
         new("Ghi số dùng trước khi có chương trình", "Recorded the numbers used before this system")
     );
+    public static readonly AuditAct LastConfirmed = Act(
+        "paper-last-confirmed",
+        new("Ghi số cuối đã cấp trước khi khôi phục", "Recorded the last number issued before a restore")
+    );
 
     private static AuditAct Act(string code, Text title) => new(code, (row, words) =>
         {

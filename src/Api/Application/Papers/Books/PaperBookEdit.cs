@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Papers;
+using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Books;
 
@@ -83,6 +84,9 @@ internal sealed class PaperBookEdit(
             ? await PaperLedgerStore.FindAsync(session.ReadAsync, book, found.Number)
             : null;
     }
+
+    /// <summary>Why the book gives no number until it is told its last one; null if it knows that.</summary>
+    public Task<Refusal?> UnconfirmedAsync() => UnconfirmedBooks.RefusalOfAsync(session.ReadAsync, ledger.Book);
 
     public void Add(IEnumerable<Call> more) => calls.AddRange(more);
 

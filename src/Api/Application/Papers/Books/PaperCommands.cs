@@ -38,6 +38,9 @@ public sealed partial class PaperCommands(
 
     private const int MaxTries = 12;
 
+    /// <summary>More than this since a backup is a typing mistake.</summary>
+    private const int MaxLostNumbers = 2000;
+
     private static readonly Refusal NumberedNationally = new(
         "issued-nationally",
         "Tổ chức này cho số trên hệ thống Điều hành tác nghiệp. Đề nghị giữ số ở đó.",
@@ -78,6 +81,8 @@ public sealed partial class PaperCommands(
 
     private static async Task<Refusal?> AddNoteAsync(PaperBookEdit book, PaperPlace place, PaperNote note)
     {
+        if (note.State == PaperNote.Last)
+            return await ConfirmLastAsync(book, place, note.Numbers);
         var numbers = BookNumber.Read(note.Numbers, place.Series);
         if (note.State == PaperNote.Before)
             return SetStartingNumber(book, numbers);
@@ -136,6 +141,8 @@ public sealed partial class PaperCommands(
                 return invalid;
             if (book.Ledger.Shut is { } bookClosed)
                 return bookClosed;
+            if (await book.UnconfirmedAsync() is { } unconfirmed)
+                return unconfirmed;
             var current = referenceData.Current;
             var number = new BookNumber(book.Ledger.Next);
             var until = DeadlineArithmetic.Due(
@@ -379,6 +386,38 @@ public sealed partial class PaperCommands(
             Step = "",
             Entry = book.Entry,
         };
+
+    /// <summary>Reserves the numbers that the restored book lacks, so that no new paper gets them.</summary>
+    private static async Task<Refusal?> ConfirmLastAsync(PaperBookEdit book, PaperPlace place, string typed)
+    {
+        if (await book.UnconfirmedAsync() is null)
+            return Refusal.AlreadyDone;
+        var known = book.Ledger.Last;
+        var last = typed.Trim() is "0" or "00" ? 0 : SerialIn(typed);
+        if (last < known || last > known + MaxLostNumbers)
+            return Refusal.Invalid(
+                "numbers",
+                $"Đề nghị ghi số cuối đã cấp, từ {known} đến {known + MaxLostNumbers}.",
+                $"Enter the last number that was issued, between {known} and {known + MaxLostNumbers}."
+            );
+        for (var serial = known + 1; serial <= last; serial++)
+        {
+            var row = NewRow(book, place, new(serial)) with
+            {
+                PaperDate = book.Today,
+                State = PaperStates.Held,
+                Remark = UnconfirmedBooks.Remark,
+                HeldUntil = book.Today,
+            };
+            book.Add(PaperLedgerStore.Recording(row));
+        }
+        book.Add([UnconfirmedBooks.Confirming(book.Ledger.Book)]);
+        book.Audit(PaperAuditActs.LastConfirmed, PaperNumbers.Written(last, place.Series), null, null);
+        return null;
+
+        int SerialIn(string number) =>
+            BookNumber.Read(number, place.Series) is { IsDefault: false } and [var only] ? only.Serial : -1;
+    }
 
     private static Refusal? SetStartingNumber(PaperBookEdit book, ImmutableArray<BookNumber> numbers)
     {

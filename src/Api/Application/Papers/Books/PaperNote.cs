@@ -9,7 +9,7 @@ public sealed record PaperPlace(OrganisationId Issuer, string Series, int? Book 
 
 /// <summary>A note that says how some numbers were used.</summary>
 /// <param name="Numbers">as they are typed: "30", "19–21"</param>
-/// <param name="State">outside, cancelled, unused, or <see cref="Before"/></param>
+/// <param name="State">outside, cancelled, unused, <see cref="Before"/> or <see cref="Last"/></param>
 /// <param name="IsSure">confirms that a number far ahead is intended</param>
 public sealed record PaperNote(
     string Numbers,
@@ -26,6 +26,9 @@ public sealed record PaperNote(
 {
     /// <summary>The numbers were used before the program started numbering in this book.</summary>
     public const string Before = "before";
+
+    /// <summary>The last number that was issued before a restore; 0 if there was none.</summary>
+    public const string Last = "last";
 
     /// <summary>What is missing or too long; null: nothing.</summary>
     public Refusal? Validate(DateOnly today)

@@ -106,6 +106,26 @@ public sealed class PaperRegisterQueries(
                 .Distinct(),
         ];
 
+    /// <summary>Whether a restore has asked the books for their last numbers.</summary>
+    public Task<bool> AsksLastNumbersAsync() => UnconfirmedBooks.WereAskedAsync(Read);
+
+    /// <summary>The books that wait for their last number: the shown one, and the issuer's open ones.</summary>
+    public async Task<IReadOnlyList<PaperBook>> UnconfirmedAsync(PaperBook shown)
+    {
+        if (!await AsksLastNumbersAsync())
+            return [];
+        List<PaperBook> books = [shown];
+        foreach (var series in await SeriesAsync(shown.Issuer))
+            books.Add(await CurrentBookAsync(shown.Issuer, series));
+        List<PaperBook> waiting = [];
+        foreach (var book in books.Distinct())
+            if (await UnconfirmedBooks.ContainsAsync(Read, book))
+                waiting.Add(book);
+        return waiting;
+    }
+
+    private Task Read(Query[] queries) => database.ReadAsync(default, queries);
+
     private IEnumerable<string> DefinedSeries(OrganisationId issuer) =>
         bookCommands.SeriesOf(issuer).Select(series => series.Key);
 

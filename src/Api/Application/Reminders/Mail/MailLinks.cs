@@ -1,13 +1,13 @@
 using System.Security.Cryptography;
 using System.Text;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Reminders.Mail;
 
 /// <summary>
-/// Builds the links in emails and papers (from Public:Url, or else the host's listening address) and the domain part of
-/// Message-IDs.
+/// Builds the links in emails and papers from Public:Url, and the domain part of Message-IDs.
 /// </summary>
 public sealed class MailLinks
 {
@@ -18,12 +18,15 @@ public sealed class MailLinks
     private readonly string fallback;
     private string? root;
 
-    /// <param name="listening">returns an address on which the host listens, once it has started</param>
-    public MailLinks(IConfiguration configuration, Func<string?> listening)
+    /// <param name="listening">for a demo, which needs no Public:Url: returns an address on which the host listens, once it has started</param>
+    public MailLinks(IConfiguration configuration, Func<string?>? listening = null)
     {
-        findRoot = () =>
-            (configuration["Public:Url"] is { Length: > 0 } url ? url : WithLocalhost(listening()))?.TrimEnd('/');
-        fallback = WithLocalhost(configuration["urls"]?.Split(';')[0])?.TrimEnd('/') ?? "http://localhost:5080";
+        var site = PublicAddress.Of(configuration)?.AbsoluteUri;
+        HasAddress = site is not null || listening is not null;
+        findRoot = () => (site ?? WithLocalhost(listening?.Invoke()))?.TrimEnd('/');
+        fallback = listening is null
+            ? ""
+            : WithLocalhost(configuration["urls"]?.Split(';')[0])?.TrimEnd('/') ?? "http://localhost:5080";
         // use the sender's domain: it belongs to us and stays the same after a restart
         Domain =
             configuration["Smtp:From"] is { } from && Mailbox.IsAddress(from)
@@ -32,6 +35,9 @@ public sealed class MailLinks
     }
 
     public string Domain { get; }
+
+    /// <summary>Without an address, a link is only a path. It must then be neither sent nor printed.</summary>
+    public bool HasAddress { get; }
 
     /// <summary>
     /// The fallback is not cached. So an email written before the host listens, as in a demo's past, does not fix the

@@ -25,7 +25,7 @@ public sealed class MessageSender(
     /// <summary>Sends until nothing is due, or until a message has to wait.</summary>
     public async Task SendDueAsync(CancellationToken cancel = default)
     {
-        if (!gateway.IsConfigured || await IsPausedAsync(cancel))
+        if (!gateway.IsConfigured || !gateway.CanLink || await IsPausedAsync(cancel))
             return;
         while (
             !cancel.IsCancellationRequested

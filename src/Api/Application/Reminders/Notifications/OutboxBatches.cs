@@ -17,6 +17,9 @@ public sealed class OutboxBatches(
 {
     private static readonly TimeSpan ExpiredRetryDelay = TimeSpan.FromHours(1);
 
+    /// <summary>Emails wait while the portal has no address for their links.</summary>
+    internal bool CanWrite => addresses.HasAddress;
+
     /// <summary>
     /// Writes the messages to send. It finishes even when the host is stopping, because only the sender releases
     /// claimed emails.

@@ -49,6 +49,8 @@ public sealed class OutboxSender(
     {
         if (!transport.IsConfigured)
             return new(0, await outbox.MarkNotConfiguredAsync(cancel), 0, 0);
+        if (!batches.CanWrite)
+            return OutboxRun.Nothing;
         await oneRound.WaitAsync(cancel);
         try
         {

@@ -17,7 +17,7 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 internal static class PaperRegisterEndpoints
 {
     /// <param name="Numbers">"30", "28a" or "19–21"</param>
-    /// <param name="State">outside, cancelled, unused or before</param>
+    /// <param name="State">outside, cancelled, unused or before; after a restore, last</param>
     public sealed record NoteRequest(
         int Organisation,
         string? Series,

@@ -1,6 +1,8 @@
 using Procedures.Api.Storage.Cases.FactLoading;
+using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Papers;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases.Running;
@@ -55,9 +57,22 @@ internal static class EngineCalls
         while (true)
         {
             var decision = decide();
+            if (decision is Accepted accepted && await RefusalOfBooksAsync(accepted, loader) is { } refusal)
+                return Decision.Refuse(refusal);
             if (decision is not Needs needs)
                 return decision;
             await loader.AddAsync(facts, needs.Keys);
         }
+    }
+
+    private static async Task<Refusal?> RefusalOfBooksAsync(Accepted accepted, FactLoader loader)
+    {
+        foreach (var issued in accepted.Events.OfType<PaperIssued>().Where(issued => !issued.Again))
+        {
+            var book = new PaperBook(issued.Paper.Issuer, issued.Series, issued.Term > 0 ? issued.Term : issued.Year);
+            if (await UnconfirmedBooks.RefusalOfAsync(loader.ReadAsync, book) is { } refusal)
+                return refusal;
+        }
+        return null;
     }
 }

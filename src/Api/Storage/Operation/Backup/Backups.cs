@@ -180,16 +180,23 @@ public sealed class Backups
         }
     }
 
-    /// <summary>Restores a backup into an unused database. The backup may be of an earlier version, and of the other kind of database.</summary>
-    public async Task RestoreAsync(string file, CancellationToken cancel = default)
+    /// <summary>
+    /// Unpacks a backup as it is into an unused database. It may be of an earlier version, and of the other kind of database.
+    /// A database in which people will work needs <see cref="Restoration"/>.
+    /// </summary>
+    public Task RestoreAsync(string file, CancellationToken cancel = default) =>
+        RestoreAsync(file, _ => Task.CompletedTask, cancel);
+
+    /// <param name="prepare">changes a copy of the backup, before that becomes the database</param>
+    internal async Task RestoreAsync(string file, Func<IStore, Task> prepare, CancellationToken cancel = default)
     {
         if (!File.Exists(file))
             throw new ConfigurationFaultException($"Không có tệp {file}.", $"The file {file} does not exist.");
         await store.ClaimAsync(cancel);
         if (await IsUsedAsync(cancel))
             throw new ConfigurationFaultException(
-                "Nơi khôi phục đã có dữ liệu. Đề nghị dừng máy chủ rồi chuyển tệp cũ đi nơi khác (SQLite), hoặc tạo cơ sở dữ liệu mới (PostgreSQL).",
-                "A database already exists. Stop the host and move the database file (SQLite), or create a new database (PostgreSQL)."
+                "Nơi khôi phục đã có dữ liệu. Đề nghị dừng mọi máy chủ rồi chạy “procedures set-aside”.",
+                "A database already exists. Stop every host, and run “procedures set-aside”."
             );
         // the backup stays as it is: an earlier format is brought up to date in a copy
         var copy = store is SqliteStore sqliteStore ? sqliteStore.File + ".part" : Path.GetTempFileName();
@@ -212,6 +219,7 @@ public sealed class Backups
                     );
                 await backup.MigrateAsync(cancel);
                 await RequireDatabaseKeyAsync(backup, file, cancel);
+                await prepare(backup);
                 if (store is not SqliteStore)
                     await FillAsync(backup, cancel);
             }
@@ -372,7 +380,7 @@ public sealed class Backups
         return await store.AnyAsync(AnySetting.With(), cancel);
     }
 
-    private static async Task CopyFileAsync(string file, string copy, CancellationToken cancel)
+    internal static async Task CopyFileAsync(string file, string copy, CancellationToken cancel)
     {
         await using var from = File.OpenRead(file);
         await using var to = File.Open(copy, OwnerOnly(FileMode.Create));

@@ -15,7 +15,7 @@ public sealed class DatabaseArchiver(IDatabase database, TimeProvider time)
     /// <returns>where the data is now</returns>
     public async Task<Text> RunAsync()
     {
-        var name = $"set_aside_{time.GetUtcNow():yyyyMMdd_HHmmss}";
+        var name = SetAsideDatabase.NameAt(time.GetUtcNow());
         var moved = database is SqliteStore sqlite ? await MoveFilesAsync(sqlite, name) : await MoveTablesAsync(name);
         return moved ?? new("Không có cơ sở dữ liệu nào cần chuyển đi.", "There is no database to set aside.");
     }

@@ -18,6 +18,9 @@ namespace Procedures.Api.Storage.Operation.Backup;
 /// </summary>
 internal static class TestCopy
 {
+    /// <summary>Tells a restore that no real work follows from this file.</summary>
+    public const string Setting = "test-copy";
+
     private static readonly string RestrictedCases =
         $"(select id from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
@@ -69,6 +72,7 @@ internal static class TestCopy
                 cancel
             );
             await SignInKeys.ReplaceAsync(copy, cancel);
+            await new SettingStore(copy).SetAsync(Setting, "yes", cancel);
             await new DatabaseEncryption(copy, key).DecryptAsync(cancel);
             await copy.WriteAsync([.. HistoryRedactions.Select(sql => new Statement(sql).With())], cancel);
             // the indexes may lag behind a case that has become restricted

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Operation.Encryption;
 /// <summary>Opens a database with Database:Key, and re-encrypts it with a new key.</summary>
 public sealed class DatabaseEncryption
 {
-    private const string KeysSetting = "data-keys";
+    internal const string KeysSetting = "data-keys";
 
     /// <summary>It is there once the key covers the <see cref="PersonalColumns"/>. Earlier releases left those readable.</summary>
     internal const string PersonalSetting = "personal-columns";

@@ -10,6 +10,7 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
     /// <summary>The events whose last real time is recorded.</summary>
     public const string Backup = "last-backup",
         Verification = "last-verified-backup",
+        Copy = "last-copied-backup",
         Watch = "last-health-watch";
 
     // a restricted email is not counted, because the count would reveal it

@@ -22,6 +22,9 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailLinks ad
 
     public bool IsConfigured => gateway.IsConfigured;
 
+    /// <summary>Messages about work wait while the portal has no address for their link.</summary>
+    internal bool CanLink => addresses.HasAddress;
+
     public void Dispose() => http.Dispose();
 
     /// <summary>The same on every try, so that the gateway recognises a repetition.</summary>

@@ -1,0 +1,138 @@
+using System.Net.NetworkInformation;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>The command "set-address". It stores the office's address and, unless a proxy serves it, makes the host serve it with HTTPS.</summary>
+internal sealed class AddressCommand(
+    CommandLine line,
+    IConfiguration configuration,
+    SettingsFile settings,
+    TextWriter output
+)
+{
+    private readonly string[] listening = (configuration["urls"] ?? "http://localhost:5080").Split(
+        ';',
+        StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
+    );
+
+    private string CertificateFile => Path.Combine(settings.Folder, "https.crt");
+    private string KeyFile => Path.Combine(settings.Folder, "https.key");
+    private string AuthorityFile => Path.Combine(settings.Folder, "authority.crt");
+
+    /// <returns>without an address to set: 1 if the settings have none</returns>
+    public async Task<int> RunAsync()
+    {
+        if (line.Argument is not { } typed)
+        {
+            var stored = PublicAddress.Of(configuration) is { IsLoopback: false } known ? known : null;
+            await output.WriteLineAsync(
+                stored?.ToString() ?? StartFaults.Bilingual(PublicAddress.HowToSet.Vi, PublicAddress.HowToSet.En)
+            );
+            return stored is null ? 1 : 0;
+        }
+
+        var address = Read(typed);
+        var advice = HasProxy(address) ? UseProxy() : ServeHttps(address);
+        var site = address.GetLeftPart(UriPartial.Authority);
+        settings.Set(PublicAddress.Setting, site);
+        settings.Save();
+        await output.WriteLineAsync($"Địa chỉ / address: {site}");
+        if (advice is not null)
+            await output.WriteBilingualAsync(advice.Vi, advice.En);
+        return 0;
+    }
+
+    private static Uri Read(string typed)
+    {
+        var withScheme = typed.Contains("://", StringComparison.Ordinal) ? typed : $"https://{typed}";
+        return
+            Uri.TryCreate(withScheme.Trim(), UriKind.Absolute, out var address)
+            && address is { Scheme: "https", PathAndQuery: "/", UserInfo: "", Port: > 0 }
+            ? address
+            : throw new ConfigurationFaultException(
+                $"“{typed}” không phải địa chỉ HTTPS; đề nghị ghi như https://quytrinh.tinhuy.example.",
+                $"'{typed}' is not an HTTPS address. Use the format https://quytrinh.tinhuy.example."
+            );
+    }
+
+    /// <summary>Another program on the address's port is taken for a proxy.</summary>
+    private bool HasProxy(Uri address)
+    {
+        if (line.Has(CommandList.Proxy))
+            return true;
+        if (line.Has(CommandList.Certificate) || listening.Any(url => PortOf(url) == address.Port))
+            return false;
+        var usedPorts = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Select(used => used.Port);
+        return configuration["Proxy:Addresses"] is { Length: > 0 } || usedPorts.Contains(address.Port);
+    }
+
+    private Text UseProxy()
+    {
+        if (configuration[SiteCertificate.FileSetting] is { Length: > 0 })
+        {
+            settings.Set("urls", string.Join(';', PlainAddresses().DefaultIfEmpty("http://localhost:5080")));
+            settings.Set(SiteCertificate.FileSetting, null);
+            settings.Set(SiteCertificate.KeySetting, null);
+        }
+        return new(
+            "Địa chỉ này do proxy phục vụ; proxy phải gửi X-Forwarded-Proto (docs/operators/operation.md#proxy).",
+            "A proxy serves this address, and must send X-Forwarded-Proto (docs/operators/operation.md#proxy)."
+        );
+    }
+
+    private Text? ServeHttps(Uri address)
+    {
+        var others = PlainAddresses().Where(url => PortOf(url) != address.Port);
+        settings.Set("urls", string.Join(';', others.Prepend($"https://*:{address.Port}")));
+        if (line.ValueOf(CommandList.Certificate) is { } given)
+        {
+            CopyCertificate(address, given, line.ValueOf(CommandList.Key) ?? given);
+            return null;
+        }
+        if (HasValidCertificate(address))
+            return null;
+        var made = OfficeCertificate.Make(address.IdnHost, TimeProvider.System.GetUtcNow());
+        Store(made.Certificate, made.Key);
+        File.WriteAllText(AuthorityFile, made.Authority + "\n");
+        return new(
+            $"Đã tạo chứng thư. Để trình duyệt không cảnh báo, cài {AuthorityFile} làm chứng thư gốc tin cậy trên máy của người dùng.",
+            $"A certificate was made. To end the browsers' warning, install {AuthorityFile} as a trusted authority on people's devices."
+        );
+    }
+
+    /// <summary>The service may be unable to read the files where they are.</summary>
+    private void CopyCertificate(Uri address, string file, string keyFile)
+    {
+        using var given = new SiteCertificate(file, keyFile).Own!;
+        if (!given.MatchesHostname(address.IdnHost) || given.NotAfter < TimeProvider.System.GetUtcNow())
+            throw new ConfigurationFaultException(
+                $"{file} đã hết hạn, hoặc không cấp cho {address.Host}. Chưa thay đổi gì.",
+                $"{file} has expired, or is not for {address.Host}. Nothing was changed."
+            );
+        Store(File.ReadAllText(file), File.ReadAllText(keyFile));
+    }
+
+    private bool HasValidCertificate(Uri address)
+    {
+        if (!File.Exists(configuration[SiteCertificate.FileSetting]))
+            return false;
+        using var present = new SiteCertificate(configuration).Own!;
+        return present.MatchesHostname(address.IdnHost)
+            && present.NotAfter - TimeProvider.System.GetUtcNow() > SiteCertificate.RenewalTime;
+    }
+
+    private void Store(string certificate, string key)
+    {
+        SettingsFile.WritePrivate(CertificateFile, certificate);
+        SettingsFile.WritePrivate(KeyFile, key);
+        settings.Set(SiteCertificate.FileSetting, CertificateFile);
+        settings.Set(SiteCertificate.KeySetting, KeyFile);
+    }
+
+    private IEnumerable<string> PlainAddresses() =>
+        listening.Where(url => !url.StartsWith("https:", StringComparison.OrdinalIgnoreCase));
+
+    private static int PortOf(string url) => BindingAddress.Parse(url).Port;
+}

@@ -1,0 +1,28 @@
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Access;
+
+/// <summary>
+/// After a restore that cannot know who was locked out since its backup, nobody gets in until the operator has named those accounts.
+/// </summary>
+public sealed class ClosedSignIn(SettingStore settings)
+{
+    internal const string Setting = "sign-in-closed";
+
+    private static readonly Statement Open = new($"delete from settings where name = '{Setting}'");
+
+    // Only a restore closes it, and no host runs during a restore.
+    private volatile bool isKnownOpen;
+
+    public async Task<bool> IsClosedAsync()
+    {
+        if (!isKnownOpen)
+            isKnownOpen = await settings.GetAsync(Setting) is null;
+        return !isKnownOpen;
+    }
+
+    public static Call Opening() => Open.With();
+
+    internal static Call Closing(DateOnly day) =>
+        SettingStore.Setting(Setting, day.ToString("O", CultureInfo.InvariantCulture));
+}

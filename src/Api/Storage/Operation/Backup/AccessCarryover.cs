@@ -1,0 +1,143 @@
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Database.Cryptography;
+using StoredRow = System.Collections.Immutable.ImmutableDictionary<string, object?>;
+
+namespace Procedures.Api.Storage.Operation.Backup;
+
+/// <summary>Ends every session in a restored database, and gives its accounts the credentials and lock-outs of later databases.</summary>
+/// <param name="later">oldest first</param>
+/// <param name="isComplete">false if changes may be missing even from the latest. Only passwords and authenticator apps then stay</param>
+/// <param name="databaseKeys">any of them may open any of the databases</param>
+internal sealed class AccessCarryover(
+    LastingFacts restored,
+    IReadOnlyList<LastingFacts> later,
+    bool isComplete,
+    string?[] databaseKeys
+)
+{
+    private const string Secret = "totp_secret";
+    private const string Stamp = "stamp";
+    private const string Lost = "lost";
+
+    private static readonly Statement EndPost = new("update positions set valid_to = $2:day where id = $1:int");
+
+    private readonly Dictionary<LastingFacts, DataCipher?> ciphers = later
+        .Prepend(restored)
+        .ToDictionary(facts => facts, facts => facts.CipherWith(databaseKeys));
+
+    /// <param name="Latest">the account's row in <paramref name="Source"/></param>
+    /// <param name="Carried">the row to store</param>
+    private sealed record CarriedAccount(LastingFacts Source, StoredRow Latest, StoredRow Carried);
+
+    public IEnumerable<Call> Calls()
+    {
+        var accounts = Accounts();
+        var feeds = StillValid(accounts, facts => facts.CalendarFeeds, owner: "person");
+        return
+        [
+            .. SignInKeys.Dropping,
+            .. restored.Sessions.Replacing([]),
+            .. restored.Accounts.Replacing(accounts.Select(account => account.Carried)),
+            .. restored.Passkeys.Replacing(Passkeys(accounts)),
+            .. restored.CalendarFeeds.Replacing(isComplete ? feeds : []),
+            .. restored.ServiceAccounts.Replacing(ServiceAccounts()),
+            .. EndingPosts(),
+        ];
+    }
+
+    private CarriedAccount[] Accounts()
+    {
+        var newest = Newest(facts => facts.Accounts, row => (row["user_name"], row["person"]));
+        return
+        [
+            .. from account in restored.Accounts.Rows
+            let latest = newest[(account["user_name"], account["person"])]
+            let carried = WithCredentials(account, latest.Row, latest.Source).SetItem(Stamp, Credentials.NewStamp())
+            select new CarriedAccount(latest.Source, latest.Row, isComplete ? carried : WithoutSingleUse(carried)),
+        ];
+    }
+
+    private StoredRow WithCredentials(StoredRow account, StoredRow latest, LastingFacts source)
+    {
+        var carried = account.SetItems(latest);
+        if (source == restored || latest.GetValueOrDefault(Secret) is not string secret)
+            return carried;
+        if (ciphers[source] is { } from && ciphers[restored] is { } to)
+            return carried.SetItem(Secret, to.Encrypt(from.Decrypt(secret)));
+        // a new second factor comes with a new stamp
+        if (account.GetValueOrDefault(Secret) is string same && Equals(account[Stamp], latest[Stamp]))
+            return carried.SetItem(Secret, same);
+        // the factor is unreadable, and the password alone must not be enough
+        return Without(carried, Secret, "totp_step", "recovery_hashes", "password_hash", "recovery_address");
+    }
+
+    /// <summary>A one-time password or a recovery code may have been used since.</summary>
+    private static StoredRow WithoutSingleUse(StoredRow account)
+    {
+        if (account.GetValueOrDefault("recovery_hashes") is not null)
+            account = account.SetItem("recovery_hashes", "");
+        return account.GetValueOrDefault("one_time") is true ? Without(account, "password_hash") : account;
+    }
+
+    /// <summary>A lost passkey stays, so that the password alone cannot add another. An earlier format would take it for a working one.</summary>
+    private IEnumerable<StoredRow> Passkeys(CarriedAccount[] accounts) =>
+        StillValid(accounts, facts => facts.Passkeys, owner: "user_name")
+            .Select(passkey => isComplete ? passkey : passkey.SetItem(Lost, true))
+            .Where(passkey => restored.Passkeys.Has(Lost) || passkey.GetValueOrDefault(Lost) is not true);
+
+    /// <summary>The rows that work only while they have their account's stamp.</summary>
+    private static IEnumerable<StoredRow> StillValid(
+        CarriedAccount[] accounts,
+        Func<LastingFacts, StoredTable> table,
+        string owner
+    )
+    {
+        return from source in accounts.GroupBy(account => account.Source)
+            from row in table(source.Key).Rows.Join(source, OwnerOf, account => OwnerOf(account.Latest), Restamped)
+            select row;
+
+        (object?, object?) OwnerOf(StoredRow row) => (row[owner], row.GetValueOrDefault(Stamp));
+
+        static StoredRow Restamped(StoredRow row, CarriedAccount account) => row.SetItem(Stamp, account.Carried[Stamp]);
+    }
+
+    private IEnumerable<StoredRow> ServiceAccounts()
+    {
+        var newest = Newest(facts => facts.ServiceAccounts, row => $"{row["id"]}");
+        return restored.ServiceAccounts.Rows.Select(account =>
+            account.SetItem("token_hash", isComplete ? newest[$"{account["id"]}"].Row["token_hash"] : null)
+        );
+    }
+
+    private IEnumerable<Call> EndingPosts()
+    {
+        var newest = Newest(facts => facts.Posts, KeyOf);
+        foreach (var post in restored.Posts.Rows)
+        {
+            var end = (DateOnly?)post["valid_to"] ?? DateOnly.MaxValue;
+            if (newest[KeyOf(post)].Row["valid_to"] is DateOnly earlierEnd && earlierEnd < end)
+                yield return EndPost.With(post["id"], earlierEnd);
+        }
+
+        static (object?, object?, object?, object?) KeyOf(StoredRow post) =>
+            (post["id"], post["person"], post["organisation"], post["role"]);
+    }
+
+    /// <summary>For each key, the row of the latest database that has it.</summary>
+    private Dictionary<TKey, (LastingFacts Source, StoredRow Row)> Newest<TKey>(
+        Func<LastingFacts, StoredTable> table,
+        Func<StoredRow, TKey> keyOf
+    )
+        where TKey : notnull
+    {
+        var newest = new Dictionary<TKey, (LastingFacts, StoredRow)>();
+        foreach (var source in later.Prepend(restored))
+        foreach (var row in table(source).Rows)
+            newest[keyOf(row)] = (source, row);
+        return newest;
+    }
+
+    private static StoredRow Without(StoredRow row, params string[] columns) =>
+        row.SetItems(columns.Select(column => KeyValuePair.Create<string, object?>(column, null)));
+}
