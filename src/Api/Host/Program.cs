@@ -31,12 +31,16 @@ using Procedures.Api.Host.Endpoints.Rules;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Host.Timers;
+using Procedures.Api.OfficeFiles.Isolation;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Operation.Encryption;
 
 // Stored text must be the same on every host, whatever its system language is.
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+
+if (args is [ParserCommand.Name])
+    return ParserCommand.Run();
 
 try
 {

@@ -36,7 +36,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         code.ShouldBe(1);
         output.ShouldMatch("(?s)NOW +backup: Chưa sao lưu.*procedures nightly-backup.*NOW +verification.*NOW +timers");
         output.ShouldMatch($"ok +runtime: .* the server's .NET {Environment.Version}");
-        output.ShouldMatch("ok +revocation: .* No revocation lists are in use");
+        output.ShouldMatch("ok +revocation: .* Digital signatures are not in use");
 
         await InProcess.RunAsync(["backup", folder.File("b.db"), .. data]);
         await InProcess.RunAsync(["verify", folder.File("b.db"), .. data]);

@@ -23,8 +23,8 @@ internal static class OverridesRegistration
 
     private static IServiceCollection AddRegulations(this IServiceCollection services)
     {
-        services.AddSingleton<RegulationFiles>();
-        services.AddHostedService(provider => provider.GetRequiredService<RegulationFiles>());
+        services.AddSingleton<EarlierRegulations>();
+        services.AddHostedService(provider => provider.GetRequiredService<EarlierRegulations>());
         services.AddSingleton<RegulationUploads>();
         services.AddSingleton<RegulationTexts>();
         services.AddSingleton<RegulationChecks>();

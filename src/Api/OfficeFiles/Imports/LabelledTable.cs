@@ -1,6 +1,7 @@
 using System.Xml;
 using Procedures.Api.OfficeFiles.Csv;
 using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 
@@ -199,8 +200,8 @@ public sealed class LabelledTable
             if (rows.Count > maxRows)
                 throw Unreadable($"Tệp có hơn {maxRows} dòng.", $"The file has more than {Plural.Of(maxRows, "row")}.");
         }
-        if (TitleRows.IsSecret([.. titles, source.PageHeader(sheet)]))
-            throw new UnreadableException(ReadRefusals.Secret);
+        if (SecrecyMarks.AreInTitles([.. titles, source.PageHeader(sheet)]))
+            throw new UnreadableException(SecrecyMarks.Refusal);
         if (rows.Count == 0)
             throw Unreadable("Tệp không có dòng nào dưới dòng tiêu đề.", "The file has no rows below the header.");
         // between commas, 72,5 without quotes would be read as 72

@@ -1,4 +1,5 @@
 using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
@@ -111,7 +112,7 @@ internal sealed class ListFile : IListFile
         {
             var scan = new SheetScan(file, sheet, kind, context, names);
             if (scan.IsSecret)
-                throw new UnreadableException(ReadRefusals.Secret);
+                throw new UnreadableException(SecrecyMarks.Refusal);
             var used = scan.Plan is not null && (!file.Sheets[sheet].Hidden || file.Sheets.All(name => name.Hidden));
             sheets.Add(
                 new ReadSheet(file.Sheets[sheet].Name, used ? scan.Plan!.Header.Row : null, file.Sheets[sheet].Hidden)

@@ -62,11 +62,6 @@ public static class ReadRefusals
         "Tệp bị hỏng, không đọc được. Mở bằng Excel, lưu lại rồi tải lại.",
         "The file is damaged. Open it in Excel, save it again and upload it again."
     );
-    public static readonly Refusal Secret = new(
-        "secret",
-        "Tệp có dấu chỉ mức độ mật; hệ thống này không nhận.",
-        "The file is marked as classified. This system does not accept classified documents."
-    );
     public static readonly Refusal NoMemberHeader = new(
         "no-header",
         "Không tìm thấy dòng tiêu đề có “Họ và tên”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.",

@@ -1,3 +1,4 @@
+using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
@@ -31,7 +32,7 @@ internal sealed class SheetScan
         if (!isHeaderRead)
             ReadHeader();
         Survey?.End(file.Merges(sheet));
-        IsSecret |= TitleRows.IsSecret([file.PageHeader(sheet)]);
+        IsSecret |= SecrecyMarks.AreInTitles([file.PageHeader(sheet)]);
 
         void ReadHeader()
         {
@@ -42,7 +43,7 @@ internal sealed class SheetScan
                 .Take(Headers.SearchedRows)
                 .SelectMany(row => Texts(row, encoding))
                 .ToList();
-            IsSecret = TitleRows.IsSecret(titles);
+            IsSecret = SecrecyMarks.AreInTitles(titles);
             FirstRows =
             [
                 .. top.Take(ShownRows)

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Reads the rows above the header: the list's organisation, its date, and whether it is marked as secret.</summary>
+/// <summary>Reads the rows above the header: the list's organisation and its date.</summary>
 internal static partial class TitleRows
 {
     private static readonly string[] NamePrefixes = ["chi bo", "dang bo", "dang uy", "chi uy"];
@@ -54,18 +54,6 @@ internal static partial class TitleRows
         return null;
     }
 
-    /// <summary>Detects the secrecy marks MẬT, TỐI MẬT and TUYỆT MẬT. It ignores the "mật" in "bảo mật" and a person with that name.</summary>
-    public static bool IsSecret(IEnumerable<string> texts) =>
-        texts.Any(text =>
-            text.Trim(' ', '(', ')', '[', ']', '.', '-', '*', ':').ToLower(CultureInfo.InvariantCulture)
-                is "mật"
-                    or "tối mật"
-                    or "tuyệt mật"
-                    or "tài liệu mật"
-                    or "bí mật nhà nước"
-            || SecrecyMark().IsMatch(text)
-        );
-
     private static IEnumerable<string> NamesIn(string text)
     {
         var key = CellText.Key(text);
@@ -90,10 +78,4 @@ internal static partial class TitleRows
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex Until();
-
-    [GeneratedRegex(
-        @"(?:(?:ĐỘ|MỨC|DẤU|TÀI LIỆU|TỐI|TUYỆT)\s*:?\s*|^\s*|\(\s*)MẬT(?:\s*\)|\s*$)|[Đđ]ộ mật\s*:\s*\p{L}*\s*mật",
-        RegexOptions.CultureInvariant
-    )]
-    private static partial Regex SecrecyMark();
 }

@@ -1,5 +1,6 @@
 using System.Drawing;
 using System.Text.RegularExpressions;
+using Procedures.Api.OfficeFiles.Secrecy;
 using UglyToad.PdfPig;
 using UglyToad.PdfPig.Content;
 
@@ -9,26 +10,33 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 public sealed record PdfWord(string Text, bool IsCovered = false);
 
 /// <summary>Reads the text of a PDF in the order in which it was written, so that the cells of a table stay whole.</summary>
-public static partial class PdfWords
+internal static partial class PdfWords
 {
     /// <summary>A wider gap between two letters separates two words. It is a share of the font's size.</summary>
     private const double WidestGap = 0.2;
 
-    /// <summary>Leaves out page numbers. Empty: the file has no text that can be read, or draws more than any paper does.</summary>
-    public static IReadOnlyList<PdfWord> Of(byte[] file)
+    /// <summary>Leaves out page numbers.</summary>
+    public static PaperWords Of(byte[] file)
     {
         try
         {
             using (var measured = UploadedPdf.Open(file, repairs: true))
                 DrawingBudget.Check(measured);
             using var pdf = UploadedPdf.Open(file, repairs: true);
-            return [.. pdf.GetPages().SelectMany(page => OnPage(page, PicturesOn(page, pdf)))];
+            var words = new List<PdfWord>();
+            foreach (var page in pdf.GetPages())
+            {
+                if (PdfMarks.AreOn(page, pdf))
+                    return new([], IsMarkedSecret: true);
+                words.AddRange(OnPage(page, PicturesOn(page, pdf)));
+            }
+            return new(words);
         }
 #pragma warning disable CA1031 // the parser throws exceptions of many types for a damaged file
         catch (Exception)
 #pragma warning restore CA1031
         {
-            return [];
+            return new([]);
         }
     }
 

@@ -45,6 +45,9 @@ public sealed class RevocationList
             crl.GetExtensionValue(X509Extensions.IssuingDistributionPoint)
         );
 
+    /// <summary>The list in DER.</summary>
+    public byte[] Encoded => crl.GetEncoded();
+
     internal DateTimeOffset IssuedAt => InUtc(crl.ThisUpdate);
 
     /// <summary>The lists of a PEM or DER file. Empty: the file holds none that can be read.</summary>

@@ -38,7 +38,7 @@ public enum SignatureFault
     /// <summary>A time stamp of the whole document does not verify.</summary>
     UnknownTimeStamp,
 
-    /// <summary>The signatures are intact, but the parser cannot read the PDF.</summary>
+    /// <summary>The parser cannot read the PDF.</summary>
     Unreadable,
 }
 

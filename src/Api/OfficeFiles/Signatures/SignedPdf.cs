@@ -1,7 +1,7 @@
 namespace Procedures.Api.OfficeFiles.Signatures;
 
 /// <summary>Checks the signatures of a PDF, and that nothing but signatures and validation data was added to it.</summary>
-public static class SignedPdf
+internal static class SignedPdf
 {
     private const int MaxSignatures = 10;
 

@@ -5,7 +5,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 /// <summary>Judges certificates. It trusts neither the machine's roots nor those in a file, and asks nobody over the network.</summary>
 /// <param name="certificates">the trusted roots, and certificates between them and the signers</param>
 /// <param name="lists">a list counts only for the authority that has signed it</param>
-public sealed class TrustedAuthorities(X509Certificate2Collection certificates, IReadOnlyList<RevocationList> lists)
+internal sealed class TrustedAuthorities(X509Certificate2Collection certificates, IReadOnlyList<RevocationList> lists)
 {
     private const X509KeyUsageFlags SigningUsages =
         X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.NonRepudiation;

@@ -1,11 +1,12 @@
 using System.Text;
+using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Api.OfficeFiles.Signatures;
 using UglyToad.PdfPig.Content;
 
 namespace Procedures.Api.OfficeFiles.Texts;
 
 /// <summary>Reads a PDF as lines of text. Only one page is laid out at a time.</summary>
-public static class PdfText
+internal static class PdfText
 {
     private const long MaxUnpackedBytes = 512L * 1024 * 1024;
 
@@ -22,7 +23,10 @@ public static class PdfText
     {
         using var pdf = UploadedPdf.Open(file, repairs: true, MaxUnpackedBytes);
         foreach (var page in DrawingBudget.CheckedPages(pdf))
-            yield return new(page.Number, pdf.NumberOfPages, TextLinesOf(LinesOn(page)));
+            yield return new(page.Number, pdf.NumberOfPages, TextLinesOf(LinesOn(page)))
+            {
+                IsMarkedSecret = PdfMarks.AreOn(page, pdf),
+            };
     }
 
     private static List<Line> LinesOn(Page page)

@@ -33,6 +33,6 @@ public static class DatabaseFaults
         ServerErrorIn(exception)?.SqlState == PostgresErrorCodes.InvalidCatalogName;
 
     /// <summary>Whether reading a case failed because of what is stored, so that another try would fail too.</summary>
-    internal static bool IsDamage(Exception exception) =>
+    public static bool IsDamage(Exception exception) =>
         exception is not OperationCanceledException && !IsUnavailable(exception);
 }

@@ -20,31 +20,39 @@ public sealed record DocumentName(string Number, DateOnly Date)
 /// <param name="Id">the id of its file</param>
 public sealed record StoredRegulation(string Id, Generation Edition, DocumentName? Replaces)
 {
+    /// <summary>Only a text that an earlier release has stored can be other than ready.</summary>
     public const string Reading = "reading",
         Ready = "ready",
-        Unreadable = "unreadable";
+        Unreadable = "unreadable",
+        Secret = "secret";
 
     public string State { get; init; } = Reading;
-    public ReadingProgress Progress { get; init; }
+    public int Pages { get; init; }
+    public int BlankPages { get; init; }
 
     public DocumentName Name => new(Edition.Number, Edition.Date);
 }
 
-/// <param name="Pages">null while it is unknown</param>
+/// <param name="Clauses">as JSON</param>
 /// <param name="BlankPages">pages without text, such as scanned ones</param>
-public readonly record struct ReadingProgress(int PagesRead, int? Pages, int BlankPages);
+public sealed record RegulationContent(string Clauses, int Pages, int BlankPages);
 
 /// <summary>Keeps uploaded regulations and their clauses. Those that are ready are also in <see cref="ReferenceData"/>.</summary>
 public sealed class RegulationStore(IDatabase database)
 {
+    /// <summary>The stored state of a text that is ready. A stored "ready" was never checked for secrecy marks, and is read again.</summary>
+    private const string Checked = "checked";
+
     private const string Select = """
-        select id, type, number, issued_on, issuer, first_day, replaces_number, replaces_date, state, pages_read, pages, blank_pages
+        select id, type, number, issued_on, issuer, first_day, replaces_number, replaces_date, state, pages_read, blank_pages
         from regulations
         """;
 
     private static readonly Statement ReadAll = new($"{Select} order by first_day desc, id desc");
-    private static readonly Statement ReadReady = new($"{Select} where state = '{StoredRegulation.Ready}' order by id");
-    private static readonly Statement ReadClauses = new("select clauses from regulations where id = $1:text");
+    private static readonly Statement ReadReady = new($"{Select} where state = '{Checked}' order by id");
+    private static readonly Statement ReadClauses = new(
+        $"select clauses from regulations where id = $1:text and state = '{Checked}'"
+    );
     private static readonly Statement Add = new(
         """
         insert into regulations (id, type, number, issued_on, issuer, first_day, replaces_number, replaces_date, state, pages_read, blank_pages)
@@ -53,8 +61,8 @@ public sealed class RegulationStore(IDatabase database)
     );
     private static readonly Statement Update = new(
         """
-        update regulations set state = $2:text, pages_read = $3:int, pages = $4:int, blank_pages = $5:int, clauses = $6:text
-        where id = $1:text and state = 'reading'
+        update regulations set state = $2:text, pages_read = $3:int, pages = $3, blank_pages = $4:int, clauses = $5:text
+        where id = $1:text and state in ('reading', 'ready')
         """
     );
     private static readonly Statement Delete = new("delete from regulations where id = $1:text");
@@ -75,15 +83,14 @@ public sealed class RegulationStore(IDatabase database)
     public async Task<IReadOnlySet<string>> KeptAsync(string id, CancellationToken cancel) =>
         (await database.ListAsync(ReadKept.With(id), row => row.Text(0), cancel)).ToHashSet();
 
-    public Task ReportAsync(string id, ReadingProgress progress, CancellationToken cancel) =>
-        database.WriteAsync([Updating(id, StoredRegulation.Reading, progress, clauses: null)], cancel);
+    public static Call[] Finishing(string id, RegulationContent content) =>
+        [
+            Update.With(id, Checked, content.Pages, content.BlankPages, content.Clauses),
+            ReferenceDataCache.Invalidating(),
+        ];
 
-    /// <param name="clauses">as JSON; null if the file cannot be read</param>
-    public Task FinishAsync(string id, ReadingProgress progress, string? clauses, CancellationToken cancel)
-    {
-        var state = clauses is null ? StoredRegulation.Unreadable : StoredRegulation.Ready;
-        return database.WriteAsync([Updating(id, state, progress, clauses), ReferenceDataCache.Invalidating()], cancel);
-    }
+    /// <summary>Deletes the clauses of a text, and records the reason as its state.</summary>
+    public static Call[] Refusing(string id, string state) => [Update.With(id, state, 0, 0, null)];
 
     public static Call Adding(StoredRegulation regulation)
     {
@@ -110,9 +117,6 @@ public sealed class RegulationStore(IDatabase database)
     internal static Query ReadingReady(Action<StoredRegulation> add) =>
         new(ReadReady.With(), row => add(RegulationOf(row)));
 
-    private static Call Updating(string id, string state, ReadingProgress progress, string? clauses) =>
-        Update.With(id, state, progress.PagesRead, progress.Pages, progress.BlankPages, clauses);
-
     private static StoredRegulation RegulationOf(Row row) =>
         new(
             row.Text(0),
@@ -120,7 +124,13 @@ public sealed class RegulationStore(IDatabase database)
             row.TextOrNull(6) is { } replaced ? new(replaced, row.Day(7)) : null
         )
         {
-            State = row.Text(8),
-            Progress = new(row.Int(9), row.IntOrNull(10), row.Int(11)),
+            State = row.Text(8) switch
+            {
+                Checked => StoredRegulation.Ready,
+                StoredRegulation.Ready => StoredRegulation.Reading,
+                var other => other,
+            },
+            Pages = row.Int(9),
+            BlankPages = row.Int(10),
         };
 }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Register.Records;
+using Procedures.Api.Tests.Rules.Regulations;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Walkers;
 using static Procedures.Api.Tests.Papers.Signing.TheOffice;
@@ -71,6 +72,17 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         var again = await UploadSignedAsync(other, await SignedAsync(await HandOutAsync(other)), $"0{number}-tb/đu")
             .ProblemAsync(422, "invalid");
         again.GetProperty("errors").GetProperty("number")[0].GetString()!.ShouldContain("cho văn bản khác");
+    }
+
+    [Fact]
+    public async Task A_signed_file_with_a_secrecy_mark_or_one_that_ends_the_parser_is_refused()
+    {
+        var paper = await host.NoticeAsync();
+        var marked = await SignedAsync($"<p>TỐI MẬT</p>{await HandOutAsync(paper)}");
+        var damaged = await host.Tool.SignAsync(DamagedFiles.OverflowingTheStack, Somebody);
+
+        await UploadSignedAsync(paper, marked, "171").ProblemAsync(422, "secret");
+        await UploadSignedAsync(paper, damaged, "171").ProblemAsync(422, "file-unreadable");
     }
 
     [Fact]

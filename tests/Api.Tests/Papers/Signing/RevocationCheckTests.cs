@@ -62,5 +62,15 @@ public sealed class RevocationCheckTests : IDisposable
         log.Entries.ShouldHaveSingleItem().ShouldContain("first.crl");
     }
 
+    [Fact]
+    public async Task Authorities_without_any_list_are_urgent()
+    {
+        await File.WriteAllBytesAsync(lists.File("root.crt"), Authority.Root.RawData);
+        var settings = new ConfigurationBuilder().AddInMemoryCollection([new("Signing:Roots", lists.File("root.crt"))]);
+        var roots = new SigningRoots(settings.Build(), loggers.CreateLogger<SigningRoots>());
+
+        (await new RevocationChecks(roots, time).RunAsync()).Single().Urgency.ShouldBe(Urgency.Now);
+    }
+
     private async Task<Check> CheckAsync() => (await checks.RunAsync()).Single();
 }

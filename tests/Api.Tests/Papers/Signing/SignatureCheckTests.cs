@@ -183,7 +183,7 @@ public sealed class SignatureCheckTests
         var changed = new PdfUpdate(new PdfUpdate(first).ReplaceContent()).Sign(Cms.By(Signer));
 
         SignedPdf.CheckForeign(numbered, Trusting(), Now).Holders.Count.ShouldBe(2);
-        PdfWords.Of(numbered).Where(word => word.IsCovered).Select(word => word.Text).ShouldBe(["8", "giờ"]);
+        PdfWords.Of(numbered).Words.Where(word => word.IsCovered).Select(word => word.Text).ShouldBe(["8", "giờ"]);
         SignedPdf.CheckForeign(changed, Trusting(), Now).Fault.ShouldBe(SignatureFault.ContentChanged);
     }
 
@@ -224,11 +224,11 @@ public sealed class SignatureCheckTests
         File.WriteAllBytes(lists.File("below.crl"), Authority.List());
         var roots = RootsOf(authorities.Path, lists.Path);
         var file = Signed(Cms.By(Signer));
-        SignedPdf.CheckForeign(file, roots.Current(), Now).Holders.Single().RevocationChecked.ShouldBeTrue();
+        roots.JobFor(file, Now).Run().Holders.Single().RevocationChecked.ShouldBeTrue();
 
         File.WriteAllText(lists.File("below.crl"), PemEncoding.WriteString("X509 CRL", Authority.List(Signer)));
 
-        SignedPdf.CheckForeign(file, roots.Current(), Now).Fault.ShouldBe(SignatureFault.Revoked);
+        roots.JobFor(file, Now).Run().Fault.ShouldBe(SignatureFault.Revoked);
     }
 
     [Theory]

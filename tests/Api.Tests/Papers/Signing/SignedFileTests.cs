@@ -1,9 +1,11 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Papers.Signing;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Shared.Endpoints;
+using Procedures.Api.Tests.Shared.Portal;
 using Procedures.Tests;
 using static Procedures.Api.Tests.Papers.Signing.TheOffice;
 
@@ -79,11 +81,46 @@ public sealed class SignedFileTests(SignedFileTests.AHostWithRoots host)
     }
 
     [Fact]
-    public async Task A_valid_signature_of_somebody_else_is_marked_as_such()
+    public async Task A_signature_is_valid_only_in_the_signers_name_and_with_a_current_revocation_list()
     {
-        var status = await UploadAsync(await Tool.SignAsync(original, Somebody)).JsonAsync();
+        var signer = (await host.GetAsync(Signer, "/api/me")).Text("name");
+        Array.ForEach(Directory.GetFiles(Tool.ListsFolder), File.Delete);
+        (await ValidityAsync(signer)).ShouldBe("unconfirmed");
 
-        status.Items("signedFiles")[0].Items("signatures")[0].Text("words").ShouldStartWith("Khác tên người ký");
+        await File.WriteAllBytesAsync(Path.Combine(Tool.ListsFolder, "current.crl"), Tool.Authority.List());
+
+        (await ValidityAsync(signer)).ShouldBe("valid");
+        (await ValidityAsync(Somebody)).ShouldBe("unconfirmed");
+
+        async Task<string> ValidityAsync(string name)
+        {
+            var file = await Tool.SignAsync(original, name);
+            var id = Convert.ToHexStringLower(SHA256.HashData(file));
+            var files = (await UploadAsync(file).JsonAsync()).Items("signedFiles");
+            return files.Single(stored => stored.Text("id") == id).Text("validity");
+        }
+    }
+
+    [Fact]
+    public async Task Only_the_signer_accepts_a_signature_in_another_name_with_a_reason_that_the_history_keeps()
+    {
+        var file = (await UploadAsync(await Tool.SignAsync(original, Somebody)).JsonAsync()).Items("signedFiles")[0];
+        file.Items("signatures")[0].Text("words").ShouldStartWith("Khác tên người ký");
+        var accept = $"{paper.Address}/signed/{file.Text("id")}/accept";
+        await host.TryAsync(Clerk, accept, new { reason = "Đúng" }).ProblemAsync(403, "not-allowed");
+        await host.TryAsync(Signer, accept, new { reason = " " }).ProblemAsync(422, "invalid");
+        var page = await Visitor.AtAsync(host, Signer, $"{paper.Address["/api".Length..]}/status");
+        page.Text.ShouldContain("Chưa xác nhận được chữ ký số");
+
+        await page.PostAsync("accept", ("signed", file.Text("id")), ("reason", "Chứng thư ghi tên cũ"));
+        var again = await host.DoAsync(Signer, accept, new { reason = "Lần nữa" });
+
+        again.Items("signedFiles")[0].Text("validity").ShouldBe("accepted");
+        page.Text.ShouldContain("vì: Chứng thư ghi tên cũ");
+        page.Text.ShouldNotContain("Chữ ký số hợp lệ");
+        var history = (await host.GetAsync(Signer, $"/api/cases/{paper.Case}/history")).ToString();
+        history.ShouldContain("Chứng thư ghi tên cũ");
+        history.ShouldNotContain("Lần nữa");
     }
 
     [Fact]

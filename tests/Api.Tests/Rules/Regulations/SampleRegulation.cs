@@ -1,9 +1,6 @@
-using System.Net.Http.Json;
-using System.Text.Json;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Tests.Shared.Endpoints;
-using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Rules.Regulations;
 
@@ -50,17 +47,9 @@ internal static class SampleRegulation
         return await client.PostAsync(address, content);
     }
 
-    /// <returns>its id, once it has been read</returns>
-    public static async Task<string> UploadAsync(HttpClient client, string address, byte[] file)
-    {
-        var id = (await PostAsync(client, address, file).JsonAsync()).Text("id");
-        await Eventually.TrueAsync(async () =>
-        {
-            var texts = await client.GetFromJsonAsync<JsonElement>("/api/regulations");
-            return texts.EnumerateArray().All(text => text.Text("state") != "reading");
-        });
-        return id;
-    }
+    /// <returns>its id</returns>
+    public static async Task<string> UploadAsync(HttpClient client, string address, byte[] file) =>
+        (await PostAsync(client, address, file).JsonAsync()).Text("id");
 
     private static string Html(IEnumerable<string> lines) => string.Concat(lines.Select(line => $"<p>{line}</p>"));
 }

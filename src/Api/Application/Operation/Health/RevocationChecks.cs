@@ -2,7 +2,7 @@ using Procedures.Api.Application.Papers.Signing;
 
 namespace Procedures.Api.Application.Operation.Health;
 
-/// <summary>Checks that the revocation lists are current. Otherwise a signature with a newly revoked certificate is accepted.</summary>
+/// <summary>Checks that the revocation lists are current. Without them, no signature can be confirmed.</summary>
 internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : IHealthChecks
 {
     private const string Revocation = "revocation";
@@ -11,8 +11,8 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
 
     private Check CheckLists()
     {
-        if (!roots.ChecksRevocation)
-            return Check.Fine(Revocation, "Không dùng danh sách thu hồi chứng thư", "No revocation lists are in use");
+        if (!roots.AreConfigured && !roots.ChecksRevocation)
+            return Check.Fine(Revocation, "Không dùng chữ ký số", "Digital signatures are not in use");
 
         // the operator may keep earlier lists beside the newest
         var newest = roots
@@ -45,8 +45,8 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
         new(Revocation, Urgency.Now, state)
         {
             Remedy = new(
-                "Chữ ký bằng chứng thư mới bị thu hồi vẫn được nhận. Tải danh sách (CRL) mới của tổ chức chứng thực vào Signing:RevocationLists trên từng máy chủ; không cần khởi động lại.",
-                "A signature with a newly revoked certificate is still accepted. Put the authority's current list (CRL) into Signing:RevocationLists on every host. No restart is needed."
+                "Chữ ký số mới sẽ hiện là chưa xác nhận được. Trên từng máy chủ, tải danh sách (CRL) mới của tổ chức chứng thực vào thư mục ghi ở Signing:RevocationLists. Chỉ cần khởi động lại khi đổi cấu hình ấy.",
+                "New signatures are shown as unconfirmed. On every host, put the authority's current list (CRL) into the folder that Signing:RevocationLists names. Restart only if you change that setting."
             ),
         };
 }

@@ -23,6 +23,9 @@ internal sealed record NumberedPaper(CaseState Case, CasePaper Paper, PrintedPap
     public bool TakesSignatures { get; init; }
 
     public bool MayUpload { get; init; }
+
+    /// <summary>It is in force, and the viewer is its signer.</summary>
+    public bool MayAccept { get; init; }
 }
 
 /// <summary>Finds an issued paper for a viewer, with its status and what the viewer may do with it.</summary>
@@ -66,6 +69,7 @@ public sealed class NumberedPapers(
             FilesKey = readsAll ? filesKey : null,
             WhyNotInForce = ended,
             TakesSignatures = takesSignatures,
+            MayAccept = readsAll && ended is null && signer?.Person == viewer.Person,
             MayUpload =
                 takesSignatures
                 && (signer?.Person == viewer.Person || viewer.ManagesPapersOf(paper.Issuer, organisations)),

@@ -16,6 +16,11 @@ internal sealed record SignedFileReport(
 {
     /// <summary>One of <see cref="National.TextComparisons"/>. Null: the file is our own PDF.</summary>
     public string? Comparison { get; init; }
+
+    public SignatureAcceptance? Acceptance { get; init; }
+
+    public static SignedFileReport Read(string json) =>
+        JsonSerializer.Deserialize<SignedFileReport>(json, CaseJson.Options)!;
 }
 
 /// <summary>Shows the status of an issued paper to those who may read it.</summary>
@@ -35,15 +40,10 @@ public sealed class PaperStatusQueries(
         if (await papers.FindAsync(viewer, id, paperId) is not { } found)
             return null;
         var stored = found.FilesKey is null ? [] : await files.ReportsAsync(found.FilesKey);
-        var signed =
-            from json in stored
-            let report = JsonSerializer.Deserialize<SignedFileReport>(json, CaseJson.Options)!
-            orderby report.CheckedAt.Milliseconds descending
-            let signatures = report.Holders.Select(holder => SignatureWords.ViewOf(holder, found, language))
-            select new SignedFileView(report.Id, report.CheckedAt.InVietnam, report.UploadedBy, [.. signatures])
-            {
-                Comparison = report.Comparison,
-            };
+        var signed = stored
+            .Select(SignedFileReport.Read)
+            .OrderByDescending(report => report.CheckedAt.Milliseconds)
+            .Select(report => SignatureWords.ViewOf(report, found, language));
         var paper = CaseViews.Paper(found.Paper, views.Context(viewer, language));
         return new(
             id.ToString(),
@@ -57,6 +57,7 @@ public sealed class PaperStatusQueries(
             Notices = [.. found.Printed.Notices.Select(notice => notice.In(language))],
             SignedFiles = [.. signed],
             MayUpload = found.MayUpload,
+            MayAccept = found.MayAccept,
         };
     }
 

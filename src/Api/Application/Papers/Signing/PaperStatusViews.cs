@@ -16,9 +16,12 @@ public sealed record PaperStatusView(string Case, string CaseNumber, PaperView P
     public IReadOnlyList<SignedFileView> SignedFiles { get; init; } = [];
 
     public bool MayUpload { get; init; }
+
+    /// <summary>The viewer is the paper's signer, and may accept an unconfirmed file.</summary>
+    public bool MayAccept { get; init; }
 }
 
-/// <summary>A file that passed every check when it was uploaded.</summary>
+/// <summary>A file whose signatures are intact and come from a trusted authority.</summary>
 /// <param name="Id">its SHA-256</param>
 public sealed record SignedFileView(
     string Id,
@@ -27,6 +30,21 @@ public sealed record SignedFileView(
     IReadOnlyList<PaperSignatureView> Signatures
 )
 {
+    public const string Valid = "valid",
+        Unconfirmed = "unconfirmed",
+        Accepted = "accepted";
+
+    /// <summary>valid: all its signatures are. Otherwise unconfirmed, or accepted once the paper's signer has accepted it.</summary>
+    public string Validity =>
+        (Signatures.All(signature => signature.IsValid), Acceptance) switch
+        {
+            (true, _) => Valid,
+            (false, null) => Unconfirmed,
+            (false, not null) => Accepted,
+        };
+
+    public SignatureAcceptance? Acceptance { get; init; }
+
     /// <summary>How a file from the national system compared with our text: equal, differs or not-compared. Null: it is our own PDF.</summary>
     public string? Comparison { get; init; }
 }
@@ -35,4 +53,14 @@ public sealed record SignedFileView(
 public sealed record PaperSignatureView(CertificateHolder Certificate, string Whose, string Words)
 {
     public const string Other = "other";
+
+    /// <summary>The certificate is in the name of the signer or the issuer, and was checked against a current revocation list.</summary>
+    public bool IsValid => Whose != Other && Certificate.RevocationChecked;
 }
+
+// It is stored as JSON, so its names must never change.
+/// <summary>The signer's word that an unconfirmed file is the signed paper.</summary>
+public sealed record SignatureAcceptance(string By, DateTimeOffset At, string Reason);
+
+/// <param name="Reason">why the signer accepts the file</param>
+public sealed record AcceptSignedFileRequest(string? Reason);

@@ -75,13 +75,23 @@ internal static class SignatureWords
             ),
             SignatureFault.Unreadable => Refuse(
                 "file-unreadable",
-                "Chữ ký số còn nguyên vẹn, nhưng hệ thống không đọc được tệp PDF này. Tệp có thể có mật khẩu hoặc sai cấu trúc.",
-                "The signatures are intact, but this PDF cannot be read. It may be password-protected or damaged."
+                "Không đọc được tệp PDF này: có thể tệp bị hỏng hoặc có mật khẩu. Đề nghị ký lại và gửi bản mới.",
+                "This PDF cannot be read. It may be damaged or protected by a password. Sign again and upload the new file."
             ),
         };
 
+    public static SignedFileView ViewOf(SignedFileReport report, NumberedPaper paper, Language language)
+    {
+        var signatures = report.Holders.Select(holder => ViewOf(holder, paper, language));
+        return new(report.Id, report.CheckedAt.InVietnam, report.UploadedBy, [.. signatures])
+        {
+            Comparison = report.Comparison,
+            Acceptance = report.Acceptance,
+        };
+    }
+
     /// <summary>Compares only names. A certificate may leave out the accents, but must not have different ones.</summary>
-    public static PaperSignatureView ViewOf(CertificateHolder holder, NumberedPaper paper, Language language)
+    private static PaperSignatureView ViewOf(CertificateHolder holder, NumberedPaper paper, Language language)
     {
         var issuer = paper.Printed.Paper.Issuer;
         if (IsNamed(PaperSummary.Of(paper.Printed.Html).Signer))

@@ -70,11 +70,44 @@ public sealed class SignedFiles(
         if (await files.ContentAsync(key, SignedFileStore.Original) is not { } original)
             return SignatureWords.RefusalOf(SignatureFault.OtherFile);
 
-        var blocks = PaperText.SignatureBlocks(found.Printed.Html);
-        var verdict = SignedPdf.Check(content.Value, original, blocks, roots.Current(), clock.Real.InVietnam);
-        return verdict.Fault is { } fault
-            ? SignatureWords.RefusalOf(fault, verdict.Holders.SingleOrDefault())
-            : await StoreAsync(viewer, found, content.Value, verdict.Holders);
+        var job = roots.JobFor(content.Value, clock.Real.InVietnam) with
+        {
+            Original = original,
+            SignatureBlocks = PaperText.SignatureBlocks(found.Printed.Html),
+        };
+        var holders = await SignedUpload.CheckAsync(job);
+        return holders.IsRefused ? holders.Refusal : await StoreAsync(viewer, found, content.Value, holders.Value);
+    }
+
+    /// <summary>Records that the paper's signer accepts a file whose certificates the system could not confirm.</summary>
+    public async Task<Refusal?> AcceptAsync(Viewer viewer, CaseId id, string paper, string file, string? reason)
+    {
+        if (
+            await numbered.FindAsync(viewer, id, paper) is not { FilesKey: { } key } found
+            || (await files.ReportsAsync(key)).Select(SignedFileReport.Read).FirstOrDefault(stored => stored.Id == file)
+                is not { } report
+        )
+            return Refusals.NotFound;
+        if (!found.MayAccept)
+            return Refusal.NotAllowed;
+        if (SignatureWords.ViewOf(report, found, Language.Vietnamese).Validity != SignedFileView.Unconfirmed)
+            return null;
+        if (ApprovalCommands.ValidateAcceptance(reason?.Trim()) is { } noReason)
+            return noReason;
+
+        var acceptance = new SignatureAcceptance(viewer.Name, clock.Real.InVietnam, reason!.Trim());
+        var remark =
+            $"Chấp nhận chữ ký số chưa được xác nhận của văn bản số {found.Paper.Number}, vì: {acceptance.Reason}";
+        var accepted = JsonSerializer.Serialize(report with { Acceptance = acceptance }, CaseJson.Options);
+        var batch = new ManyCommands(
+            [.. remarks.At(found.Case, found.Paper.Step, viewer, remark)],
+            [SignedFileStore.ReplacingReport(key, file, accepted)]
+        );
+        return await runner.RunUnlessAnyRefusedAsync(async transaction =>
+        {
+            var stored = (await SignedFileStore.ReportsAsync(transaction, key)).Select(SignedFileReport.Read);
+            return stored.Any(other => other.Id == file && other.Acceptance is null) ? batch : new([], []);
+        });
     }
 
     private async Task<Refusal?> StoreAsync(

@@ -1,11 +1,13 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.OfficeFiles.Isolation;
+using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Signing;
 
-/// <summary>Reads an uploaded PDF within the limits of one file and of one person.</summary>
+/// <summary>Reads an uploaded PDF within the limits of one file and of one person, and checks its signatures.</summary>
 internal static class SignedUpload
 {
     public static async Task<Result<byte[]>> ReadAsync(Stream upload, Viewer by, UploadAllowances allowances)
@@ -15,5 +17,14 @@ internal static class SignedUpload
         if (buffer.Length > SignedFiles.MaxBytes)
             return Refusals.TooLarge(SignedFiles.MaxBytes);
         return allowances.TryTake(by.Person, (int)buffer.Length) ? buffer.ToArray() : UploadAllowances.Spent;
+    }
+
+    /// <returns>the signers, in the order of signing</returns>
+    public static async Task<Result<CertificateHolder[]>> CheckAsync(SignatureJob job)
+    {
+        var verdict = await ParserProcess.RunAsync(job) ?? new(SignatureFault.Unreadable, []);
+        return verdict.Fault is { } fault
+            ? SignatureWords.RefusalOf(fault, verdict.Holders.SingleOrDefault())
+            : verdict.Holders.ToArray();
     }
 }

@@ -38,8 +38,14 @@ public sealed class SigningRoots
 
     public bool ChecksRevocation => listsPath is not null;
 
-    /// <summary>The authorities with the lists of this moment.</summary>
-    public TrustedAuthorities Current() => new(certificates, [.. CurrentLists().Select(found => found.List)]);
+    /// <summary>The check of a file against the authorities and their lists of this moment.</summary>
+    public SignatureJob JobFor(byte[] file, DateTimeOffset now) =>
+        new(
+            file,
+            [.. certificates.Select(certificate => certificate.RawData)],
+            [.. CurrentLists().Select(found => found.List.Encoded)],
+            now
+        );
 
     /// <summary>The lists of this moment, each with its file. The operator replaces them while the host runs.</summary>
     public IEnumerable<(string File, RevocationList List)> CurrentLists()

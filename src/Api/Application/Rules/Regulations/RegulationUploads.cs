@@ -17,7 +17,6 @@ public sealed class RegulationUploads(
     IDatabase database,
     RegulationStore regulations,
     FileCommands files,
-    RegulationFiles reader,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -55,7 +54,7 @@ public sealed class RegulationUploads(
     /// <summary>The documents that a new text may replace.</summary>
     public IReadOnlyList<LegalBasis> Replaceable() => KnownDocuments.All(referenceData.Current, clock.Today);
 
-    /// <summary>Stores a text. Its clauses are read afterwards.</summary>
+    /// <summary>Stores a text with its clauses. Nothing is stored before the whole file has been read.</summary>
     public async Task<Result<RegulationView>> AddAsync(
         Viewer viewer,
         RegulationRequest request,
@@ -70,20 +69,27 @@ public sealed class RegulationUploads(
             return errors.ToRefusal()!;
         if (await BytesOfAsync(content, cancel) is not { } bytes)
             return Refusals.TooLarge(files.MaxBytes);
-        if (RegulationFiles.Check(bytes) is { } unfit)
-            return unfit;
+        var text = await RegulationFiles.ReadAsync(bytes, cancel);
+        if (text.IsRefused)
+            return text.Refusal;
 
         using var buffered = new MemoryStream(bytes);
         var file = await files.SaveAsync(viewer, buffered, described.Edition.Number.Replace('/', '-'), cancel);
         if (file.IsRefused)
             return file.Refusal;
-        var regulation = described with { Id = file.Value.Id };
+        var regulation = described with
+        {
+            Id = file.Value.Id,
+            State = StoredRegulation.Ready,
+            Pages = text.Value.Pages,
+            BlankPages = text.Value.BlankPages,
+        };
         var refusal = await database.RunAsync(
-            transaction => CommitAsync(transaction, viewer, regulation),
+            transaction => CommitAsync(transaction, viewer, regulation, text.Value),
             alone: true,
             cancel
         );
-        reader.Wake();
+        await referenceData.RefreshAsync(cancel);
         return refusal is null ? RegulationView.Of(regulation) : refusal;
     }
 
@@ -108,7 +114,12 @@ public sealed class RegulationUploads(
         return null;
     }
 
-    private async Task<Refusal?> CommitAsync(ITransaction transaction, Viewer viewer, StoredRegulation regulation)
+    private async Task<Refusal?> CommitAsync(
+        ITransaction transaction,
+        Viewer viewer,
+        StoredRegulation regulation,
+        RegulationContent content
+    )
     {
         await AuditLog.LockAsync(transaction);
         var others = new List<StoredRegulation>();
@@ -119,6 +130,7 @@ public sealed class RegulationUploads(
             return TooMany;
         await transaction.CommitAsync([
             RegulationStore.Adding(regulation),
+            .. RegulationStore.Finishing(regulation.Id, content),
             await LoggingAsync(transaction, viewer, Uploaded, regulation),
         ]);
         return null;

@@ -18,7 +18,7 @@ public sealed record RegulationRequest(
     string? Issuer
 );
 
-/// <param name="State">reading, ready or unreadable</param>
+/// <param name="State">ready. A text that an earlier release has stored may also be reading, unreadable or secret</param>
 /// <param name="Pages">null while it is unknown</param>
 /// <param name="BlankPages">pages without text, such as scanned ones</param>
 public sealed record RegulationView(
@@ -36,7 +36,6 @@ public sealed record RegulationView(
     internal static RegulationView Of(StoredRegulation stored)
     {
         var (id, edition, replaces) = stored;
-        var (read, pages, blank) = stored.Progress;
         return new(
             id,
             edition.Number,
@@ -44,9 +43,9 @@ public sealed record RegulationView(
             edition.FirstDay,
             replaces?.ToString(),
             stored.State,
-            read,
-            pages,
-            blank
+            stored.Pages,
+            stored.State == StoredRegulation.Ready ? stored.Pages : null,
+            stored.BlankPages
         );
     }
 }

@@ -30,7 +30,7 @@ internal static class RegulationEndpoints
     private static Task<IReadOnlyList<RegulationView>> List(Caller caller, RegulationUploads uploads) =>
         uploads.ListAsync(caller.Http.RequestAborted);
 
-    /// <summary>Send the file itself as the body. It is read in the background, until its state is <c>ready</c>.</summary>
+    /// <summary>Send the file itself as the body. A file that cannot be read, or is marked as classified, is refused.</summary>
     /// <param name="date">the day of issue, as 2026-07-26</param>
     /// <param name="replaces">the number and date of the replaced text: "294-QĐ/TW, 26-5-2025"</param>
     private static async Task<Results<Ok<RegulationView>, ProblemHttpResult>> Upload(

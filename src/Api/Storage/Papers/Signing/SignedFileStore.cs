@@ -21,6 +21,10 @@ public sealed class SignedFileStore(IDatabase database)
         "insert into signed_files (paper, id, case_id, report, content) values ($1:text, $2:text, $3:case, $4:text, $5:bytes) on conflict do nothing"
     );
 
+    private static readonly Statement SetReport = new(
+        "update signed_files set report = $3:text where paper = $1:text and id = $2:text"
+    );
+
     private static readonly Statement Drop = new("delete from signed_files where paper = $1:text");
 
     /// <summary>The key of a file from the national system that waits for its signer's answer.</summary>
@@ -36,6 +40,11 @@ public sealed class SignedFileStore(IDatabase database)
 
     public Task<List<string>> ReportsAsync(string paper) =>
         database.ListAsync(ReadReports.With(paper), row => row.Text(0));
+
+    public static async Task<IReadOnlyList<string>> ReportsAsync(ITransaction transaction, string paper) =>
+        await transaction.ListAsync(ReadReports.With(paper), row => row.Text(0));
+
+    public static Call ReplacingReport(string paper, string id, string report) => SetReport.With(paper, id, report);
 
     /// <returns>the stored file; if two first downloads happen at once, both get the same one</returns>
     public async Task<byte[]> AddOriginalAsync(string paper, CaseId @case, byte[] content)

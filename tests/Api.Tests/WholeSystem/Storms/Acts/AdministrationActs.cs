@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Rules.Regulations;
 using Procedures.Api.Tests.Rules.Regulations;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Walkers;
@@ -207,7 +206,6 @@ internal static class AdministrationActs
         var upload = await turn.PostAsync(administrator, address, file);
         if (!upload.IsDone)
             return;
-        await turn.Office.Get<RegulationFiles>().ReadWaitingAsync();
 
         var text = $"/api/regulations/{upload.ShouldBeDone().Text("id")}";
         var decision = new { item = "admission.decide", decision = turn.Dice.OneOf("take", "confirm", "keep") };

@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
 using Procedures.Api.Tests.Papers.Signing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Organisations;
@@ -47,10 +48,16 @@ internal static class NationalActs
 
         var path = $"{turn.PathOf(item)}/national";
         var number = turn.Dice.Chance(20) ? "1" : NextNumber(turn);
-        await SignAsync(turn, clerk, path, number, addedText: turn.Dice.Chance(50) ? "<p>Thêm một câu.</p>" : "");
+        var signed = await SignAsync(
+            turn,
+            clerk,
+            path,
+            number,
+            addedText: turn.Dice.Chance(50) ? "<p>Thêm một câu.</p>" : ""
+        );
         if (turn.Dice.Chance(50))
             await PaperActs.AnswerDraftsAsync(turn, "approve");
-        await turn.PostAsync(
+        var issued = await turn.PostAsync(
             clerk,
             $"{path}/issue",
             new
@@ -60,6 +67,24 @@ internal static class NationalActs
                 reason = Turn.Reason,
             }
         );
+        await AcceptSignaturesAsync(turn, clerk, issued.IsDone ? issued : signed);
+    }
+
+    /// <summary>The storm's certificate is in nobody's name, so every signed file is unconfirmed.</summary>
+    private static async Task AcceptSignaturesAsync(Turn turn, PersonId clerk, Reply issuing)
+    {
+        if (
+            !issuing.IsDone
+            || !issuing.Json.TryGetProperty("issued", out var issued)
+            || issued.ValueKind != JsonValueKind.Object
+        )
+            return;
+        var path = $"/api/cases/{issued.Text("case")}/papers/{issued.GetProperty("paper").Text("id")}";
+        var status = await turn.GetAsync(clerk, $"{path}/status");
+        if (!status.IsDone || status.Json.Items("signedFiles") is not [var file, ..])
+            return;
+        var signer = turn.Staff.Nearest(turn.Case.Organisation, Roles.CommitteeSecretary);
+        await turn.PostAsync(signer, $"{path}/signed/{file.Text("id")}/accept", new { reason = Turn.Reason });
     }
 
     private static async Task<Reply> SignAsync(Turn turn, PersonId clerk, string path, string number, string addedText)

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Procedures.Api.Application.Access.Viewing;
-using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
@@ -37,11 +36,11 @@ public sealed class NationalFiles(
         if (contentResult.IsRefused)
             return contentResult.Refusal;
         var content = contentResult.Value;
-        var verdict = SignedPdf.CheckForeign(content, roots.Current(), clock.Real.InVietnam);
-        if (verdict.Fault is { } fault)
-            return SignatureWords.RefusalOf(fault, verdict.Holders.SingleOrDefault());
+        var holders = await SignedUpload.CheckAsync(roots.JobFor(content, clock.Real.InVietnam));
+        if (holders.IsRefused)
+            return holders.Refusal;
         var id = Convert.ToHexStringLower(SHA256.HashData(content));
-        return new CheckedFile(content, new(id, clock.Real, viewer.Name, verdict.Holders));
+        return new CheckedFile(content, new(id, clock.Real, viewer.Name, holders.Value));
     }
 
     /// <summary>The file about which the signer was asked. Null: there is none.</summary>
@@ -50,9 +49,7 @@ public sealed class NationalFiles(
         var key = SignedFileStore.WaitingKey(request.Work);
         if (request.Draft.File is not { } waiting || await files.ContentAsync(key, waiting.Id) is not { } content)
             return null;
-        var reports = (await files.ReportsAsync(key)).Select(json =>
-            JsonSerializer.Deserialize<SignedFileReport>(json, CaseJson.Options)!
-        );
+        var reports = (await files.ReportsAsync(key)).Select(SignedFileReport.Read);
         return reports.FirstOrDefault(report => report.Id == waiting.Id) is { } found ? new(content, found) : null;
     }
 

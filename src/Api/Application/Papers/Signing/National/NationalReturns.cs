@@ -1,4 +1,6 @@
 using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.OfficeFiles.Isolation;
+using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
@@ -85,7 +87,10 @@ public sealed class NationalReturns(
         string? reason
     )
     {
-        var words = PdfWords.Of(file.Content);
+        if (await ParserProcess.RunAsync(new WordsJob(file.Content)) is not var (words, isMarkedSecret))
+            return SignatureWords.RefusalOf(SignatureFault.Unreadable);
+        if (isMarkedSecret)
+            return SecrecyMarks.RefusalAt("file");
         var paper = draft.First.Paper;
         if (new SignedHead(draft.Html, words).RefusalOf(paper.Number, paper.Date) is { } mistyped)
             return mistyped;

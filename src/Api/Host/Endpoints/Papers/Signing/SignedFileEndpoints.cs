@@ -23,6 +23,7 @@ internal static class SignedFileEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(SignedFiles.MaxBytes))
             .Accepts<Stream>("application/pdf", "application/octet-stream");
         api.MapGet("signed/{file}", Download).Describe("DownloadSignedPaper", "Download the original signed PDF");
+        api.MapPost("signed/{file}/accept", Accept).Describe("AcceptSignedPaper", "Accept an unconfirmed signed PDF");
         routes
             .MapGet("/cases/{id}/papers/{paper}/signed/{file}", Download)
             .RequireAuthorization(Policies.SignedIn)
@@ -51,6 +52,23 @@ internal static class SignedFileEndpoints
     {
         var refusal = CaseEndpoints.ParseId(id) is { } @case
             ? await files.UploadAsync(caller.Viewer, @case, paper, caller.Http.Request.Body)
+            : Refusals.NotFound;
+        return refusal is null ? await Status(id, paper, caller, queries) : caller.Refuse(refusal);
+    }
+
+    /// <summary>Only the paper's signer may accept a file.</summary>
+    private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Accept(
+        string id,
+        string paper,
+        string file,
+        AcceptSignedFileRequest request,
+        Caller caller,
+        SignedFiles files,
+        PaperStatusQueries queries
+    )
+    {
+        var refusal = CaseEndpoints.ParseId(id) is { } @case
+            ? await files.AcceptAsync(caller.Viewer, @case, paper, file, request.Reason)
             : Refusals.NotFound;
         return refusal is null ? await Status(id, paper, caller, queries) : caller.Refuse(refusal);
     }

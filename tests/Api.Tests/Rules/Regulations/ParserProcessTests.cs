@@ -1,0 +1,51 @@
+using System.Diagnostics;
+using Procedures.Api.OfficeFiles.Isolation;
+using Procedures.Api.OfficeFiles.Texts;
+using static Procedures.Api.Tests.Rules.Regulations.MadeFiles;
+
+namespace Procedures.Api.Tests.Rules.Regulations;
+
+[Trait("speed", "slow")]
+public sealed class ParserProcessTests
+{
+    private static readonly TextJob Long = new(Word(Repeat(Paragraph(Sentences), 15_000)), IsPdf: false);
+
+    [Fact]
+    public async Task A_file_is_read_within_the_limits_and_cannot_be_read_beyond_either()
+    {
+        var usual = ParserLimits.Usual;
+
+        (await ParserProcess.RunAsync(Long, usual, default)).ShouldNotBeNull().Pages.Count.ShouldBe(1);
+        (await ParserProcess.RunAsync(Long, usual with { Time = TimeSpan.Zero }, default)).ShouldBeNull();
+        (await ParserProcess.RunAsync(Long, usual with { HeapBytes = 24 << 20 }, default)).ShouldBeNull();
+    }
+
+    [Fact]
+    public Task A_process_that_cannot_start_is_not_blamed_on_the_file() =>
+        Should.ThrowAsync<InvalidOperationException>(() =>
+            ParserProcess.RunAsync(Long, ParserLimits.Usual with { HeapBytes = 1 }, default)
+        );
+
+    [Fact]
+    public void The_process_gets_none_of_the_hosts_variables()
+    {
+        var variables = ParserProcess.StartInfo(ParserLimits.Usual).Environment.Keys;
+
+        variables
+            .Where(name => !name.StartsWith("DOTNET_", StringComparison.Ordinal))
+            .ShouldBeSubsetOf(["HOME", "LD_LIBRARY_PATH"]);
+    }
+
+    [Fact]
+    public async Task The_process_ends_without_an_answer_when_its_host_is_gone()
+    {
+        using var process = Process.Start(ParserProcess.StartInfo(ParserLimits.Usual))!;
+        await process.StandardInput.BaseStream.WriteAsync(ParserCommand.RequestOf(Long));
+
+        process.StandardInput.Close();
+
+        // nobody reads its output, so it could never finish writing this answer
+        await process.WaitForExitAsync().WaitAsync(TimeSpan.FromMinutes(1));
+        process.ExitCode.ShouldBe(1);
+    }
+}
