@@ -20,6 +20,7 @@ using Procedures.Api.Storage.Meetings.Sittings;
 using Procedures.Api.Storage.Operation.Backup;
 using Procedures.Api.Storage.Operation.Encryption;
 using Procedures.Api.Storage.Operation.Health;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Operation.Systems;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Papers.Signing;
@@ -116,6 +117,7 @@ public static class StorageRegistration
         services.AddSingleton<Outbox>();
         services.AddSingleton<MailServerStore>();
         services.AddSingleton<HealthStore>();
+        services.AddSingleton<SetbackStore>().AddSingleton<Quarantine>();
         services.AddSingleton<DueDeadlineStore>();
         services.AddSingleton<DueWorkStore>();
         services.AddSingleton<DigestStore>();

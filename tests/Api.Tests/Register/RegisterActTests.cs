@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Operation.Backup;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;
@@ -346,6 +347,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             store.Get<ScheduleStore>(),
             store.Get<UnitPathStore>(),
             store.Get<CaseClock>(),
+            store.Get<Quarantine>(),
             Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance
         );
         var commands = new RegisterCommands(

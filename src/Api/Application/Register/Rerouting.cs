@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;
@@ -22,6 +23,7 @@ public sealed class Rerouting(
     ScheduleStore schedules,
     UnitPathStore paths,
     CaseClock clock,
+    Quarantine quarantine,
     ILogger<Rerouting> log
 ) : IWorkRouter, IDisposable
 {
@@ -76,7 +78,9 @@ public sealed class Rerouting(
                 await schedules.AddAsync(Schedule, next, cancel);
             }
         }
-        return await ReroutePendingAsync(cancel);
+        var rerouted = await ReroutePendingAsync(cancel);
+        var failedBefore = await quarantine.DueAsync(WorkKind.Rerouting, cancel);
+        return rerouted + await SendOneByOneAsync(failedBefore.Select(ReroutedCase.Of), cancel);
     }
 
     /// <summary>Starts re-routing after a change and waits a few seconds for it. The rest continues in the background.</summary>
@@ -127,12 +131,8 @@ public sealed class Rerouting(
                     from pair in reasons
                     let reason = string.Join(' ', pair.Value)
                     let command = new RerouteWork(reason) { By = Actor.Clock, Moved = moved.Contains(pair.Key) }
-                    select (pair.Key, (Command)command);
-                await Parallel.ForEachAsync(
-                    commands.Chunk(BatchSize),
-                    new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = cancel },
-                    async (block, stop) => Interlocked.Add(ref rerouted, await RerouteBatchAsync(block, stop))
-                );
+                    select new ReroutedCase(pair.Key, command);
+                rerouted += await SendInBatchesAsync(commands, cancel);
                 await pending.RemoveAsync(changes, cancel);
             }
             return rerouted;
@@ -144,19 +144,14 @@ public sealed class Rerouting(
     }
 
     /// <summary>Returns the command for the cases about the person; null if the change only re-routes work.</summary>
-    private static Command? CommandOf(RoutingChange change)
-    {
-        // The user's permission was checked when the register was changed.
-        var register = Actor.Clock with { Administrator = true };
-        return change.Kind switch
+    private static Command? CommandOf(RoutingChange change) =>
+        change.Kind switch
         {
-            RoutingChangeKind.Life => new FollowLife { By = register },
-            RoutingChangeKind.Joined => new JoinSubject(change.People[1]) { By = register },
+            RoutingChangeKind.Life => new FollowLife { By = ReroutedCase.Register },
+            RoutingChangeKind.Joined => new JoinSubject(change.People[1]) { By = ReroutedCase.Register },
             _ => null,
         };
-    }
 
-    /// <summary>Each case gets a commit of its own: it may change the register, or open again.</summary>
     private async Task<int> NotifyCasesAsync(
         RoutingChange change,
         OrganisationDirectory directory,
@@ -164,47 +159,47 @@ public sealed class Rerouting(
     )
     {
         var command = CommandOf(change)!;
-        var written = 0;
-        foreach (var id in await pending.CasesAsync(change, directory, clock.Today, cancel))
-            try
-            {
-                written += CountWritten([(id, command)], [await runner.RunAsync(id, command, cancel: cancel)]);
-            }
-#pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
-            catch (Exception exception)
-                when (exception is not OperationCanceledException && !DatabaseFaults.IsUnavailable(exception))
-#pragma warning restore CA1031
-            {
-                log.LogError(exception, "Case {Case} could not be updated after a register change.", id);
-            }
-        return written;
+        var cases = await pending.CasesAsync(change, directory, clock.Today, cancel);
+        return await SendOneByOneAsync(cases.Select(id => new ReroutedCase(id, command)), cancel);
     }
 
-    private async Task<int> RerouteBatchAsync((CaseId Case, Command Command)[] block, CancellationToken cancel)
+    /// <summary>Each case gets a commit of its own: it may change the register, or open again.</summary>
+    private async Task<int> SendOneByOneAsync(IEnumerable<ReroutedCase> commands, CancellationToken cancel)
     {
-        try
+        var written = 0;
+        await quarantine.RunAsync(
+            new Batches<ReroutedCase>(WorkKind.Rerouting, sent => sent.Key, SendAsync),
+            commands,
+            cancel
+        );
+        return written;
+
+        async Task SendAsync(ReroutedCase[] batch) =>
+            written += CountWritten(batch, [await runner.RunAsync(batch[0].Case, batch[0].Command, cancel: cancel)]);
+    }
+
+    private async Task<int> SendInBatchesAsync(IEnumerable<ReroutedCase> commands, CancellationToken cancel)
+    {
+        var written = 0;
+        var sending = new Batches<ReroutedCase>(WorkKind.Rerouting, sent => sent.Key, SendAsync)
         {
-            return CountWritten(block, await runner.RunUnrelatedSkippingRefusedAsync(block, cancel));
-        }
-#pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
-        catch (Exception exception) when (exception is not OperationCanceledException && block.Length > 1)
+            Size = BatchSize,
+            Parallelism = MaxParallelism,
+        };
+        await quarantine.RunAsync(sending, commands, cancel);
+        return written;
+
+        async Task SendAsync(ReroutedCase[] batch)
         {
-            log.LogWarning(exception, "Rerouting a batch of {Cases} cases one at a time.", block.Length);
-            var written = 0;
-            foreach (var command in block)
-                written += await RerouteBatchAsync([command], cancel);
-            return written;
-        }
-        catch (Exception exception)
-            when (exception is not OperationCanceledException && !DatabaseFaults.IsUnavailable(exception))
-#pragma warning restore CA1031
-        {
-            log.LogError(exception, "Could not reroute the tasks in case {Case}.", block[0].Case);
-            return 0;
+            var results = await runner.RunUnrelatedSkippingRefusedAsync(
+                [.. batch.Select(sent => (sent.Case, sent.Command))],
+                cancel
+            );
+            Interlocked.Add(ref written, CountWritten(batch, results));
         }
     }
 
-    private int CountWritten((CaseId Case, Command Command)[] block, IReadOnlyList<RunResult> results)
+    private int CountWritten(ReroutedCase[] block, IReadOnlyList<RunResult> results)
     {
         foreach (var (result, sent) in results.Zip(block))
             if (result is RunResult.Refused refused && refused.Refusal != Refusal.CaseClosed)

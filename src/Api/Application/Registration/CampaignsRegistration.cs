@@ -11,7 +11,7 @@ internal static class CampaignsRegistration
     {
         services.AddSingleton<ScopeFinder>();
         services.AddSingleton<MilestoneMoves>();
-        services.AddSingleton<CampaignLauncher>();
+        services.AddSingleton<CampaignLauncher>().AddSingleton<LaunchPreparation>();
         services.AddSingleton<CampaignMonitor>();
         services.AddSingleton<CampaignAccess>();
         services.AddSingleton<CampaignQueries>().AddSingleton<UnitTableQueries>().AddSingleton<PlanQueries>();

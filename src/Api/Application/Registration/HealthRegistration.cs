@@ -25,6 +25,8 @@ internal static class HealthRegistration
             .AddSingleton<IHealthChecks, UpdateChecks>()
             .AddSingleton<IHealthChecks, RevocationChecks>()
             .AddSingleton<IHealthChecks, RuntimeChecks>()
+            .AddSingleton<SetAsideChecks>()
+            .AddSingleton<IHealthChecks>(provider => provider.GetRequiredService<SetAsideChecks>())
             .AddSingleton<SenderDomainChecks>()
             .AddSingleton<Doctor>()
             .AddSingleton<HealthWatch>();

@@ -1,12 +1,14 @@
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Operation.SetAside;
 
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Starts recounts as soon as a change is entered, and those that an earlier run of the host left undone.</summary>
-public sealed class RecountService(Recounts recounts, ILogger<RecountService> log)
+public sealed class RecountService(Recounts recounts, Quarantine quarantine, ILogger<RecountService> log)
     : RepeatedWork("Recalculating deadlines", Timeout.InfiniteTimeSpan, log)
 {
     protected override bool BeginsAtOnce => true;
 
-    protected override Task RunRoundAsync(CancellationToken stopping) => recounts.RunAsync(stopping);
+    protected override Task RunRoundAsync(CancellationToken stopping) =>
+        quarantine.WatchAsync(WorkKind.Recounts, nameof(RecountService), () => recounts.RunAsync(stopping), stopping);
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
@@ -23,12 +22,11 @@ public sealed class Recounts(
     SettingStore settings,
     ReferenceDataCache referenceData,
     PaperEditionStore editions,
-    CaseRunner runner,
+    CaseRecounts caseRecounts,
     CaseClock clock
 ) : IDisposable
 {
     private const int BatchSize = 100;
-    private const int MaxParallelism = 8;
     private const string NewFilesReason = "Lịch làm việc được cập nhật";
 
     private const string NewRulesReason = "Bản cập nhật của hệ thống sửa thời hạn theo quy định";
@@ -154,8 +152,8 @@ public sealed class Recounts(
     {
         var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);
         // a case that has just failed would otherwise get this reason instead of that of its change
-        var cases = moves.Select(move => move.Case).Except(round.Faults.Keys);
-        return await RecountAllAsync(cases, Because(NewFilesReason), round) && round.Faults.IsEmpty;
+        var cases = moves.Select(move => move.Case).Except(round.Failed);
+        return await RecountAllAsync(cases, Because(NewFilesReason), round) && round.Failed.Count == 0;
     }
 
     private static RecountDeadlines Because(string reason) => new(reason) { By = Actor.Clock };
@@ -170,33 +168,15 @@ public sealed class Recounts(
     }
 
     /// <returns>the cases that failed</returns>
-    private async Task<List<CaseId>> RecountAsync(IEnumerable<CaseId> cases, RecountDeadlines recount, Round round)
+    private async Task<IReadOnlyList<CaseId>> RecountAsync(
+        IEnumerable<CaseId> cases,
+        RecountDeadlines recount,
+        Round round
+    )
     {
-        var failed = new List<CaseId>();
-        var options = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = round.Cancel };
-        foreach (var batch in cases.Chunk(BatchSize))
-        {
-            await Parallel.ForEachAsync(batch, options, (@case, _) => RecountAsync(@case, recount, round));
-            failed.AddRange(batch.Where(round.Faults.ContainsKey));
-            // this ends the round if the database is unavailable, so that thousands of cases do not wait for it one by one
-            if (failed.Count > 0)
-                await referenceData.RefreshAsync(round.Cancel);
-        }
+        var failed = await caseRecounts.RunAsync(cases, recount, round.Cancel);
+        round.Failed.UnionWith(failed);
         return failed;
-    }
-
-    private async ValueTask RecountAsync(CaseId @case, RecountDeadlines recount, Round round)
-    {
-        try
-        {
-            await runner.RunAsync(@case, recount, cancel: round.Cancel);
-        }
-#pragma warning disable CA1031 // one case that cannot go on must not hold up all others
-        catch (Exception fault) when (!round.Cancel.IsCancellationRequested)
-#pragma warning restore CA1031
-        {
-            round.Faults[@case] = fault;
-        }
     }
 
     private sealed class Round(CancellationToken cancel)
@@ -205,16 +185,15 @@ public sealed class Recounts(
 
         public CancellationToken Cancel => cancel;
         public int Recounted { get; set; }
-        public ConcurrentDictionary<CaseId, Exception> Faults { get; } = new();
+        public HashSet<CaseId> Failed { get; } = [];
 
         public void ThrowIfAnyFailed()
         {
-            if (Faults.IsEmpty)
+            if (Failed.Count == 0)
                 return;
-            var named = string.Join(", ", Faults.Keys.Take(MaxNamed));
+            var named = string.Join(", ", Failed.Take(MaxNamed));
             throw new InvalidOperationException(
-                $"Cases whose deadlines could not be recalculated ({Faults.Count}): {named}",
-                Faults.Values.First()
+                $"Cases whose deadlines could not be recalculated ({Failed.Count}): {named}"
             );
         }
     }

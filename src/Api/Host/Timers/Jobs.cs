@@ -10,46 +10,57 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Quartz;
 
 // Quartz keeps the full names of these types in PostgreSQL. They stay in this namespace and this assembly.
 namespace Procedures.Api.Timers;
 
-/// <summary>Checks every few seconds whether something is due.</summary>
-[DisallowConcurrentExecution]
-internal sealed class DueJob(DueWork work, CaseClock clock) : IJob
+/// <summary>A job whose failure shows on the health page.</summary>
+internal abstract class WatchedJob(WorkKind kind, Quarantine quarantine) : IJob
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await work.RunUrgentAsync(clock.Now, cancellationToken);
+        await quarantine.WatchAsync(kind, GetType().Name, () => RunAsync(cancellationToken), cancellationToken);
+
+    protected abstract Task RunAsync(CancellationToken cancel);
+}
+
+/// <summary>Checks every few seconds whether something is due.</summary>
+[DisallowConcurrentExecution]
+internal sealed class DueJob(DueWork work, CaseClock clock, Quarantine quarantine)
+    : WatchedJob(WorkKind.Deadlines, quarantine)
+{
+    protected override Task RunAsync(CancellationToken cancel) => work.RunUrgentAsync(clock.Now, cancel);
 }
 
 /// <summary>Opens the cases that are due because of the register, every morning.</summary>
 [DisallowConcurrentExecution]
-internal sealed class OpeningsJob(Rerouting rerouting, DailyOpenings openings, CaseClock clock) : IJob
+internal sealed class OpeningsJob(Rerouting rerouting, DailyOpenings openings, CaseClock clock, Quarantine quarantine)
+    : WatchedJob(WorkKind.Openings, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default)
+    protected override async Task RunAsync(CancellationToken cancel)
     {
         var now = clock.Now;
         // wait for the day's re-routing, so that new work goes to the people who are responsible today
-        if (await rerouting.NextAsync(cancellationToken) > now)
-            await openings.RunDueAsync(now, cancellationToken);
+        if (await rerouting.NextAsync(cancel) > now)
+            await openings.RunDueAsync(now, cancel);
     }
 }
 
 /// <summary>Seals the written entries with an anchor every night.</summary>
 [DisallowConcurrentExecution]
-internal sealed class AnchorJob(DailyAnchor anchor, CaseClock clock) : IJob
+internal sealed class AnchorJob(DailyAnchor anchor, CaseClock clock, Quarantine quarantine)
+    : WatchedJob(WorkKind.Upkeep, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await anchor.RunDueAsync(clock.Now, cancellationToken);
+    protected override Task RunAsync(CancellationToken cancel) => anchor.RunDueAsync(clock.Now, cancel);
 }
 
 /// <summary>Checks every night that everybody is counted exactly once.</summary>
 [DisallowConcurrentExecution]
-internal sealed class CountJob(NightlyCount count, CaseClock clock) : IJob
+internal sealed class CountJob(NightlyCount count, CaseClock clock, Quarantine quarantine)
+    : WatchedJob(WorkKind.Upkeep, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await count.RunDueAsync(clock.Now, cancellationToken);
+    protected override Task RunAsync(CancellationToken cancel) => count.RunDueAsync(clock.Now, cancel);
 }
 
 /// <summary>Resumes the recounts that a crashed host left unfinished.</summary>
@@ -65,52 +76,56 @@ internal sealed class RecountJob(RecountService recounts) : IJob
 
 /// <summary>Stores the papers that steps have just issued, and after an upgrade those of earlier releases.</summary>
 [DisallowConcurrentExecution]
-internal sealed class FreezeJob(FrozenPapers papers) : IJob
+internal sealed class FreezeJob(FrozenPapers papers, Quarantine quarantine) : WatchedJob(WorkKind.Papers, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await papers.FreezeWaitingAsync(cancellationToken);
+    protected override Task RunAsync(CancellationToken cancel) => papers.FreezeWaitingAsync(cancel);
 }
 
 /// <summary>Sends the queued emails.</summary>
 [DisallowConcurrentExecution]
-internal sealed class OutboxJob(OutboxSender sender) : IJob
+internal sealed class OutboxJob(OutboxSender sender, Quarantine quarantine) : WatchedJob(WorkKind.Emails, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await sender.SendDueAsync(cancellationToken);
+    protected override Task RunAsync(CancellationToken cancel) => sender.SendDueAsync(cancel);
 }
 
 /// <summary>Sends the short messages that wait in the outbox.</summary>
 [DisallowConcurrentExecution]
-internal sealed class MessageJob(MessageSender sender) : IJob
+internal sealed class MessageJob(MessageSender sender, Quarantine quarantine)
+    : WatchedJob(WorkKind.Messages, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await sender.SendDueAsync(cancellationToken);
+    protected override Task RunAsync(CancellationToken cancel) => sender.SendDueAsync(cancel);
 }
 
 /// <summary>Sends the queued webhooks to other systems.</summary>
 [DisallowConcurrentExecution]
-internal sealed class WebhookJob(WebhookSender sender) : IJob
+internal sealed class WebhookJob(WebhookSender sender, Quarantine quarantine)
+    : WatchedJob(WorkKind.Webhooks, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await sender.SendDueAsync(cancellationToken);
+    protected override Task RunAsync(CancellationToken cancel) => sender.SendDueAsync(cancel);
 }
 
 /// <summary>Notifies the administrators when a health check starts to fail.</summary>
 [DisallowConcurrentExecution]
-internal sealed class HealthJob(HealthWatch watch) : IJob
+internal sealed class HealthJob(HealthWatch watch, Quarantine quarantine) : WatchedJob(WorkKind.Upkeep, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await watch.RunAsync();
+    protected override Task RunAsync(CancellationToken cancel) => watch.RunAsync();
 }
 
-/// <summary>Deletes uploads that no step has used within a day, and old stored responses of idempotent requests.</summary>
+/// <summary>Deletes uploads that no step has used within a day, old stored responses of idempotent requests, and old setbacks.</summary>
 [DisallowConcurrentExecution]
-internal sealed class TidyJob(FileStore files, IdempotencyStore answers, IDatabase database) : IJob
+internal sealed class TidyJob(
+    FileStore files,
+    IdempotencyStore answers,
+    SetbackStore setbacks,
+    IDatabase database,
+    Quarantine quarantine
+) : WatchedJob(WorkKind.Upkeep, quarantine)
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default)
+    protected override async Task RunAsync(CancellationToken cancel)
     {
-        await files.DropOrphansAsync(cancellationToken);
-        await answers.DropOldAsync(cancellationToken);
-        await database.MaintainAsync(cancellationToken);
+        await files.DropOrphansAsync(cancel);
+        await answers.DropOldAsync(cancel);
+        await setbacks.DropOldAsync(cancel);
+        await database.MaintainAsync(cancel);
     }
 }

@@ -10,6 +10,7 @@ using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Operation.Backup;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Rules;
@@ -686,6 +687,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             if (command == 1)
                 (await (await ACampaign.PlannedAsync(host)).LaunchAsync()).ShouldBeOfType<RunResult.Done>();
             host.Get<CampaignLauncher>().BatchSize = block;
+            // so many crashes in a row set the launch aside, so the administrator releases it
+            await host.Get<SetbackStore>().CountCrashesAsync(default);
+            await host.Get<SetbackStore>().ReleaseAllAsync();
             watch.Arm(command);
             try
             {

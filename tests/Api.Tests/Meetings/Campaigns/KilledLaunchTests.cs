@@ -3,6 +3,7 @@ using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Tests.Operation.Faults;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Tests;
@@ -15,6 +16,7 @@ namespace Procedures.Api.Tests.Meetings.Campaigns;
 public abstract class KilledLaunchTests
 {
     private const string Cases = "from cases where parent is not null";
+    private const string FirstCommand = "delete from sub_cases:1";
 
     private protected abstract Task<Dictionary<string, string?>> DatabaseAsync();
 
@@ -66,9 +68,29 @@ public abstract class KilledLaunchTests
             .ShouldEndWith(" đã mở ngày 05/01/2026; đồng chí bổ sung đơn vị trong đợt đó.");
     }
 
-    /// <summary>The host that goes on after its forerunners have died at each stage of a launch.</summary>
+    [Fact, Trait("part", "faults")]
+    public async Task A_launch_that_ends_the_host_each_time_is_set_aside_until_the_administrator_releases_it()
+    {
+        var database = await DieAtLaunchAsync(RatingProcedures.Campaign, steps: 3);
+        for (var crash = 1; crash < Setbacks.MaxAttempts; crash++)
+            await DieAsync(database, FirstCommand);
+
+        await using var host = await FaultHost.StartAsync(database);
+
+        (await host.Get<CampaignLauncher>().RunAsync()).ShouldBe(0);
+        (await host.Get<SetbackStore>().FailingAsync()).ShouldBe([(WorkKind.Launches, true)]);
+        await host.Get<SetbackStore>().ReleaseAllAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
+        (await host.CountAsync($"select count(*) {Cases}")).ShouldBeGreaterThan(0);
+    }
+
+    /// <returns>the database of a host that has died at the first command of a launch</returns>
     /// <param name="steps">The number of steps before the launch.</param>
-    private async Task<FaultHost> KilledAsync(string campaign, int steps, params string[] published)
+    private async Task<Dictionary<string, string?>> DieAtLaunchAsync(
+        string campaign,
+        int steps,
+        params string[] published
+    )
     {
         var database = await DatabaseAsync();
         Act launch;
@@ -84,11 +106,18 @@ public abstract class KilledLaunchTests
             launch = (await officials.NextAsync(open.User, @case))!;
         }
 
-        await using (var launching = await DyingHost.StartAsync(database, "delete from sub_cases:1", answers: true))
+        await using (var launching = await DyingHost.StartAsync(database, FirstCommand, answers: true))
         {
             using var http = launching.Client();
             await Should.ThrowAsync<HttpRequestException>(() => SendUntilItDiesAsync(officials.At(http), launch));
         }
+        return database;
+    }
+
+    /// <summary>The host that goes on after its forerunners have died at each stage of a launch.</summary>
+    private async Task<FaultHost> KilledAsync(string campaign, int steps, params string[] published)
+    {
+        var database = await DieAtLaunchAsync(campaign, steps, published);
         foreach (
             var killPoint in new[]
             {

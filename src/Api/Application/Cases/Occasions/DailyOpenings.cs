@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
@@ -17,13 +18,13 @@ namespace Procedures.Api.Application.Cases.Occasions;
 /// Nothing is opened before a procedure's first day (<see cref="ProcedureUse.FirstDayOf"/>), if it has none, or where it is not in use.
 /// </summary>
 public sealed class DailyOpenings(
-    IDatabase database,
     CaseRunner runner,
     ReferenceDataCache referenceData,
     DueWorkStore reads,
     ScheduleStore schedules,
     PeriodOpenings periods,
     SuggestionFinder suggestionFinder,
+    Quarantine quarantine,
     ILogger<DailyOpenings> log
 )
 {
@@ -42,23 +43,14 @@ public sealed class DailyOpenings(
     {
         var due = await NextAsync(cancel);
         if (due > now)
-            return 0;
+            return await RetryAsync(now, cancel);
         var current = await referenceData.RefreshAsync(cancel);
-        var opened = 0;
-        foreach (var definition in current.Definitions.Published.Where(definition => definition.Start.OpensByItself))
-        {
-            var firstDay = current.InUse.FirstDayOf(definition.Id, now.Day);
-            if (firstDay is null || firstDay.EarliestDay() > now.Day)
-                continue;
-            if (definition.Start.Daily is { } daily)
-                opened += await OpenAsync(definition, daily, firstDay, current, now.Day, cancel);
-            if (definition.Start.Openings.Any(opening => opening.Suggest is null))
-                opened += await OpenPeriodsAsync(definition, firstDay, now, cancel);
-        }
+        var procedures = current.Definitions.Published;
+        var opened = await OpenAllAsync(procedures, current, now, cancel);
         if (LooksForSuggestions(now.Day, goal))
-            await SuggestAsync(current, now, cancel);
+            await SuggestAsync(procedures, now, cancel);
         if (opened >= BatchSize)
-            await database.UpdateStatisticsAsync(cancel);
+            await reads.UpdateStatisticsAsync(cancel);
         // Move the schedule last. If the host dies earlier, the run is repeated, and the database keys prevent duplicate cases.
         var today = Instant.StartOf(now.Day) + Morning;
         var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Morning;
@@ -69,6 +61,44 @@ public sealed class DailyOpenings(
         return opened;
     }
 
+    /// <summary>A procedure that failed in the morning does not wait for the next one.</summary>
+    private async Task<int> RetryAsync(Instant now, CancellationToken cancel)
+    {
+        if (await quarantine.DueAsync(WorkKind.Openings, cancel) is not [_, ..] failed)
+            return 0;
+        var current = await referenceData.RefreshAsync(cancel);
+        var procedures = current.Definitions.Published.Where(definition => failed.Contains(definition.Id));
+        return await OpenAllAsync(procedures, current, now, cancel);
+    }
+
+    private async Task<int> OpenAllAsync(
+        IEnumerable<Definition> procedures,
+        ReferenceData current,
+        Instant now,
+        CancellationToken cancel
+    )
+    {
+        var opened = 0;
+        var opening = new Batches<Definition>(
+            WorkKind.Openings,
+            definition => definition.Id,
+            batch => OpenDueAsync(batch[0])
+        );
+        await quarantine.RunAsync(opening, procedures.Where(definition => definition.Start.OpensByItself), cancel);
+        return opened;
+
+        async Task OpenDueAsync(Definition definition)
+        {
+            var firstDay = current.InUse.FirstDayOf(definition.Id, now.Day);
+            if (firstDay is null || firstDay.EarliestDay() > now.Day)
+                return;
+            if (definition.Start.Daily is { } daily)
+                opened += await OpenAsync(definition, daily, firstDay, current, now.Day, cancel);
+            if (definition.Start.Openings.Any(start => start.Suggest is null))
+                opened += await periods.RunAsync(definition, firstDay, now, cancel);
+        }
+    }
+
     /// <summary>
     /// Finding suggestions reads the whole register, and nobody sees them while the clock is being moved. So a clock that is more than a
     /// week from its goal looks for them only on Mondays.
@@ -77,11 +107,17 @@ public sealed class DailyOpenings(
         today.DayOfWeek == DayOfWeek.Monday || goal <= today.AddDays(7);
 
     /// <summary>Suggestions need no first day, because they are optional and so surprise nobody.</summary>
-    private async Task SuggestAsync(ReferenceData current, Instant now, CancellationToken cancel)
+    private async Task SuggestAsync(IEnumerable<Definition> procedures, Instant now, CancellationToken cancel)
     {
-        foreach (var definition in current.Definitions.Published)
-            if (definition.Start.Openings.Any(opening => opening.Suggest is not null))
-                await suggestionFinder.RunAsync(definition, now, cancel);
+        var suggesting = new Batches<Definition>(
+            WorkKind.Openings,
+            definition => $"suggestions of {definition.Id}",
+            batch => suggestionFinder.RunAsync(batch[0], now, cancel)
+        );
+        var withSuggestions = procedures.Where(definition =>
+            definition.Start.Openings.Any(opening => opening.Suggest is not null)
+        );
+        await quarantine.RunAsync(suggesting, withSuggestions, cancel);
     }
 
     /// <summary>Counts the cases that a procedure would open on the morning of a day, with the register as it is now.</summary>
@@ -101,25 +137,6 @@ public sealed class DailyOpenings(
             return count;
         var current = await referenceData.RefreshAsync(cancel);
         return count + await DueAsync(definition, daily, firstDay, current, day, cancel).CountAsync(cancel);
-    }
-
-    /// <summary>Opens the recurring cases of a procedure. A rule without a value for today stops only this procedure.</summary>
-    private async Task<int> OpenPeriodsAsync(
-        Definition definition,
-        FirstDay firstDay,
-        Instant now,
-        CancellationToken cancel
-    )
-    {
-        try
-        {
-            return await periods.RunAsync(definition, firstDay, now, cancel);
-        }
-        catch (RuleFaultException fault)
-        {
-            log.LogError(fault, "Nothing was opened for {Procedure}.", definition.Id);
-            return 0;
-        }
     }
 
     private async IAsyncEnumerable<MemberRecord> DueAsync(

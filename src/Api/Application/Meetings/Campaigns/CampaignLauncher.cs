@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;
 using Procedures.Running;
@@ -16,19 +17,14 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 public sealed class CampaignLauncher(
     IDatabase database,
     CampaignStore campaigns,
-    ScopeFinder scopes,
+    LaunchPreparation preparation,
     CaseRunner runner,
-    MilestoneMoves moves,
+    Quarantine quarantine,
     ReferenceDataCache referenceData,
     CaseClock clock,
     ILogger<CampaignLauncher> log
 ) : IDisposable
 {
-    private const int ScopeBatchSize = 2_000;
-
-    // Scope rows in one commit while other users are writing.
-    private const int ScopeBatchSizeWhenBusy = 250;
-
     // Cases in one commit while other users are writing. An official does not notice a wait for so few.
     private const int CaseBatchSizeWhenBusy = 25;
 
@@ -56,8 +52,10 @@ public sealed class CampaignLauncher(
         try
         {
             var opened = 0;
-            foreach (var campaign in await campaigns.UnfinishedAsync(cancel))
-                opened += await CarryOutAsync(campaign, cancel);
+            var launching = new Batches<StoredCampaign>(WorkKind.Launches, KeyOf, async batch =>
+                opened += await CarryOutAsync(batch[0], cancel)
+            );
+            await quarantine.RunAsync(launching, await campaigns.UnfinishedAsync(cancel), cancel);
             return opened;
         }
         finally
@@ -68,15 +66,14 @@ public sealed class CampaignLauncher(
 
     public void Dispose() => oneAtATime.Dispose();
 
+    internal static string KeyOf(StoredCampaign campaign) => $"{campaign.Id} {campaign.Step}";
+
     internal async Task<int> CarryOutAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         var current = await referenceData.RefreshAsync(cancel);
         if (campaign.DefinitionIn(current) is not { } definition)
             throw new KeyNotFoundException($"{campaign.Version} opens nothing at {campaign.Step}.");
-        if (campaign.Moves > campaign.NotifiedMoves)
-            await moves.NotifyAsync(campaign, definition, BatchSize, cancel);
-        if (campaign.State == CampaignStates.Preparing)
-            await StoreScopeOnceAsync(campaign, definition, current, cancel);
+        await preparation.RunAsync(campaign, definition, current, BatchSize, cancel);
         var opened = 0;
         do
         {
@@ -95,60 +92,6 @@ public sealed class CampaignLauncher(
         if (opened >= CasesUntilAnalyse)
             await database.UpdateStaleStatisticsAsync(cancel);
         return opened;
-    }
-
-    /// <summary>Storing a scope first deletes the old rows, so only the first host may do it.</summary>
-    private Task<bool> StoreScopeOnceAsync(
-        StoredCampaign campaign,
-        Campaign definition,
-        ReferenceData current,
-        CancellationToken cancel
-    ) => database.WithLockAsync($"scope {campaign.Id} {campaign.Step}", async () =>
-        {
-            var isFirst = await campaigns.IsPreparingAsync(campaign, cancel);
-            if (isFirst)
-                await StoreScopeAsync(campaign, definition, current, cancel);
-            return isFirst;
-        });
-
-    private async Task StoreScopeAsync(
-        StoredCampaign campaign,
-        Campaign definition,
-        ReferenceData current,
-        CancellationToken cancel
-    )
-    {
-        await campaigns.ClearAsync(campaign, cancel);
-        var block = new List<ScopeSubject>(ScopeBatchSize);
-        var pendingWrite = Task.CompletedTask;
-        var waitCount = database.WaitCount;
-        var batchSize = ScopeBatchSize;
-        await foreach (
-            var subject in scopes.FindAsync(definition, campaign.Launch, campaign.Organisation, current, cancel)
-        )
-        {
-            block.Add(subject);
-            if (block.Count >= batchSize)
-                await WriteAsync();
-        }
-        if (block.Count > 0)
-            await WriteAsync();
-        await pendingWrite;
-        await campaigns.CompleteScopeAsync(campaign, cancel);
-
-        // Writes one block while the next block is being found.
-        async Task WriteAsync()
-        {
-            await pendingWrite;
-            var found = block;
-            pendingWrite = Task.Run(
-                () => campaigns.AddToScopeAsync(campaign, found, current.Directory, clock.Today, cancel),
-                cancel
-            );
-            batchSize = database.WaitCount > waitCount ? ScopeBatchSizeWhenBusy : ScopeBatchSize;
-            waitCount = database.WaitCount;
-            block = new List<ScopeSubject>(batchSize);
-        }
     }
 
     /// <summary>
@@ -205,6 +148,9 @@ public sealed class CampaignLauncher(
             var began = Stopwatch.GetTimestamp();
             if (await pipeline.OpenAsync() is not var (count, plan))
                 return (opened, true);
+            // a launch that gets further each time is not what ends the host
+            if (opened == 0 && count > 0)
+                await quarantine.ForgetAsync(WorkKind.Launches, KeyOf(campaign));
             opened += count;
             if (plan.YieldsToUsers)
                 await Task.Delay(

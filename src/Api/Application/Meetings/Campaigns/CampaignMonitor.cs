@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Meetings.Campaigns;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;
 using Procedures.Running;
@@ -15,7 +16,8 @@ public sealed class CampaignMonitor(
     CampaignStore campaigns,
     CaseRunner runner,
     ReferenceDataCache referenceData,
-    CaseClock clock
+    CaseClock clock,
+    Quarantine quarantine
 )
 {
     private const int BatchSize = 500;
@@ -29,7 +31,10 @@ public sealed class CampaignMonitor(
     /// <summary>Returns how many campaigns this run ended.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
     {
-        await EndAskingAsync(cancel);
+        var endingAsking = new Batches<StoredCampaign>(WorkKind.CampaignEnds, CampaignLauncher.KeyOf, batch =>
+            EndAskingAsync(batch[0], cancel)
+        );
+        await quarantine.RunAsync(endingAsking, await campaigns.EndingAsync(cancel), cancel);
         var ended = 0;
         var running = await campaigns.RunningAsync(cancel);
         Running = running.Length;
@@ -44,30 +49,33 @@ public sealed class CampaignMonitor(
             var openCount = await CountOpenIfDecisiveAsync(campaign, definition, hasOpen, cancel);
             if (lastChecks.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, openCount))
                 continue;
-            var counts = TallySums.Of(
-                await campaigns.TalliesAsync(campaign, today, cancel: cancel),
-                definition,
-                referenceData.Current.Directory,
-                ScopeFinder.TopOf(definition, campaign.Organisation, referenceData.Current.Directory, today),
-                today
-            );
-            if (!definition.Told.IsEmpty)
-                counts = GivenAnswer.Add(
-                    counts,
-                    await campaigns.AnswersAsync(campaign, referenceData.Current.Directory, cancel)
-                );
-            if (
-                await runner.RunAsync(
-                    campaign.Id,
-                    new EndCampaign(campaign.Step, counts) { By = Actor.Clock },
-                    cancel: cancel
-                )
-                is RunResult.Done { Wrote: true }
-            )
-                ended++;
-            lastChecks[(campaign.Id, campaign.Step)] = (today, openCount);
+            if (await quarantine.TryAsync(WorkKind.CampaignEnds, CampaignLauncher.KeyOf(campaign), CheckAsync, cancel))
+                lastChecks[(campaign.Id, campaign.Step)] = (today, openCount);
+
+            async Task CheckAsync() => ended += await TryEndAsync(campaign, definition, today, cancel) ? 1 : 0;
         }
         return ended;
+    }
+
+    private async Task<bool> TryEndAsync(
+        StoredCampaign campaign,
+        Campaign definition,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var directory = referenceData.Current.Directory;
+        var counts = TallySums.Of(
+            await campaigns.TalliesAsync(campaign, today, cancel: cancel),
+            definition,
+            directory,
+            ScopeFinder.TopOf(definition, campaign.Organisation, directory, today),
+            today
+        );
+        if (!definition.Told.IsEmpty)
+            counts = GivenAnswer.Add(counts, await campaigns.AnswersAsync(campaign, directory, cancel));
+        var end = new EndCampaign(campaign.Step, counts) { By = Actor.Clock };
+        return await runner.RunAsync(campaign.Id, end, cancel: cancel) is RunResult.Done { Wrote: true };
     }
 
     /// <summary>Returns how many cases are open; null while that number cannot end the campaign.</summary>
@@ -85,25 +93,22 @@ public sealed class CampaignMonitor(
         };
 
     /// <summary>Stops asking the units that have not answered, once the answers have been processed or the question was withdrawn.</summary>
-    private async Task EndAskingAsync(CancellationToken cancel)
+    private async Task EndAskingAsync(StoredCampaign campaign, CancellationToken cancel)
     {
-        foreach (var campaign in await campaigns.EndingAsync(cancel))
+        var end = new EndAsking(campaign.State == CampaignStates.Withdrawn)
         {
-            var end = new EndAsking(campaign.State == CampaignStates.Withdrawn)
-            {
-                By = Actor.Clock,
-                Discarded = campaign.State == CampaignStates.Discarded,
-            };
-            var after = -1L;
-            while (await campaigns.OpenedAfterAsync(campaign, after, BatchSize, cancel) is { Count: > 0 } cases)
-            {
-                await runner.RunUnrelatedSkippingRefusedAsync(
-                    [.. cases.Select(@case => (@case.Case, (Command)end))],
-                    cancel
-                );
-                after = cases[^1].Row;
-            }
-            await campaigns.TryChangeStateAsync(campaign, campaign.State, CampaignStates.Ended, cancel);
+            By = Actor.Clock,
+            Discarded = campaign.State == CampaignStates.Discarded,
+        };
+        var after = -1L;
+        while (await campaigns.OpenedAfterAsync(campaign, after, BatchSize, cancel) is { Count: > 0 } cases)
+        {
+            await runner.RunUnrelatedSkippingRefusedAsync(
+                [.. cases.Select(@case => (@case.Case, (Command)end))],
+                cancel
+            );
+            after = cases[^1].Row;
         }
+        await campaigns.TryChangeStateAsync(campaign, campaign.State, CampaignStates.Ended, cancel);
     }
 }

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Meetings.Campaigns;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;
 using Procedures.Organisations;
@@ -33,7 +34,7 @@ public sealed class CampaignReminders(
     CampaignMailer mailer,
     ReferenceDataCache referenceData,
     ViewContexts views,
-    CaseClock clock,
+    Quarantine quarantine,
     CampaignWeeklyEmails weeklyEmails
 )
 {
@@ -82,7 +83,7 @@ public sealed class CampaignReminders(
             return Refusals.NotFound;
         if (Remarks.TooLong(note, "note") is { } tooLong)
             return tooLong;
-        var today = clock.Today;
+        var today = views.Context(viewer, Language.Vietnamese).Today;
         var sent = 0;
         foreach (var letter in await LettersAsync(visible, viewer, units, today, cancel))
             if (
@@ -102,17 +103,24 @@ public sealed class CampaignReminders(
         var queued = 0;
         if (now < Instant.StartOf(now.Day) + CampaignDailyRun.Morning)
             return 0;
-        foreach (var campaign in await campaigns.RunningAsync(cancel))
+        var running = await campaigns.RunningAsync(cancel);
+        var notYetToday = running.Where(campaign =>
+            lastRemindedOn.GetValueOrDefault((campaign.Id, campaign.Step)) != now.Day
+        );
+        var reminding = new Batches<StoredCampaign>(WorkKind.CampaignEmails, CampaignLauncher.KeyOf, batch =>
+            RemindAsync(batch[0])
+        );
+        await quarantine.RunAsync(reminding, notYetToday, cancel);
+        return queued;
+
+        async Task RemindAsync(StoredCampaign campaign)
         {
-            if (lastRemindedOn.GetValueOrDefault((campaign.Id, campaign.Step)) == now.Day)
-                continue;
             if (campaign.DefinitionIn(referenceData.Current) is { } definition)
                 queued +=
                     await QueueScheduledAsync(campaign, definition, now.Day, cancel)
                     + await weeklyEmails.NotifyAsync(campaign, definition, cancel);
             lastRemindedOn[(campaign.Id, campaign.Step)] = now.Day;
         }
-        return queued;
     }
 
     private async Task<int> QueueScheduledAsync(

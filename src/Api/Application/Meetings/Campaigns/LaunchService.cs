@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Operation.SetAside;
 
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
@@ -14,6 +15,7 @@ internal sealed class LaunchService(
     CampaignReminders reminders,
     CaseClock clock,
     IClockAdvance advance,
+    Quarantine quarantine,
     ILogger<LaunchService> log
 ) : RepeatedWork("Running campaigns", TimeSpan.FromSeconds(1), log)
 {
@@ -27,8 +29,17 @@ internal sealed class LaunchService(
 
     protected override async Task RunRoundAsync(CancellationToken stopping)
     {
-        if (advance.IsMoving)
-            return;
+        if (!advance.IsMoving)
+            await quarantine.WatchAsync(
+                WorkKind.Launches,
+                nameof(LaunchService),
+                () => RunCampaignsAsync(stopping),
+                stopping
+            );
+    }
+
+    private async Task RunCampaignsAsync(CancellationToken stopping)
+    {
         await launcher.RunAsync(stopping);
         if (ticksToSkip-- > 0)
             return;

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Operation.Systems;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
@@ -18,6 +19,7 @@ public sealed class WebhookSender(
     CaseStore cases,
     ReferenceDataCache referenceData,
     TimeProvider time,
+    Quarantine quarantine,
     ILogger<WebhookSender> log
 ) : IDisposable
 {
@@ -44,7 +46,17 @@ public sealed class WebhookSender(
         while (!cancel.IsCancellationRequested && await outbox.ClaimAsync(connection) is { } message)
         {
             await using var lease = outbox.Hold(message);
-            if (await SendAsync(message) is not { } fault)
+            Fault? fault = null;
+            if (
+                !await quarantine.TryAsync(
+                    WorkKind.Webhooks,
+                    $"{message.Id}",
+                    async () => fault = await SendAsync(message),
+                    CancellationToken.None
+                )
+            )
+                await outbox.RecordFailureAsync(message.Id, OutboxRetry.SetAside, OutboxRetry.WhileSetAside);
+            if (fault is null)
                 continue;
             log.LogWarning("A message to {Connection} was not delivered ({Answer}).", connection, fault.Answer);
             await outbox.RecordFailureAsync(message.Id, fault.Answer, PauseAfter(fault, message.Attempts));

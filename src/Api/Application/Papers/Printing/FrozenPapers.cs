@@ -3,6 +3,7 @@ using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Papers;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -19,7 +20,7 @@ public sealed partial class FrozenPapers(
     PaperEditions editions,
     CaseStore cases,
     ViewContexts views,
-    ILogger<FrozenPapers> log
+    Quarantine quarantine
 )
 {
     private const int BatchSize = 200;
@@ -82,29 +83,30 @@ public sealed partial class FrozenPapers(
     {
         while (await store.WaitingAsync(BatchSize, cancel) is { Count: > 0 } waiting)
         {
-            // all cases of a list share one paper
-            var done = new HashSet<(CaseId, string)>();
-            foreach (var id in waiting.Select(row => row.Case).Distinct())
-                await FreezeAllAsync(id, done, cancel);
+            await FreezeAllAsync(waiting.Select(row => row.Case).Distinct(), cancel);
             await store.DoneAsync(waiting, cancel);
         }
+        var failedBefore = await quarantine.DueAsync(WorkKind.Papers, cancel);
+        await FreezeAllAsync(failedBefore.Select(key => new CaseId(Guid.Parse(key))), cancel);
     }
 
-    private async Task FreezeAllAsync(CaseId id, HashSet<(CaseId, string)> done, CancellationToken cancel)
+    private async Task FreezeAllAsync(IEnumerable<CaseId> ids, CancellationToken cancel)
     {
-        try
+        // all cases of a list share one paper
+        var done = new HashSet<(CaseId, string)>();
+        await quarantine.RunAsync(
+            new Batches<CaseId>(WorkKind.Papers, id => $"{id}", batch => FreezeCaseAsync(batch[0])),
+            ids,
+            cancel
+        );
+
+        async Task FreezeCaseAsync(CaseId id)
         {
             if (await cases.FindAsync(ReadScope.ForSystem, id, cancel) is not { } fullCase)
                 return;
             foreach (var paper in PapersOf(fullCase).Where(IsFinal))
                 if (done.Add((OwningCaseOf(paper, fullCase), KeyOf(paper))))
                     await FreezeAsync(paper, fullCase, cancel);
-        }
-#pragma warning disable CA1031 // one paper that cannot be printed must not hold up all others
-        catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsUnavailable(e))
-#pragma warning restore CA1031
-        {
-            log.LogError(e, "Could not freeze a paper. Will retry when it is next read.");
         }
     }
 

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Register.Imports;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations.Matching;
@@ -20,7 +21,7 @@ public sealed class ImportReader(
     PersonNumbers numbers,
     OrganisationPreview organisations,
     CaseClock clock,
-    ILogger<ImportReader> log
+    Quarantine quarantine
 )
 {
     private static readonly Refusal Unreadable = new(
@@ -50,8 +51,16 @@ public sealed class ImportReader(
             await database.WithLockAsync($"import {import.Number}", async () =>
             {
                 var isOurs = await imports.RenewAsync(import);
-                if (isOurs)
-                    await ReadAsync(import, cancel);
+                if (
+                    isOurs
+                    && !await quarantine.TryAsync(
+                        WorkKind.Imports,
+                        $"{import.Number}",
+                        () => ReadAsync(import, cancel),
+                        cancel
+                    )
+                )
+                    await RefuseAsync(import, Failed, cancel);
                 return isOurs;
             });
         }
@@ -95,19 +104,11 @@ public sealed class ImportReader(
             if (!await WithFileAsync(import, file => PreviewAsync(import, file, cancel), cancel))
                 await RefuseAsync(import, Failed, cancel);
         }
-#pragma warning disable CA1031 // whatever a file holds, it must not stop those behind it
-        catch (Exception exception)
-            when (exception is not OperationCanceledException && !database.IsTransient(exception))
-#pragma warning restore CA1031
+        catch (Exception fault) when (fault is not OperationCanceledException && !database.IsTransient(fault))
         {
-            // Do not log the exception's message: it may contain data from the file.
-            log.LogError(
-                "Import {Number} could not be read: {Kind} at {Place}",
-                import.Number,
-                exception.GetType().Name,
-                exception.StackTrace?.Split('\n').FirstOrDefault()?.Trim()
-            );
-            await RefuseAsync(import, Failed, cancel);
+            // The exception's message must stay out of the log: it may contain data from the file.
+            var place = fault.StackTrace?.Split('\n').FirstOrDefault()?.Trim();
+            throw new InvalidDataException($"The file could not be read: {fault.GetType().Name} {place}");
         }
     }
 
@@ -166,8 +167,12 @@ public sealed class ImportReader(
 }
 
 /// <summary>Starts reading as soon as a file is uploaded, and checks regularly for files that another host left unfinished.</summary>
-public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log)
-    : RepeatedWork("Reading imports", TimeSpan.FromSeconds(10), log)
+public sealed class ImportService(
+    ImportReader reader,
+    ImportStore imports,
+    Quarantine quarantine,
+    ILogger<ImportService> log
+) : RepeatedWork("Reading imports", TimeSpan.FromSeconds(10), log)
 {
     private static readonly TimeSpan MaxAge = TimeSpan.FromDays(7);
 
@@ -175,7 +180,7 @@ public sealed class ImportService(ImportReader reader, ImportStore imports, ILog
 
     protected override async Task RunRoundAsync(CancellationToken stopping)
     {
-        await reader.RunAsync(stopping);
+        await quarantine.WatchAsync(WorkKind.Imports, nameof(ImportService), () => reader.RunAsync(stopping), stopping);
         // Abandon imports that nobody has confirmed within a week.
         foreach (var old in await imports.OlderThanAsync(MaxAge, stopping))
             await imports.AbandonAsync(old, stopping);

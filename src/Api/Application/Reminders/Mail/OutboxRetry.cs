@@ -19,6 +19,11 @@ internal static class OutboxRetry
     /// <summary>An email that the server may have is sent once more, but not while the server is still busy with the first.</summary>
     public static readonly TimeSpan AfterDoubt = TimeSpan.FromHours(1);
 
+    /// <summary>The answer that the outbox shows for a message that fails within this program.</summary>
+    public const string SetAside = "Tạm gác vì lỗi; xem trang Tình trạng hệ thống";
+
+    public static readonly TimeSpan WhileSetAside = TimeSpan.FromMinutes(5);
+
     /// <summary>The pause after so many tries: a minute, then twice as long each time, an hour at most; null after three days of trying.</summary>
     public static TimeSpan? After(int tries)
     {

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Reminders.Mail;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
@@ -12,6 +13,7 @@ public sealed class MessageSender(
     MailChoiceStore choices,
     SettingStore settings,
     TimeProvider time,
+    Quarantine quarantine,
     ILogger<MessageSender> log
 )
 {
@@ -31,8 +33,27 @@ public sealed class MessageSender(
             !cancel.IsCancellationRequested
             && await outbox.ClaimAsync(1, messages: true, CancellationToken.None) is [var message]
         )
-            if (!await SendAsync(message))
+        {
+            var mayGoOn = true;
+            if (
+                !await quarantine.TryAsync(
+                    WorkKind.Messages,
+                    $"{message.Id}",
+                    async () => mayGoOn = await SendAsync(message),
+                    CancellationToken.None
+                )
+            )
+                await outbox.RetryAsync(
+                    message.Id,
+                    GatewayClient.IdOf(message),
+                    OutboxRetry.SetAside,
+                    Now + OutboxRetry.WhileSetAside,
+                    counts: false,
+                    CancellationToken.None
+                );
+            if (!mayGoOn)
                 return;
+        }
     }
 
     /// <returns>false when the message has to wait</returns>

@@ -26,7 +26,6 @@ public sealed class MorningMails(
 {
     // existing databases store the schedule under this name
     internal const string Schedule = "morning-digests";
-    private const int MaxParallelism = 8;
 
     // a margin for an organisation's own days off; the exact day is checked for each line
     private const int MarginDays = 14;
@@ -156,19 +155,7 @@ public sealed class MorningMails(
             Late = lateWork,
             Briefs = await briefs.BeginWeekAsync(briefUnits, lateWork),
         };
-        var written = 0;
-        await Parallel.ForEachAsync(
-            toNotify,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = cancel },
-            async (reader, stop) =>
-            {
-                if (!isReachable(reader.Person))
-                    await writer.DropAsync(reader, now, stop);
-                else if (await writer.WriteAsync(reader, round, stop))
-                    Interlocked.Increment(ref written);
-            }
-        );
-        return written;
+        return await writer.WriteToAllAsync(toNotify, isReachable, round, cancel);
     }
 
     /// <summary>
@@ -209,7 +196,7 @@ public sealed class MorningMails(
         );
         var preferences = await choices.AllAsync(cancel);
         var round = new MorningRound(current, now, KeySuffixAt(now));
-        var written = 0;
+        var toNotify = new List<MorningRecipient>();
         foreach (
             var person in unmailed.Where(person =>
                 readers.ContainsKey(person.Key)
@@ -219,13 +206,10 @@ public sealed class MorningMails(
         {
             var reader = new Leader(person.Key, readers[person.Key], [], [], false);
             var rhythm = MailChoices.RhythmOf(preferences.GetValueOrDefault(person.Key), current, today);
-            if (
-                IsWorkingDayOf(reader, person.Select(entry => entry.Place), current, today)
-                && await writer.WriteAsync(new(reader, rhythm, today), round, cancel)
-            )
-                written++;
+            if (IsWorkingDayOf(reader, person.Select(entry => entry.Place), current, today))
+                toNotify.Add(new(reader, rhythm, today));
         }
-        return written;
+        return await writer.WriteToAllAsync(toNotify, readers.ContainsKey, round, cancel);
     }
 
     /// <summary>Keeps only the reported lines whose email has really been sent.</summary>

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Reports.Leading;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Reports.Leading;
 using Procedures.Api.Storage.Rules;
@@ -25,11 +26,44 @@ public sealed class MorningWriter(
     MorningStore store,
     Briefs briefs,
     MailWriter writer,
-    IOptions<GatewayOptions> gateway
+    IOptions<GatewayOptions> gateway,
+    Quarantine quarantine
 )
 {
+    private const int MaxParallelism = 8;
+
+    /// <summary>If somebody's email fails, their news waits for the next round.</summary>
+    /// <returns>how many emails were written</returns>
+    internal async Task<int> WriteToAllAsync(
+        IEnumerable<MorningRecipient> readers,
+        Func<PersonId, bool> isReachable,
+        MorningRound round,
+        CancellationToken cancel
+    )
+    {
+        var written = 0;
+        var writing = new Batches<MorningRecipient>(
+            WorkKind.MorningEmails,
+            reader => $"{reader.Person}",
+            batch => WriteOrDropAsync(batch[0])
+        )
+        {
+            Parallelism = MaxParallelism,
+        };
+        await quarantine.RunAsync(writing, readers, cancel);
+        return written;
+
+        async Task WriteOrDropAsync(MorningRecipient reader)
+        {
+            if (!isReachable(reader.Person))
+                await DropAsync(reader, round.Now, cancel);
+            else if (await WriteAsync(reader, round, cancel))
+                Interlocked.Increment(ref written);
+        }
+    }
+
     /// <returns>whether an email was written</returns>
-    internal async Task<bool> WriteAsync(MorningRecipient reader, MorningRound round, CancellationToken cancel)
+    private async Task<bool> WriteAsync(MorningRecipient reader, MorningRound round, CancellationToken cancel)
     {
         var ownTasks = await store.TasksOfAsync(reader.Person, cancel);
         var changes = ReplaceUnsent(reader);
@@ -64,7 +98,7 @@ public sealed class MorningWriter(
     }
 
     /// <summary>Drops what waits for somebody who cannot open the pages that an email leads to.</summary>
-    internal Task DropAsync(MorningRecipient reader, Instant now, CancellationToken cancel)
+    private Task<bool> DropAsync(MorningRecipient reader, Instant now, CancellationToken cancel)
     {
         var changes = ReplaceUnsent(reader);
         foreach (var waiting in reader.Waiting)

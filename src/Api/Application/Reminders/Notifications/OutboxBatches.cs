@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Rules;
 
@@ -12,7 +13,8 @@ public sealed class OutboxBatches(
     ReferenceDataCache referenceData,
     MailLinks addresses,
     CaseClock clock,
-    TimeProvider time
+    TimeProvider time,
+    Quarantine quarantine
 )
 {
     private static readonly TimeSpan ExpiredRetryDelay = TimeSpan.FromHours(1);
@@ -40,7 +42,7 @@ public sealed class OutboxBatches(
                 Instant.From(time.GetUtcNow()) + ExpiredRetryDelay,
                 counts: false
             );
-        await foreach (var (mail, message, fault) in messages.WriteAsync([.. mails.Where(mail => !IsExpired(mail))]))
+        foreach (var (mail, message, fault) in await WriteAsync(mails.Where(mail => !IsExpired(mail))))
         {
             if (message is not null)
                 ready.Add((mail, message));
@@ -53,6 +55,28 @@ public sealed class OutboxBatches(
             }
         }
         return (ready, run);
+    }
+
+    /// <summary>An email that is set aside stays in the queue.</summary>
+    private async Task<List<(OutboxMail Mail, MailMessage? Message, string? Fault)>> WriteAsync(
+        IEnumerable<OutboxMail> mails
+    )
+    {
+        var written = new List<(OutboxMail Mail, MailMessage? Message, string? Fault)>();
+        OutboxMail[] all = [.. mails];
+        var writing = new Batches<OutboxMail>(WorkKind.Emails, mail => $"{mail.Id}", WriteBatchAsync)
+        {
+            Size = all.Length,
+        };
+        foreach (var mail in await quarantine.RunAsync(writing, all, CancellationToken.None))
+        {
+            var next = Instant.From(time.GetUtcNow()) + OutboxRetry.WhileSetAside;
+            await outbox.RetryAsync(mail.Id, addresses.MessageIdOf(mail), OutboxRetry.SetAside, next, counts: false);
+        }
+        return written;
+
+        async Task WriteBatchAsync(OutboxMail[] batch) =>
+            written.AddRange(await messages.WriteAsync([.. batch]).ToListAsync());
     }
 
     private bool IsExpired(OutboxMail mail) =>

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Meetings;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Definitions;
 
@@ -45,7 +46,7 @@ public sealed class OutboxMessages(
                 (message, fault) = await WriteAsync(mail, sources[mail.Id], summaries, open, renderer);
             }
 #pragma warning disable CA1031 // one mail that cannot be written must not hold up the others; the outbox page shows what is wrong with it
-            catch (Exception e) when (e is not OperationCanceledException)
+            catch (Exception e) when (DatabaseFaults.IsDamage(e))
 #pragma warning restore CA1031
             {
                 log.LogError(e, "Email {Key} could not be created.", mail.Key);

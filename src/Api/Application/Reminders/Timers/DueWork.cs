@@ -5,6 +5,7 @@ using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Reminders.Timers;
@@ -30,7 +31,7 @@ public sealed class DueWork(
     MorningMails morningEmails,
     DailyAnchor anchor,
     NightlyCount nightlyCount,
-    ILogger<DueWork> log
+    Quarantine quarantine
 )
 {
     private const int ClaimSize = 1_000;
@@ -86,90 +87,58 @@ public sealed class DueWork(
 
     private async Task<DueRun> HandleAsync(ImmutableArray<DueDeadline> due, CancellationToken cancel)
     {
-        var handled = new ConcurrentBag<DueDeadline>();
-        var loneReminders = due.GroupBy(deadline => deadline.Case)
-            .Where(ofCase => ofCase.Count() == 1)
-            .Select(ofCase => ofCase.Single())
-            .Where(IsReminder);
-        foreach (var block in loneReminders.Chunk(RemindersInCommit))
-            (await RemindTogetherAsync(block, cancel)).ForEach(handled.Add);
+        var handled = new ConcurrentDictionary<DueDeadline, bool>();
+        var isLoneReminder = due.GroupBy(deadline => deadline.Case)
+            .Select(ofCase => ofCase.ToArray())
+            .ToLookup(ofCase => ofCase is [var only] && IsReminder(only));
+        var reminding = new Batches<DueDeadline[]>(WorkKind.Deadlines, KeyOf, RemindTogetherAsync)
+        {
+            Size = RemindersInCommit,
+        };
+        await quarantine.RunAsync(reminding, isLoneReminder[true], cancel);
 
         // the deadlines of one case run in order; different cases run in parallel
-        await Parallel.ForEachAsync(
-            due.Except(handled.ToArray()).GroupBy(deadline => deadline.Case),
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = cancel },
-            async (ofCase, stop) =>
-            {
-                foreach (var deadline in ofCase)
-                    if (await HandleAsync(deadline, stop))
-                        handled.Add(deadline);
-            }
-        );
+        var handling = new Batches<DueDeadline[]>(WorkKind.Deadlines, KeyOf, batch => HandleInOrderAsync(batch[0]))
+        {
+            Parallelism = MaxParallelism,
+        };
+        await quarantine.RunAsync(handling, isLoneReminder[false], cancel);
+
         StorageMetrics.DeadlinesPassed(handled.Count);
-        var reminders = handled.Count(IsReminder);
+        var reminders = handled.Keys.Count(IsReminder);
         return new(handled.Count - reminders, reminders, 0, 0);
+
+        static string KeyOf(DueDeadline[] ofCase) => $"{ofCase[0].Case}";
+
+        async Task RemindTogetherAsync(DueDeadline[][] cases)
+        {
+            DueDeadline[] block = [.. cases.Select(ofCase => ofCase[0])];
+            var results = await runner.RunInOrderSkippingRefusedAsync(
+                [.. block.Select(reminder => (reminder.Case, (Command)CommandFor(reminder)))],
+                cancel
+            );
+            foreach (var (reminder, result) in block.Zip(results))
+                if (result is RunResult.Done)
+                    handled[reminder] = true;
+            await HandleInOrderAsync(block.Where(reminder => !handled.ContainsKey(reminder)));
+        }
+
+        // A deadline that fails stays claimed until it may be tried again.
+        async Task HandleInOrderAsync(IEnumerable<DueDeadline> inOrder)
+        {
+            foreach (var deadline in inOrder)
+            {
+                var result = await runner.RunAsync(deadline.Case, CommandFor(deadline), cancel: cancel);
+                if (result is RunResult.Refused { Refusal.Code: var code })
+                    throw new InvalidOperationException($"Deadline {deadline.Deadline} was refused with {code}.");
+                if (result is RunResult.Done)
+                    handled[deadline] = true;
+            }
+        }
     }
 
     /// <summary>A deadline itself is due at the start of a day, while its reminders are due in the morning.</summary>
     private static bool IsReminder(DueDeadline due) => due.At != Instant.StartOf(due.At.Day);
 
     private static TimePassed CommandFor(DueDeadline due) => new(due.Deadline) { By = Actor.Clock };
-
-    /// <summary>Handles reminders of different cases in one commit, and returns those that are done.</summary>
-    private async Task<List<DueDeadline>> RemindTogetherAsync(DueDeadline[] block, CancellationToken cancel)
-    {
-        cancel.ThrowIfCancellationRequested();
-        try
-        {
-            var results = await runner.RunInOrderSkippingRefusedAsync(
-                [.. block.Select(due => (due.Case, (Command)CommandFor(due)))],
-                cancel
-            );
-            return [.. block.Where((_, index) => results[index] is RunResult.Done)];
-        }
-#pragma warning disable CA1031 // each of them is then tried alone
-        catch (Exception exception) when (exception is not OperationCanceledException)
-#pragma warning restore CA1031
-        {
-            log.LogWarning(
-                exception,
-                "{Count} reminders failed in one commit. Retrying each separately.",
-                block.Length
-            );
-            return [];
-        }
-    }
-
-    /// <summary>
-    /// Handles one deadline and returns false if that failed. A failed deadline stays claimed until it may be tried again, and does not
-    /// block the others.
-    /// </summary>
-    private async Task<bool> HandleAsync(DueDeadline due, CancellationToken cancel)
-    {
-        try
-        {
-            var result = await runner.RunAsync(due.Case, CommandFor(due), cancel: cancel);
-            if (result is RunResult.Refused refused)
-                log.LogError(
-                    "Deadline {Deadline} of case {Case} was refused with {Code}. Will retry.",
-                    due.Deadline,
-                    due.Case,
-                    refused.Refusal.Code
-                );
-            return result is RunResult.Done;
-        }
-#pragma warning disable CA1031 // one case that cannot go on must not hold up the deadlines of all others
-        catch (Exception exception) when (exception is not OperationCanceledException)
-#pragma warning restore CA1031
-        {
-            log.LogError(
-                exception,
-                "Deadline {Deadline} of case {Case}, due {At}, could not be processed. Will retry.",
-                due.Deadline,
-                due.Case,
-                due.At
-            );
-            return false;
-        }
-    }
 }

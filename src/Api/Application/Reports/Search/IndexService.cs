@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Reports.Search;
 
 namespace Procedures.Api.Application.Reports.Search;
@@ -10,6 +11,7 @@ internal sealed class IndexService(
     FrozenPapers papers,
     DemoMode demo,
     IClockAdvance advance,
+    Quarantine quarantine,
     ILogger<IndexService> log
 ) : RepeatedWork("Updating the search index", TimeSpan.FromSeconds(3), log)
 {
@@ -20,6 +22,11 @@ internal sealed class IndexService(
         // the index takes only frozen papers, and the demo has no job that freezes them
         if (demo.LivedIn)
             await papers.FreezeWaitingAsync(stopping);
-        await indexer.CatchUpAsync(stopping);
+        await quarantine.WatchAsync(
+            WorkKind.Search,
+            nameof(IndexService),
+            () => indexer.CatchUpAsync(stopping),
+            stopping
+        );
     }
 }

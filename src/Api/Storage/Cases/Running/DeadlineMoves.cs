@@ -27,6 +27,19 @@ public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseC
         var moves = await store.MovesAsync(organisation, day, reference, clock.Today, cancel);
         var computed = await store.ComputedDaysAsync(organisation, reference, clock.Today, cancel);
         foreach (var block in computed.GroupBy(deadline => deadline.Case).Chunk(BlockSize))
+            moves.AddRange(await MovesInAsync(block, reference, cancel));
+        return moves;
+    }
+
+    /// <summary>The deadlines of a damaged case count as hidden moves. Its recount then fails and is reported, and the others go on.</summary>
+    private async Task<List<DeadlineMove>> MovesInAsync(
+        IGrouping<CaseId, DeadlineMove>[] block,
+        ReferenceData reference,
+        CancellationToken cancel
+    )
+    {
+        var moves = new List<DeadlineMove>();
+        try
         {
             var states = await StoredCases.ReadAsync(database.Reader(cancel), block.Select(ofCase => ofCase.Key));
             foreach (var ofCase in block.Where(ofCase => states.ContainsKey(ofCase.Key)))
@@ -34,8 +47,19 @@ public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseC
                 var recounted = await RecountAsync(states[ofCase.Key], reference, database.Reader(cancel));
                 moves.AddRange(ofCase.Select(stored => MoveOf(stored, recounted)).OfType<DeadlineMove>());
             }
+            return moves;
         }
-        return moves;
+        catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
+        {
+            if (block is [var damaged])
+                return [.. damaged.Select(stored => stored with { IsHidden = true })];
+            var half = block.Length / 2;
+            return
+            [
+                .. await MovesInAsync(block[..half], reference, cancel),
+                .. await MovesInAsync(block[half..], reference, cancel),
+            ];
+        }
     }
 
     private async Task<DeadlineChanged[]> RecountAsync(

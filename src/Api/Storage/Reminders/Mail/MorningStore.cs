@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
@@ -15,10 +16,12 @@ public sealed class MorningStore(
     IDatabase database,
     TimeProvider time,
     MailSourceStore mailSources,
-    ReferenceDataCache referenceData
+    ReferenceDataCache referenceData,
+    Quarantine quarantine
 )
 {
     private const int MaxOwnWork = 500;
+    private const int SourcesAtOnce = 500;
 
     // people who can be contacted and can open the email's links
     private static readonly Statement ReadReaders = new(
@@ -175,17 +178,31 @@ public sealed class MorningStore(
             Sheet = row.TextOrNull(11),
         };
 
-    /// <summary>Returns the reminders and notices that wait for a morning email, with their source data.</summary>
-    public async Task<ILookup<PersonId, WaitingMail>> WaitingAsync(CancellationToken cancel = default) =>
-        (await WithSourcesAsync(ReadWaiting.With(), cancel)).ToLookup(waiting => waiting.Mail.Person);
+    /// <summary>Returns the reminders and notices that wait for a morning email, with their source data. Those of a damaged case keep waiting.</summary>
+    public async Task<ILookup<PersonId, WaitingMail>> WaitingAsync(CancellationToken cancel = default)
+    {
+        var waiting = new List<WaitingMail>();
+        var reading = new Batches<OutboxMail>(
+            WorkKind.MorningEmails,
+            mail => $"email {mail.Id}",
+            async batch => waiting.AddRange(await WithSourcesAsync([.. batch], cancel))
+        )
+        {
+            Size = SourcesAtOnce,
+        };
+        await quarantine.RunAsync(reading, await database.ListAsync(ReadWaiting.With(), Outbox.Read, cancel), cancel);
+        return waiting.ToLookup(found => found.Mail.Person);
+    }
 
     /// <summary>Returns the reminders and notices in the emails of a range of keys, the latest email first.</summary>
-    public Task<List<WaitingMail>> IncludedAsync(string fromKey, string beforeKey, int most) =>
-        WithSourcesAsync(ReadIncluded.With(fromKey, beforeKey, most), default);
+    public async Task<List<WaitingMail>> IncludedAsync(string fromKey, string beforeKey, int most) =>
+        await WithSourcesAsync(
+            await database.ListAsync(ReadIncluded.With(fromKey, beforeKey, most), Outbox.Read),
+            default
+        );
 
-    private async Task<List<WaitingMail>> WithSourcesAsync(Call read, CancellationToken cancel)
+    private async Task<List<WaitingMail>> WithSourcesAsync(List<OutboxMail> mails, CancellationToken cancel)
     {
-        var mails = await database.ListAsync(read, Outbox.Read, cancel);
         var sources = await mailSources.SourcesAsync(mails, cancel);
         return mails.ConvertAll(mail => new WaitingMail(mail, sources[mail.Id]));
     }

@@ -115,4 +115,7 @@ public sealed class DueWorkStore(IDatabase database)
         );
         return [.. (await StoredCases.ReadAsync(database.Reader(cancel), cases)).Values.Select(@case => @case.Subject)];
     }
+
+    /// <summary>After many new cases, the database must plan these reads again.</summary>
+    public Task UpdateStatisticsAsync(CancellationToken cancel) => database.UpdateStatisticsAsync(cancel);
 }

@@ -1,10 +1,11 @@
-using Microsoft.Extensions.Logging;
+using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Operation.SetAside;
 
 namespace Procedures.Api.Storage.Reports.Search;
 
 /// <summary>Processes the <see cref="SearchQueue"/>, one block in each commit. It may be stopped at any point. Hosts take turns.</summary>
-public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, NamedLocks locks, ILogger<SearchIndexer> log)
+public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, NamedLocks locks, Quarantine quarantine)
 {
     private const string LockName = "search index";
 
@@ -21,6 +22,11 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
 
     public async Task CatchUpAsync(CancellationToken cancel = default)
     {
+        if (await quarantine.DueAsync(WorkKind.Search, cancel) is [_, ..] failedBefore)
+            await database.WriteAsync(
+                [.. failedBefore.Select(key => StepStatements.QueueForSearch.With(new CaseId(Guid.Parse(key))))],
+                cancel
+            );
         if (await SearchQueue.FirstAsync(database, cancel) is { Count: 0 })
             return;
         for (var blocks = 1; await locks.WithLockAsync(LockName, () => IndexBlockAsync(cancel)); blocks++)
@@ -77,25 +83,19 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
         return removing.Concat(JoinedCalls.Of(adding));
     }
 
-    /// <summary>A damaged case gets no rows, so that it does not hold up the others. "verify" reports it.</summary>
+    /// <summary>A case that is set aside gets no rows.</summary>
     private async Task<List<IndexedText>> TextsOfAsync(CaseId[] cases, CancellationToken cancel)
     {
-        try
+        var wanted = new List<IndexedText>();
+        var reading = new Batches<CaseId>(WorkKind.Search, id => $"{id}", ReadAsync) { Size = SearchQueue.Block };
+        await quarantine.RunAsync(reading, cases, cancel);
+        return wanted;
+
+        async Task ReadAsync(CaseId[] batch)
         {
-            var found = await texts.ReadAsync(cases, withPapers: true, cancel);
-            return [.. found.SelectMany(@case => IndexedText.OfCase(@case.State, @case.Passages))];
-        }
-        catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
-        {
-            var half = cases.Length / 2;
-            if (half > 0)
-                return [.. await TextsOfAsync(cases[..half], cancel), .. await TextsOfAsync(cases[half..], cancel)];
-            log.LogError(
-                fault,
-                "Case {Case} cannot be read, so it will not appear in search results.",
-                cases.FirstOrDefault()
-            );
-            return [];
+            var found = await texts.ReadAsync(batch, withPapers: true, cancel);
+            IndexedText[] ofBatch = [.. found.SelectMany(@case => IndexedText.OfCase(@case.State, @case.Passages))];
+            wanted.AddRange(ofBatch);
         }
     }
 }
