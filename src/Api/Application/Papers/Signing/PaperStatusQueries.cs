@@ -17,8 +17,6 @@ internal sealed record SignedFileReport(
     /// <summary>One of <see cref="National.TextComparisons"/>. Null: the file is our own PDF.</summary>
     public string? Comparison { get; init; }
 
-    public SignatureAcceptance? Acceptance { get; init; }
-
     public static SignedFileReport Read(string json) =>
         JsonSerializer.Deserialize<SignedFileReport>(json, CaseJson.Options)!;
 }
@@ -39,11 +37,7 @@ public sealed class PaperStatusQueries(
     {
         if (await papers.FindAsync(viewer, id, paperId) is not { } found)
             return null;
-        var stored = found.FilesKey is null ? [] : await files.ReportsAsync(found.FilesKey);
-        var signed = stored
-            .Select(SignedFileReport.Read)
-            .OrderByDescending(report => report.CheckedAt.Milliseconds)
-            .Select(report => SignatureWords.ViewOf(report, found, language));
+        var signed = found.FilesKey is { } key ? await SignedFilesAsync(found, key, language) : [];
         var paper = CaseViews.Paper(found.Paper, views.Context(viewer, language));
         return new(
             id.ToString(),
@@ -55,7 +49,7 @@ public sealed class PaperStatusQueries(
         {
             Corrections = [.. found.Printed.Corrections.Select(correction => correction.Paper)],
             Notices = [.. found.Printed.Notices.Select(notice => notice.In(language))],
-            SignedFiles = [.. signed],
+            SignedFiles = signed,
             MayUpload = found.MayUpload,
             MayAccept = found.MayAccept,
         };
@@ -70,5 +64,19 @@ public sealed class PaperStatusQueries(
             return false;
         return issuers.Contains(found.Paper.Issuer)
             || (found.FilesKey is { } key && (await files.ReportsAsync(key)).Count > 0);
+    }
+
+    private async Task<List<SignedFileView>> SignedFilesAsync(NumberedPaper paper, string key, Language language)
+    {
+        var signed = new List<SignedFileView>();
+        var reports = (await files.ReportsAsync(key)).Select(SignedFileReport.Read);
+        foreach (var report in reports.OrderByDescending(report => report.CheckedAt.Milliseconds))
+        {
+            var acceptance = await files.ContentAsync(SignedFileStore.AcceptedKey(key), report.Id) is { } json
+                ? JsonSerializer.Deserialize<SignatureAcceptance>(json, CaseJson.Options)
+                : null;
+            signed.Add(SignatureWords.ViewOf(report, paper, language) with { Acceptance = acceptance });
+        }
+        return signed;
     }
 }

@@ -86,7 +86,6 @@ internal static class SignatureWords
         return new(report.Id, report.CheckedAt.InVietnam, report.UploadedBy, [.. signatures])
         {
             Comparison = report.Comparison,
-            Acceptance = report.Acceptance,
         };
     }
 

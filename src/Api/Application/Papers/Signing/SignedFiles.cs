@@ -90,7 +90,7 @@ public sealed class SignedFiles(
             return Refusals.NotFound;
         if (!found.MayAccept)
             return Refusal.NotAllowed;
-        if (SignatureWords.ViewOf(report, found, Language.Vietnamese).Validity != SignedFileView.Unconfirmed)
+        if (SignatureWords.ViewOf(report, found, Language.Vietnamese).Validity == SignedFileView.Valid)
             return null;
         if (ApprovalCommands.ValidateAcceptance(reason?.Trim()) is { } noReason)
             return noReason;
@@ -98,16 +98,15 @@ public sealed class SignedFiles(
         var acceptance = new SignatureAcceptance(viewer.Name, clock.Real.InVietnam, reason!.Trim());
         var remark =
             $"Chấp nhận chữ ký số chưa được xác nhận của văn bản số {found.Paper.Number}, vì: {acceptance.Reason}";
-        var accepted = JsonSerializer.Serialize(report with { Acceptance = acceptance }, CaseJson.Options);
+        var acceptedKey = SignedFileStore.AcceptedKey(key);
+        var content = JsonSerializer.SerializeToUtf8Bytes(acceptance, CaseJson.Options);
         var batch = new ManyCommands(
             [.. remarks.At(found.Case, found.Paper.Step, viewer, remark)],
-            [SignedFileStore.ReplacingReport(key, file, accepted)]
+            [files.Adding(acceptedKey, file, id, report: null, content)]
         );
         return await runner.RunUnlessAnyRefusedAsync(async transaction =>
-        {
-            var stored = (await SignedFileStore.ReportsAsync(transaction, key)).Select(SignedFileReport.Read);
-            return stored.Any(other => other.Id == file && other.Acceptance is null) ? batch : new([], []);
-        });
+            await SignedFileStore.HasAsync(transaction, acceptedKey, file) ? new([], []) : batch
+        );
     }
 
     private async Task<Refusal?> StoreAsync(

@@ -21,14 +21,13 @@ public sealed class SignedFileStore(IDatabase database)
         "insert into signed_files (paper, id, case_id, report, content) values ($1:text, $2:text, $3:case, $4:text, $5:bytes) on conflict do nothing"
     );
 
-    private static readonly Statement SetReport = new(
-        "update signed_files set report = $3:text where paper = $1:text and id = $2:text"
-    );
-
     private static readonly Statement Drop = new("delete from signed_files where paper = $1:text");
 
     /// <summary>The key of a file from the national system that waits for its signer's answer.</summary>
     public static string WaitingKey(WorkItemKey work) => $"waiting {work}";
+
+    /// <summary>The key of the signer's acceptances of a paper's files. They are stored as content, so that their reasons are encrypted.</summary>
+    public static string AcceptedKey(string paper) => $"accepted {paper}";
 
     public static Call DroppingWaiting(WorkItemKey work) => Drop.With(WaitingKey(work));
 
@@ -41,10 +40,8 @@ public sealed class SignedFileStore(IDatabase database)
     public Task<List<string>> ReportsAsync(string paper) =>
         database.ListAsync(ReadReports.With(paper), row => row.Text(0));
 
-    public static async Task<IReadOnlyList<string>> ReportsAsync(ITransaction transaction, string paper) =>
-        await transaction.ListAsync(ReadReports.With(paper), row => row.Text(0));
-
-    public static Call ReplacingReport(string paper, string id, string report) => SetReport.With(paper, id, report);
+    public static async Task<bool> HasAsync(ITransaction transaction, string paper, string id) =>
+        (await transaction.ListAsync(ReadContent.With(paper, id), _ => true)).Count > 0;
 
     /// <returns>the stored file; if two first downloads happen at once, both get the same one</returns>
     public async Task<byte[]> AddOriginalAsync(string paper, CaseId @case, byte[] content)
