@@ -16,14 +16,13 @@ export type Move = Schema<'CaseGroup'>;
 export type Published = Schema<'PublicationView'>;
 export type Finding = Refined<'FindingView', { scenario: Scenario }>;
 export type Rehearsal = Refined<'RehearsalView', { findings: readonly Finding[] }>;
-export type RehearsalPart = Partial<Schema<'RehearsalRequest'>>;
 
 const procedureUrl = (id: string, rest: string) => `/api/designer/procedures/${encodeURIComponent(id)}/${rest}`;
 /** `mapping` gives the new step for cases whose step was removed. */
 export const previewPublication = (id: string, mapping: Readonly<Record<string, string>>): Promise<Preview> =>
   post(procedureUrl(id, 'publication-preview'), { mapping });
-export const rehearse = (id: string, part: RehearsalPart): Promise<Rehearsal> =>
-  post(procedureUrl(id, 'rehearsal'), part);
+export const rehearse = (id: string, place: number): Promise<Rehearsal> =>
+  post(procedureUrl(id, 'rehearsal'), { place });
 export const publish = (
   id: string,
   revision: number | undefined,

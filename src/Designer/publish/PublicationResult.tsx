@@ -4,6 +4,14 @@ import { Icon } from '../icons/Icon';
 import { plural } from '../model/text';
 import { formatNumber, t } from '../words/locale';
 
+const MaxNamedCases = 10;
+
+function caseNumbers(stayed: Published['failed']): string {
+  const named = stayed.slice(0, MaxNamedCases).map((failure) => failure.case);
+  const others = formatNumber(stayed.length - named.length);
+  return named.join(', ') + (stayed.length > named.length ? t(` và ${others} hồ sơ khác`, ` and ${others} more`) : '');
+}
+
 export function PublicationResult({
   id,
   done,
@@ -40,9 +48,9 @@ export function PublicationResult({
             )}
           </p>
           <ul>
-            {done.failed.map((failure) => (
-              <li key={failure.case}>
-                {failure.case}: {failure.sentence}
+            {[...new Set(done.failed.map((failure) => failure.sentence))].map((reason) => (
+              <li key={reason}>
+                {caseNumbers(done.failed.filter((failure) => failure.sentence === reason))}: {reason}
               </li>
             ))}
           </ul>

@@ -18,7 +18,7 @@ import { DiagramComparison } from '../picture/DiagramComparison';
 import { localise, t } from '../words/locale';
 import { UpdateNote } from '../versions/UpdateNote';
 import { Changes } from './Changes';
-import { chosenMoves, groupKey, revisionIn } from './choices';
+import { chosenMoves, revisionIn } from './choices';
 import { MoveLater } from './MoveLater';
 import { PublicationResult } from './PublicationResult';
 import { PublishForm } from './PublishForm';
@@ -98,10 +98,7 @@ function Publishing({
   }, [id, mapping, hasNoDraft]);
 
   const canRun = preview?.problems.every((problem) => problem.severity !== 'error') === true;
-  const movable = (preview?.cases ?? []).filter(
-    (group) => moving.has(groupKey(group)) && (!group.vanished || (group.step.id ?? '') in mapping),
-  );
-  const rehearsing = useRehearsal(canRun && done === undefined ? id : undefined, movable, mapping);
+  const rehearsing = useRehearsal(canRun && done === undefined ? id : undefined);
   const deadEnds = findingsOf(rehearsing.parts).filter(isDeadEnd).length;
 
   const runAction = async (work: () => Promise<void>): Promise<void> => {

@@ -29,7 +29,6 @@ export function RehearsalReport({
   const folded = lines.slice(deadEnds + MaxShown);
   const unreached = done < parts.length ? [] : unreachedIn(parts);
   const unreachedChanges = done < parts.length ? [] : unreachedChangesIn(parts);
-  const untried = parts.flatMap(({ group, answer }) => (group && answer?.place === null ? [group.step.name] : []));
   const title = t('Tự chạy thử', 'Rehearsal');
   return (
     <section className="sheet rehearsal" aria-label={title}>
@@ -67,12 +66,6 @@ export function RehearsalReport({
           <ul className="plain-list">{folded}</ul>
         </Disclosure>
       )}
-      {untried.length > 0 && (
-        <p>
-          {t('Chưa thử được việc chuyển hồ sơ ở bước:', 'The move could not be rehearsed for cases at:')}{' '}
-          {untried.join('; ')}
-        </p>
-      )}
       {unreached.length > 0 && (
         <Disclosure
           summary={t(`Kết quả chưa thử được (${unreached.length})`, `Outcomes not reached (${unreached.length})`)}
@@ -99,7 +92,7 @@ export function RehearsalReport({
 }
 
 function FindingLine({ id, found }: { readonly id: string; readonly found: PartFinding }) {
-  const { group, answer } = found.part;
+  const { answer } = found.part;
   const tab = { 'gap-in-paper': '#papers', 'notice-to-nobody': '#history' }[found.kind] ?? '';
   const show = (): void => {
     rememberScenario(id, found.scenario);
@@ -111,14 +104,7 @@ function FindingLine({ id, found }: { readonly id: string; readonly found: PartF
       <span>
         {isDeadEnd(found) ? <strong className="late">{t('Lỗi: ', 'Error: ')}</strong> : t('Lưu ý: ', 'Warning: ')}
         {localise(found.text)}
-        <small>
-          {group === undefined
-            ? answer?.place && localise(answer.place)
-            : t(
-                `Nếu chuyển hồ sơ đang ở bước “${group.step.name}”. Bỏ chọn nhóm này thì hồ sơ giữ bản cũ.`,
-                `If the cases at “${group.step.name}” move. Untick them to keep their version.`,
-              )}
-        </small>
+        <small>{answer?.place && localise(answer.place)}</small>
       </span>
       <button type="button" className="button small" onClick={show}>
         {t('Xem thử', 'Show me')}

@@ -5,7 +5,7 @@ import { plural } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { labelOf } from '../model/workflow';
 import { formatNumber, localise, t } from '../words/locale';
-import { chosenMoves, groupKey } from './choices';
+import { chosenMoves, groupKey, stayingIn } from './choices';
 
 interface RunningCasesProps {
   readonly preview: Preview;
@@ -141,25 +141,41 @@ function GroupRow({
         {formatNumber(group.count)}
       </td>
       <td data-label={t('Nếu chuyển', 'If moved')}>
-        {group.becomeOverdue === 0 ? (
-          t('không hồ sơ nào quá hạn thêm', 'none will become overdue')
-        ) : (
-          <strong className="late">
-            {t(
-              `${formatNumber(group.becomeOverdue)} hồ sơ thành quá hạn`,
-              `${formatNumber(group.becomeOverdue)} will become overdue`,
-            )}
-          </strong>
-        )}
-        {Object.entries(group.passed ?? {}).map(([step, count]) => (
-          <strong key={step} className="passed-step">
-            {t(
-              `${formatNumber(count)} hồ sơ đã qua chỗ của bước mới “${step}” và sẽ không làm bước này.`,
-              `${plural(count, 'case is', 'cases are')} already past the new step “${step}” and will skip it.`,
-            )}
-          </strong>
-        ))}
+        <Consequences group={group} />
       </td>
     </tr>
+  );
+}
+
+function Consequences({ group }: { readonly group: CaseGroup }) {
+  const skipped = Object.entries(group.passed ?? {}).map(([step, count]): [string, number] => [
+    t(`Nếu chuyển sẽ bỏ qua bước “${step}”.`, `A move would skip the step “${step}”.`),
+    count,
+  ]);
+  return (
+    <div>
+      {[...skipped, ...Object.entries(group.obstacles ?? {})].map(([reason, count]) => (
+        <p key={reason}>
+          <strong>
+            {t(
+              `${formatNumber(count)} hồ sơ giữ bản cũ.`,
+              `${plural(count, 'case keeps', 'cases keep')} the old version.`,
+            )}
+          </strong>{' '}
+          {reason}
+        </p>
+      ))}
+      {group.becomeOverdue > 0 && (
+        <strong className="late">
+          {t(
+            `${formatNumber(group.becomeOverdue)} hồ sơ thành quá hạn`,
+            `${formatNumber(group.becomeOverdue)} will become overdue`,
+          )}
+        </strong>
+      )}
+      {group.becomeOverdue === 0 &&
+        stayingIn(group) < group.count &&
+        t('không hồ sơ nào quá hạn thêm', 'none will become overdue')}
+    </div>
   );
 }

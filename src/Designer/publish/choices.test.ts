@@ -10,6 +10,7 @@ const group = (step: string, count: number, becomeOverdue = 0, vanished = false)
   becomeOverdue,
   vanished,
   passed: {},
+  obstacles: {},
 });
 
 describe('publishing', () => {
@@ -22,6 +23,11 @@ describe('publishing', () => {
       overdue: 2,
       unmapped: [],
     }));
+
+  it('does not count the cases that cannot move', () => {
+    const mixed = { ...group('cv', 6), passed: { Review: 2 }, obstacles: { 'Lacks the amount.': 1 } };
+    expect(chosenMoves([mixed], new Set([groupKey(mixed)]), {}).count).toBe(3);
+  });
 
   it('asks for a new step for cases whose step was removed', () => {
     expect(chosenMoves(groups, new Set(groups.map(groupKey)), {}).unmapped).toEqual(['gone']);

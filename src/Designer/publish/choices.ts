@@ -2,7 +2,11 @@ import type { CaseGroup, Move } from '../api/publishing';
 
 export const groupKey = ({ version, step }: CaseGroup): string => `${version} ${step.id ?? ''}`;
 
-/** The groups that move, their number of cases, and the removed steps that have no replacement yet. */
+/** How many cases of a group cannot move. */
+export const stayingIn = ({ passed, obstacles }: CaseGroup): number =>
+  [...Object.values(passed ?? {}), ...Object.values(obstacles ?? {})].reduce((sum, count) => sum + count, 0);
+
+/** The groups that move, the number of their cases that can, and the removed steps that have no replacement yet. */
 export function chosenMoves(
   groups: readonly CaseGroup[],
   chosen: ReadonlySet<string>,
@@ -16,7 +20,7 @@ export function chosenMoves(
   const moving = groups.filter((group) => chosen.has(groupKey(group)));
   return {
     moves: moving.map(({ version, step }) => ({ version, step: step.id })),
-    count: moving.reduce((sum, group) => sum + group.count, 0),
+    count: moving.reduce((sum, group) => sum + group.count - stayingIn(group), 0),
     overdue: moving.reduce((sum, group) => sum + group.becomeOverdue, 0),
     unmapped: moving.flatMap(({ vanished, step }) =>
       vanished && step.id !== null && mapping[step.id] === undefined ? [step.id] : [],

@@ -1,11 +1,10 @@
 import { useEffect, useState } from 'react';
-import type { CaseGroup, Finding, Rehearsal, RehearsalPart } from '../api/publishing';
+import type { Finding, Rehearsal } from '../api/publishing';
 import { rehearse } from '../api/publishing';
 import { errorMessageOf } from '../controls/states';
 
-/** A new case in one place, or a group of running cases that moves. It has no answer until the host has run it. */
+/** A new case in one place. It has no answer until the host has run it. */
 export interface Part {
-  readonly group?: CaseGroup;
   readonly answer: Rehearsal | undefined;
 }
 
@@ -16,29 +15,14 @@ export interface Rehearsing {
 }
 
 /** Asks the host for one part after the other, so that the page can show progress. `id` is undefined while the draft cannot run. */
-export function useRehearsal(
-  id: string | undefined,
-  moving: readonly CaseGroup[],
-  mapping: Readonly<Record<string, string>>,
-): Rehearsing {
-  const [answers, setAnswers] = useState<Readonly<Record<string, Rehearsal>>>({});
+export function useRehearsal(id: string | undefined): Rehearsing {
+  const [answers, setAnswers] = useState<Readonly<Record<number, Rehearsal>>>({});
   const [error, setError] = useState<string>();
-  const partOf = (request: RehearsalPart) => {
-    const key = JSON.stringify(request);
-    return { key, answer: answers[key] };
-  };
-  const places = Object.values(answers)[0]?.places ?? 1;
-  const parts = [
-    ...Array.from({ length: places }, (_, place) => partOf({ place })),
-    ...moving.map((group) => ({
-      group,
-      ...partOf({ move: { version: group.version, step: group.step.id }, mapping }),
-    })),
-  ];
-  const next = parts.find((part) => part.answer === undefined)?.key;
+  const parts = Array.from({ length: answers[0]?.places ?? 1 }, (_, place) => ({ answer: answers[place] }));
+  const next = parts.findIndex((part) => part.answer === undefined);
   useEffect(() => {
-    if (id === undefined || next === undefined || error !== undefined) return;
-    rehearse(id, JSON.parse(next) as RehearsalPart).then(
+    if (id === undefined || next < 0 || error !== undefined) return;
+    rehearse(id, next).then(
       (answer) => setAnswers((before) => ({ ...before, [next]: answer })),
       (failure: unknown) => setError(errorMessageOf(failure)),
     );

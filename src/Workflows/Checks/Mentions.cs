@@ -26,11 +26,32 @@ internal sealed record Mention(
 /// <summary>Finds every place where a definition reads data of the case.</summary>
 internal static class Mentions
 {
-    public static IEnumerable<Mention> All(Drawing drawing)
+    public static IEnumerable<Mention> All(Drawing drawing) =>
+        [
+            .. OfSettings(drawing.Definition),
+            .. drawing.Schedules.SelectMany(schedule => schedule.Mentions),
+            .. OfInterrupts(drawing.Definition),
+            .. drawing
+                .UsesOf<RuleUse>()
+                .Select(use => new Mention(
+                    use.Node.Id,
+                    use.Use.Path,
+                    [.. drawing.Facts.Rule(use.Use.Id)?.Content.References ?? []],
+                    use.Node is HumanStep step ? step.Fields : []
+                ))
+                .Where(mention => !mention.References.IsEmpty),
+            .. drawing.Definition.Nodes.Values.SelectMany(OfNode),
+            .. drawing.Uses.SelectMany(use => OfUse(use.Node.Id, use.Use)),
+        ];
+
+    /// <summary>Returns what the definition itself reads, without what its rules and reminders read.</summary>
+    public static IEnumerable<Mention> In(Definition definition) =>
+        [.. OfSettings(definition), .. OfInterrupts(definition), .. definition.Nodes.Values.SelectMany(Of)];
+
+    private static IEnumerable<Mention> OfSettings(Definition definition)
     {
-        var definition = drawing.Definition;
         // Many steps can use a term, so it may name a field of any step without naming the step.
-        ImmutableArray<Field> allFields = [.. drawing.Steps.SelectMany(step => step.Fields)];
+        ImmutableArray<Field> allFields = [.. definition.HumanSteps.SelectMany(step => step.Fields)];
         return
         [
             .. definition.Terms.Select(pair => new Mention(
@@ -56,23 +77,13 @@ internal static class Mentions
                 .Start.Openings.Index()
                 .SelectMany(opening => OfOpening(opening.Item, $"start.openings[#{opening.Index}]")),
             .. OfSpans(definition),
-            .. drawing.Schedules.SelectMany(schedule => schedule.Mentions),
-            .. definition
-                .Interrupts.Index()
-                .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]")),
-            .. drawing
-                .UsesOf<RuleUse>()
-                .Select(use => new Mention(
-                    use.Node.Id,
-                    use.Use.Path,
-                    [.. drawing.Facts.Rule(use.Use.Id)?.Content.References ?? []],
-                    use.Node is HumanStep step ? step.Fields : []
-                ))
-                .Where(mention => !mention.References.IsEmpty),
-            .. definition.Nodes.Values.SelectMany(OfNode),
-            .. drawing.Uses.SelectMany(use => OfUse(use.Node.Id, use.Use)),
         ];
     }
+
+    private static IEnumerable<Mention> OfInterrupts(Definition definition) =>
+        definition
+            .Interrupts.Index()
+            .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]"));
 
     /// <summary>Returns everything that one node reads.</summary>
     public static IEnumerable<Mention> Of(Node node) =>

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Publishing;
 
-/// <summary>Finds the new steps of a version that lie behind a running case. The case skips them if it moves to that version.</summary>
+/// <summary>Finds the new steps of a version that lie behind a running case, by the lines alone.</summary>
 public sealed class PassedSteps(Definition next)
 {
     private readonly ForwardOrder order = new(next);

@@ -33,6 +33,9 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
 
     internal LookupBudget Lookups { get; } = new();
 
+    /// <summary>Returns the case as it is now under a version, for asking what that version would say. Its events are never stored.</summary>
+    internal Run Under(Definition version) => new(State, version, facts, by, now);
+
     internal int NextId() => ++lastId;
 
     internal void Emit(CaseEvent @event)

@@ -58,6 +58,9 @@ public abstract record Node(string Id, Text Label)
     internal virtual IEnumerable<ImmutableArray<string>> PortCombinations =>
         Ports.Select(port => ImmutableArray.Create(port));
 
+    /// <summary>Returns the ports that the node's conditions choose; empty: it has no conditions.</summary>
+    internal virtual ImmutableArray<string> ChooseRoute(IValues values) => [];
+
     /// <summary>Handles a token that arrives here. By default the token leaves by the only port.</summary>
     /// <param name="returned">who sent it back, and why</param>
     internal virtual void Arrive(Run run, Token token, Returned? returned) => run.Leave(token, "Done", token.From);

@@ -1,7 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Operation.Backup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Shared.Endpoints;
 
 namespace Procedures.Api.Tests.Designing;
@@ -291,6 +296,75 @@ public abstract class PublishingTests(AHost host)
         again.Text("version").ShouldBe(first.Text("version"));
         again.GetProperty("moved").GetInt32().ShouldBe(1);
     }
+
+    [Fact]
+    public async Task Two_requests_at_once_count_each_moved_case_once()
+    {
+        var workflow = await PublishedAsync("at-once");
+        for (var n = 0; n < 5; n++)
+            await CaseAsync();
+        await PublishAsync(await DraftAsync(workflow, ShortenDeadline)).JsonAsync();
+        var services = host.Factory.Services;
+        var version = services.GetRequiredService<DefinitionStore>().Latest(id)!.VersionId;
+        var me = await administrator.GetAsync("/api/me").JsonAsync();
+        var person = new PersonId(me.GetProperty("person").GetInt32());
+        var tree = services.GetRequiredService<ReferenceDataCache>().Current.Directory;
+        var viewer = Viewer.Of("", person, "", "Quản trị", tree, services.GetRequiredService<CaseClock>().Today);
+        var move = new VersionMove(id, version, "Theo bản mới", _ => true);
+
+        var results = await Task.WhenAll(
+            Enumerable
+                .Range(0, 2)
+                .Select(_ => services.GetRequiredService<VersionMoves>().MoveAsync(move, viewer, Language.English))
+        );
+
+        results.Sum(result => result.Moved).ShouldBe(5);
+    }
+
+    [Fact]
+    public async Task A_case_that_lacks_a_new_required_field_stays_as_the_preview_says()
+    {
+        var workflow = await PublishedAsync("lacking");
+        var @case = await CaseAsync();
+        var revision = await DraftAsync(workflow, next => AddAmount(next, "request"));
+        var preview = await PreviewAsync();
+
+        var published = await PublishAsync(revision, AllCaseGroups(preview)).JsonAsync();
+
+        var obstacle = preview.Items("cases").Single().GetProperty("obstacles").EnumerateObject().Single();
+        obstacle.Name.ShouldContain("Số tiền");
+        var stayed = published.Items("failed").ShouldHaveSingleItem();
+        (stayed.Text("case"), stayed.Text("sentence")).ShouldBe((@case.Text("number"), obstacle.Name));
+        (await ReadAsync(@case)).GetProperty("procedure").GetProperty("version").GetInt32().ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task A_draft_goes_along_with_a_move_that_changes_its_form_and_comes_back_with_the_undo()
+    {
+        var workflow = await PublishedAsync("drafted");
+        var open = (await CaseAsync()).Items("openWorkItems")[0];
+        var official = await host.AsAsync(open.Items("assignees")[0].Text("userName"));
+        var task = $"/api/work-items/{open.Text("id")}";
+        await official.PutAsJsonAsync($"{task}/draft", new { data = new { }, comment = "Đang viết dở" }).JsonAsync();
+        var revision = await DraftAsync(workflow, next => AddAmount(next, "decide"));
+
+        (await PublishAsync(revision, AllCaseGroups(await PreviewAsync())).JsonAsync())
+            .GetProperty("moved")
+            .GetInt32()
+            .ShouldBe(1);
+        (await DraftedCommentAsync()).ShouldBe("Đang viết dở");
+
+        await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { }).JsonAsync();
+        (await DraftedCommentAsync()).ShouldBe("Đang viết dở");
+
+        async Task<string> DraftedCommentAsync() =>
+            (await official.GetAsync(task).JsonAsync()).GetProperty("draft").Text("comment");
+    }
+
+    private static void AddAmount(JsonObject workflow, string step) =>
+        (workflow.Step(step)["fields"] ??= new JsonArray())
+            .AsArray()
+            .Add(JsonNode.Parse("""{ "id": "amount", "type": "money", "vi": "Số tiền", "required": true }"""));
 
     [Fact]
     public async Task A_publication_can_be_undone_until_somebody_acts_in_a_moved_case()

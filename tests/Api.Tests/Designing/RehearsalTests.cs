@@ -31,7 +31,7 @@ public sealed class RehearsalTests(AHost host)
     }
 
     [Fact]
-    public async Task Cases_that_would_get_stuck_cannot_move_but_the_draft_is_published_without_them()
+    public async Task A_case_that_lacks_the_day_of_a_new_wait_stays_and_the_draft_is_published()
     {
         var administrator = await host.AdministratorAsync();
         var first = await administrator.SaveAsync(Editing.SmallDefinition("moved"), publish: true).SavedAsync();
@@ -39,12 +39,11 @@ public sealed class RehearsalTests(AHost host)
         await BringCaseToDecisionAsync("moved");
         var draft = await administrator.SaveAsync(WithWait(first, required: true)).SavedAsync();
 
-        (await RehearseAsync("moved", new { })).Items("findings").ShouldBeEmpty();
-        var finding = (await RehearseAsync("moved", new { move })).Items("findings").ShouldHaveSingleItem();
+        (await RehearseAsync("moved", new { move })).Items("findings").ShouldBeEmpty();
+        var published = await PublishAsync(draft, move).JsonAsync();
 
-        (await ShowAsync(draft, finding)).GetProperty("case").Items("faults").ShouldHaveSingleItem();
-        await PublishAsync(draft, move).ProblemAsync(422, "dead-end");
-        await PublishAsync(draft).JsonAsync();
+        published.GetProperty("moved").GetInt32().ShouldBe(0);
+        published.Items("failed").ShouldHaveSingleItem().Text("sentence").ShouldStartWith("Bản mới cần mục");
     }
 
     [Fact]

@@ -39,12 +39,18 @@ public sealed class UpdateJourney(Browser browser)
         await official.SignInAsync(Accounts.Administrator);
 
         await page.GotoAsync("/administration/updates");
+        await page.Locator("#p-recognition").CheckAsync();
         await page.GetByLabel("Lý do", new() { Exact = true }).FillAsync("Theo bản đã sửa");
         await official.PressAsync("Chuyển sang bản đã sửa");
         await Assertions
             .Expect(page.Locator(".note", new() { HasText = "Công nhận đảng viên" }))
             .ToContainTextAsync("đã chuyển 7 hồ sơ");
         await page.ShouldSuitBothWidthsAsync();
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Hoàn tác: Công nhận đảng viên" }).ClickAsync();
+        await Assertions
+            .Expect(page.Locator(".note", new() { HasText = "Công nhận đảng viên" }))
+            .ToContainTextAsync("7 hồ sơ đã trở lại bản cũ");
     }
 
     private static async Task<AppHost> StartUpgradedAsync(string database)

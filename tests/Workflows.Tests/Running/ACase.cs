@@ -27,6 +27,7 @@ internal sealed class ACase
     public const int Applicant = 500;
 
     private readonly Dictionary<int, string> kindsById = [];
+    private readonly Dictionary<string, Definition> earlierVersions = [];
     private readonly IEnumerable<Position>? posts;
     private readonly IEnumerable<Absence>? absences;
 
@@ -176,6 +177,7 @@ internal sealed class ACase
     /// <summary>Sets the version for the next commands, as the host does for a migration or its undo.</summary>
     public ACase With(Definition definition)
     {
+        earlierVersions[Definition.VersionId] = Definition;
         Definition = definition;
         return this;
     }
@@ -245,7 +247,7 @@ internal sealed class ACase
             Drawings = version =>
                 version == Definition.VersionId ? Definition
                 : version == ParentDefinition?.VersionId ? ParentDefinition
-                : null,
+                : earlierVersions.GetValueOrDefault(version),
         };
         for (; ; )
         {

@@ -142,7 +142,7 @@ public sealed class MigrationTests
     }
 
     [Fact]
-    public void A_deadline_paused_for_a_supplement_resumes_at_the_mapped_step()
+    public void A_deadline_paused_for_a_supplement_resumes_under_the_new_version()
     {
         static WorkflowBuilder Asking(string asker, string deadline) =>
             new WorkflowBuilder()
@@ -152,9 +152,9 @@ public sealed class MigrationTests
                 .Lines($"{asker} > done, {asker}.supplement > bring, bring > {asker}");
         var @case = Of(Asking("check", FifteenDays)).On("31-03-2026");
         @case.Completes("check", "supplement");
-        Migrate(@case, Asking("examine", FifteenDays).Read(version: 2), ("check", "examine"));
+        Migrate(@case, Asking("check", FifteenDays + ",\"basis\":\"x\"").Read(version: 2));
         @case.On("07-04-2026").Completes("bring");
-        @case.DeadlineOf("examine").Due.ShouldBe(ShippedRules.Day("30-03-2026"));
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day("30-03-2026"));
     }
 
     [Fact]
@@ -407,6 +407,6 @@ public sealed class MigrationTests
         var @case = Of(TwoSteps("\"class\":\"C\""));
         var next = TwoSteps().Read(version: 2);
         var command = To(next, @case);
-        @case.With(next).Refuses(command, "step-less-secret").Sentence.Vi.ShouldContain("Bước check");
+        @case.With(next).Refuses(command, "case-does-not-fit").Sentence.En.ShouldContain("restricted");
     }
 }

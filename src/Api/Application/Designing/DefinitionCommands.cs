@@ -139,7 +139,7 @@ public sealed class DefinitionCommands(
         }
         if (Errors(latest.Json) is { IsEmpty: false } errors)
             return DefinitionRefusals.Of(errors);
-        if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), []) is { } deadEnd)
+        if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition()) is { } deadEnd)
             return deadEnd;
         var act = new GuardedPublication(
             procedure,

@@ -1,36 +1,15 @@
 using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.Designing.Simulator;
-using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Publishing;
-using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing;
-
-public sealed record GroupStepView(string? Id, string Name);
-
-/// <param name="BecomeOverdue">how many have a deadline that the new version puts before today</param>
-/// <param name="Vanished">the step is not in the new version, so another step must replace it</param>
-public sealed record GroupView(
-    string Version,
-    int VersionNumber,
-    GroupStepView Step,
-    int Count,
-    int BecomeOverdue,
-    bool Vanished
-)
-{
-    /// <summary>The names of the new steps that these cases have passed, each with the number of cases that would skip it.</summary>
-    public ImmutableSortedDictionary<string, int> Passed { get; init; } =
-        ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
-}
 
 /// <param name="Running">all open cases that the viewer may know of and that are on another version</param>
 public sealed record PreviewView(
@@ -68,8 +47,8 @@ public sealed class PublishingCommands(
     ReferenceDataCache referenceData,
     DraftChecks checks,
     RunningCases cases,
-    CaseDryRun dryRuns,
-    CaseClock clock,
+    VersionMoves moves,
+    MoveForecasts forecasts,
     VersionInForce inForce,
     ScenarioReview scenarios,
     Rehearsals rehearsals,
@@ -112,35 +91,8 @@ public sealed class PublishingCommands(
         // A workflow from the page may still have the id of the version from which it was started.
         if (next.Id != procedure || current.Definitions.Find(next.VersionId) is not null)
             next = next with { Id = procedure, VersionId = "draft" };
-        var groups = new Dictionary<CaseGroup, (GroupView View, int Count, int Overdue)>();
-        var passed = new PassedSteps(next);
-        var running = 0;
-        await foreach (
-            var (state, isVisible) in cases.OpenAsync(
-                procedure,
-                latest is { Version.IsDraft: false } && draftJson is null ? latest.Version.Id : null,
-                viewer,
-                cancel
-            )
-        )
-        {
-            if (!isVisible || current.Definitions.Find(state.DefinitionVersion) is not { } from)
-                continue;
-            running++;
-            var group = RunningCases.GroupOf(state, from);
-            var (view, count, overdue) = groups.GetValueOrDefault(group, (NewGroup(group, from, next, language), 0, 0));
-            string[] places =
-            [
-                .. RunningCases.CurrentStepsOf(state, from).Select(place => mapping.GetValueOrDefault(place, place)),
-            ];
-            foreach (var name in passed.Of(from, places).Select(step => step.Label.In(language)).Distinct())
-                view = view with { Passed = view.Passed.SetItem(name, view.Passed.GetValueOrDefault(name) + 1) };
-            groups[group] = (
-                view,
-                count + 1,
-                overdue + (await BecomesOverdueAsync(state, from, next, mapping, viewer, current, cancel) ? 1 : 0)
-            );
-        }
+        var inForceAlready = latest is { Version.IsDraft: false } && draftJson is null ? latest.Version.Id : null;
+        var groups = await forecasts.ByGroupAsync(next, inForceAlready, mapping, viewer, language, cancel);
         var published = current.Definitions.LatestEvenIfOff(procedure);
         var before = published is null ? null : await versions.JsonAsync(published.VersionId, cancel);
         var problems = checks.Defects(document);
@@ -148,13 +100,8 @@ public sealed class PublishingCommands(
         return new PreviewView(
             comparison.OfDraft(before is null ? null : WorkflowDocument.Parse(before), document),
             [.. problems.Select(CheckView.Of)],
-            [
-                .. groups
-                    .Values.OrderByDescending(group => group.View.VersionNumber)
-                    .ThenByDescending(group => group.Count)
-                    .Select(group => group.View with { Count = group.Count, BecomeOverdue = group.Overdue }),
-            ],
-            running
+            groups,
+            groups.Sum(group => group.Count)
         )
         {
             Scenarios = canRun ? await scenarios.ReportAsync(next, cancel) : null,
@@ -178,8 +125,11 @@ public sealed class PublishingCommands(
         var draft = WorkflowDocument.Parse(latest.Json).ToDefinition();
         if (group is not { } moving)
             return await rehearsals.OfNewCaseAsync(draft, place, cancel) is { } view ? view : Refusals.NotFound;
-        var moves = await MovesAsync(procedure, [moving], mapping, viewer);
-        return await rehearsals.OfMoveAsync(draft, moves.FirstOrDefault(), cancel);
+        return await rehearsals.OfMoveAsync(
+            draft,
+            await RehearsedMoveAsync(procedure, moving, mapping, viewer),
+            cancel
+        );
     }
 
     /// <summary>Updates the given scenarios to match the draft of this revision.</summary>
@@ -226,8 +176,7 @@ public sealed class PublishingCommands(
             var total = await CountMovingAsync(procedure, move, mapping, document.ToDefinition(), viewer);
             if (total.IsRefused)
                 return total.Refusal;
-            var moves = await MovesAsync(procedure, move, mapping, viewer);
-            if (await rehearsals.RefusalAsync(document.ToDefinition(), moves) is { } deadEnd)
+            if (await rehearsals.RefusalAsync(document.ToDefinition()) is { } deadEnd)
                 return deadEnd;
             var previous = referenceData.Current.Definitions.LatestEvenIfOff(procedure)?.VersionId;
             var publication = new Publication(
@@ -294,21 +243,9 @@ public sealed class PublishingCommands(
             );
         if (await inForce.UndoAsync(publication, previous, viewer) is { } refusal)
             return refusal;
-        var moved = 0;
-        var stayed = ImmutableArray<StayedCase>.Empty;
-        foreach (var batch in (await publications.OfVersionAsync(publication.VersionId)).Chunk(BatchSize))
-        {
-            var (movedBack, failures) = await cases.RunAsync(
-                await publications.StatesAsync(batch),
-                _ => new UndoMigration($"Thu hồi công bố: {publication.Asked.Reason}")
-                {
-                    By = RunningCases.ActorOf(viewer),
-                },
-                language
-            );
-            moved += movedBack;
-            stayed = stayed.AddRange(failures);
-        }
+        var undone = referenceData.Current.Definitions.Find(publication.VersionId)!;
+        var reason = $"Thu hồi công bố: {publication.Asked.Reason}";
+        var (moved, stayed) = await moves.MoveBackAsync(undone, _ => true, reason, viewer, language);
         var draft = await definitions.RevertAsync(procedure, version => version.Id == publication.VersionId, viewer);
         return new UndoneView(previous, draft.Stored?.Version.Id, moved, stayed);
     }
@@ -316,47 +253,16 @@ public sealed class PublishingCommands(
     private async Task MoveAsync(string procedure, Viewer viewer, Language language)
     {
         var publication = (await publications.LatestAsync(procedure))!;
-        var stayed = publication.Failed.Select(failure => failure.Case).ToHashSet();
-        var failed = publication.Failed;
-        var origins = (await versions.OfAsync(procedure)).ToDictionary(
-            version => version.Id,
-            version => version.Origin
-        );
-        var batch = new List<CaseState>(BatchSize);
-        await foreach (var (state, _) in cases.OpenAsync(procedure, publication.VersionId, viewer, default))
+        var asked = publication.Asked;
+        if (asked.Move.IsEmpty)
+            return;
+        var move = new VersionMove(procedure, publication.VersionId, asked.Reason, asked.Move.Contains)
         {
-            if (
-                !stayed.Contains(state.Number)
-                && referenceData.Current.Definitions.Find(state.DefinitionVersion) is { } from
-                && publication.Asked.Move.Contains(RunningCases.GroupOf(state, from))
-            )
-                batch.Add(state);
-            if (batch.Count == BatchSize)
-                await FlushAsync();
-        }
-        if (batch.Count > 0)
-            await FlushAsync();
-
-        async Task FlushAsync()
-        {
-            var (moved, failures) = await cases.RunAsync(
-                batch,
-                state => new MigrateCase(
-                    referenceData.Current.Definitions.Find(state.DefinitionVersion)!,
-                    publication.VersionId,
-                    publication.Asked.Mapping,
-                    publication.Asked.Reason
-                )
-                {
-                    By = RunningCases.ActorOf(viewer),
-                    IsCorrection = origins[state.DefinitionVersion] != origins[publication.VersionId],
-                },
-                language
-            );
-            failed = failed.AddRange(failures);
-            await publications.RecordProgressAsync(publication.VersionId, moved, failed);
-            batch.Clear();
-        }
+            Mapping = asked.Mapping,
+            OnProgress = moved => publications.AddMovedAsync(publication.VersionId, moved),
+        };
+        var result = await moves.MoveAsync(move, viewer, language);
+        await publications.RecordStayedAsync(publication.VersionId, result.Stayed);
     }
 
     /// <summary>How many cases would move, and whether every step that vanished for them has another in its place.</summary>
@@ -382,16 +288,10 @@ public sealed class PublishingCommands(
                 if (!isVisible)
                     continue;
                 total++;
-                // Always ask for a replacement of a secret step, so that the question does not reveal whether a case is there.
-                var secret = from.SecretSteps();
+                // A case that may be at a removed secret step stays, so nobody is asked where it should go.
+                var places = state.Tokens.Values.Select(token => token.Node).Except(from.SecretSteps());
                 foreach (
-                    var node in state
-                        .Tokens.Values.Select(token => token.Node)
-                        .Where(node => !secret.Contains(node))
-                        .Concat(secret)
-                        .Where(node =>
-                            !RunningCases.CanMoveTo(next, mapping.GetValueOrDefault(node, node), secret.Contains(node))
-                        )
+                    var node in places.Where(node => !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node)))
                 )
                     missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
             }
@@ -418,29 +318,23 @@ public sealed class PublishingCommands(
         };
     }
 
-    /// <summary>The groups to rehearse, with those of their cases that the viewer may know of.</summary>
-    private async Task<MoveRehearsal[]> MovesAsync(
+    /// <summary>The first cases of a group, as far as the viewer may know of them.</summary>
+    private async Task<MoveRehearsal?> RehearsedMoveAsync(
         string procedure,
-        ImmutableArray<CaseGroup> groups,
+        CaseGroup group,
         ImmutableSortedDictionary<string, string> mapping,
         Viewer viewer
     )
     {
-        if (groups.IsEmpty)
-            return [];
-        var moves = new Dictionary<CaseGroup, MoveRehearsal>();
-        await foreach (var (state, isVisible) in cases.OpenAsync(procedure, null, viewer, default))
-        {
-            if (!isVisible || referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from)
-                continue;
-            var group = RunningCases.GroupOf(state, from);
-            if (group.Step is null || !groups.Contains(group))
-                continue;
-            var move = moves.GetValueOrDefault(group) ?? new(from, group.Step, mapping, []);
-            if (move.Cases.Count < BatchSize)
-                moves[group] = move with { Cases = [.. move.Cases, state] };
-        }
-        return [.. moves.Values];
+        if (group.Step is null || referenceData.Current.Definitions.Find(group.Version) is not { } from)
+            return null;
+        var states = await cases
+            .OpenAsync(procedure, null, viewer, default)
+            .Where(found => found.IsVisible && RunningCases.GroupOf(found.State, from) == group)
+            .Select(found => found.State)
+            .Take(BatchSize)
+            .ToArrayAsync();
+        return states is [] ? null : new(from, group.Step, mapping, states);
     }
 
     /// <summary>
@@ -457,57 +351,6 @@ public sealed class PublishingCommands(
         }
         return touched;
     }
-
-    private async Task<bool> BecomesOverdueAsync(
-        CaseState state,
-        Definition from,
-        Definition next,
-        ImmutableSortedDictionary<string, string> mapping,
-        Viewer viewer,
-        ReferenceData current,
-        CancellationToken cancel
-    )
-    {
-        try
-        {
-            return await dryRuns.TryAsync(
-                    state,
-                    new MigrateCase(from, next.VersionId, mapping, "preview") { By = RunningCases.ActorOf(viewer) },
-                    current,
-                    next,
-                    cancel
-                )
-                    is Accepted accepted
-                && accepted.State.Deadlines.Values.Any(deadline =>
-                    IsOverdue(deadline)
-                    && !from.SecretSteps().Contains(deadline.Of)
-                    && !(state.Deadlines.GetValueOrDefault(deadline.Id) is { } before && IsOverdue(before))
-                );
-        }
-        catch (Exception unreadable) when (unreadable is UnknownRule or InvalidCastException or KeyNotFoundException)
-        {
-            // The workflow still has errors. The checks beside the preview list them.
-            return false;
-        }
-    }
-
-    private bool IsOverdue(Deadline deadline) =>
-        deadline is { IsWait: false, Reminder: null, RestingWith: null } && deadline.Due < clock.Today;
-
-    private static GroupView NewGroup(CaseGroup group, Definition from, Definition next, Language language) =>
-        new(
-            group.Version,
-            from.Version,
-            new GroupStepView(
-                group.Step,
-                group.Step is { } step
-                    ? from.Nodes.GetValueOrDefault(step)?.Label.In(language) ?? step
-                    : new Text("Bước khác", "Another step").In(language)
-            ),
-            0,
-            0,
-            group.Step is { } at && !next.Nodes.ContainsKey(at)
-        );
 }
 
 /// <param name="Version">the version that is in force again</param>

@@ -19,6 +19,8 @@ public static class DesigningRegistration
             .AddSingleton<DefinitionCommands>()
             .AddSingleton<PublishingCommands>()
             .AddSingleton<RunningCases>()
+            .AddSingleton<VersionMoves>()
+            .AddSingleton<MoveForecasts>()
             .AddSingleton<WaitingUpdates>()
             .AddSingleton<CorrectedVersions>()
             .AddSingleton<UpdateQueries>()

@@ -24,6 +24,10 @@ public sealed record RequestedMigration(
 /// <summary>A case that stayed on its version, and why.</summary>
 public sealed record StayedCase(string Case, string Sentence);
 
+/// <summary>A move of running cases to a corrected version, which can still be undone.</summary>
+/// <param name="From">the versions whose cases were to move</param>
+public sealed record CorrectionMove(string Procedure, string Version, ImmutableArray<string> From, string Reason);
+
 public sealed record Publication(
     string VersionId,
     string Procedure,
@@ -45,6 +49,7 @@ public sealed class PublicationStore(IDatabase database)
 {
     private const string Columns = "version_id, procedure, previous, at, person, asked, moved, failed, undone_at";
     private const string SettledSetting = "cases-settled.";
+    private const string MovedSetting = "cases-moved.";
 
     private static readonly Statement ReadLatest = new(
         $"select {Columns} from publications where procedure = $1:text order by at desc limit 1"
@@ -53,7 +58,10 @@ public sealed class PublicationStore(IDatabase database)
         "insert into publications (version_id, procedure, previous, at, person, asked, moved, failed) values ($1:text, $2:text, $3:text, $4:long, $5:int, $6:text, 0, '[]') on conflict do nothing"
     );
     private static readonly Statement Progress = new(
-        "update publications set moved = moved + $2:int, failed = $3:text where version_id = $1:text"
+        "update publications set moved = moved + $2:int where version_id = $1:text"
+    );
+    private static readonly Statement Stayed = new(
+        "update publications set failed = $2:text where version_id = $1:text"
     );
     private static readonly Statement Undone = new(
         "update publications set undone_at = $2:long where version_id = $1:text"
@@ -70,6 +78,10 @@ public sealed class PublicationStore(IDatabase database)
     private static readonly Statement ReadSettled = new(
         $"select name, value from settings where name like '{SettledSetting}%'"
     );
+    private static readonly Statement ReadMoves = new(
+        $"select value from settings where name like '{MovedSetting}%' order by name"
+    );
+    private static readonly Statement ForgetMove = new("delete from settings where name in ($1:text, $2:text)");
 
     /// <summary>Counts the open cases of a procedure by version. Restricted cases are left out.</summary>
     public async Task<Dictionary<string, int>> OpenByVersionAsync(
@@ -92,6 +104,17 @@ public sealed class PublicationStore(IDatabase database)
 
     public static Call Settling(string procedure, string origin) =>
         SettingStore.Setting(SettledSetting + procedure, origin);
+
+    /// <summary>The last move to a corrected version in each procedure, unless it was undone.</summary>
+    public async Task<IReadOnlyList<CorrectionMove>> CorrectionMovesAsync(CancellationToken cancel = default) =>
+        await database.ListAsync(ReadMoves.With(), row => Read<CorrectionMove>(row.Text(0)), cancel);
+
+    public static Call Recording(CorrectionMove move) =>
+        SettingStore.Setting(MovedSetting + move.Procedure, JsonSerializer.Serialize(move, CaseJson.Options));
+
+    /// <summary>Forgets an undone move, so that the administrator is asked about its cases again.</summary>
+    public static Call Forgetting(CorrectionMove move) =>
+        ForgetMove.With(MovedSetting + move.Procedure, SettledSetting + move.Procedure);
 
     public async Task<Publication?> LatestAsync(string procedure, CancellationToken cancel = default) =>
         await database.OneAsync<Publication?>(
@@ -121,8 +144,10 @@ public sealed class PublicationStore(IDatabase database)
             JsonSerializer.Serialize(publication.Asked, CaseJson.Options)
         );
 
-    public Task RecordProgressAsync(string versionId, int moved, ImmutableArray<StayedCase> failed) =>
-        database.WriteAsync([Progress.With(versionId, moved, JsonSerializer.Serialize(failed, CaseJson.Options))]);
+    public Task AddMovedAsync(string versionId, int moved) => database.WriteAsync([Progress.With(versionId, moved)]);
+
+    public Task RecordStayedAsync(string versionId, IReadOnlyList<StayedCase> stayed) =>
+        database.WriteAsync([Stayed.With(versionId, JsonSerializer.Serialize(stayed, CaseJson.Options))]);
 
     public static Call MarkUndone(string versionId, Instant at) => Undone.With(versionId, at);
 

@@ -150,6 +150,10 @@ internal sealed partial class Run
         return !isRepeated && node.OnlyWhen?.Holds(Values()) == false;
     }
 
+    /// <summary>Returns the route that a token would take if it arrived now: <see cref="Node.Skipped"/>, or what the node chooses.</summary>
+    internal ImmutableArray<string> RouteAt(Node node) =>
+        IsSkipped(node, returned: null) ? [Node.Skipped] : node.ChooseRoute(Values());
+
     /// <summary>Records the route that the token takes, and leaves by one port or by several at once.</summary>
     internal void Take(Token token, ImmutableArray<string> ports)
     {

@@ -11,8 +11,11 @@ public sealed record FlowDecision(string Id, Text Label, Condition Condition) : 
     public override ImmutableArray<string> Ports => ["True", "False"];
     public override IEnumerable<Use> Uses => Use.Condition("condition", Condition);
 
+    internal override ImmutableArray<string> ChooseRoute(IValues values) =>
+        [Condition.Holds(values) ? "True" : "False"];
+
     internal override void Arrive(Run run, Token token, Returned? returned) =>
-        run.Take(token, [Condition.Holds(run.Values()) ? "True" : "False"]);
+        run.Take(token, ChooseRoute(run.Values()));
 }
 
 internal static class FlowDecisionKind

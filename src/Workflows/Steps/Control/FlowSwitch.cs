@@ -37,16 +37,18 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
             .Range(1, (1 << ports.Length) - 1)
             .Select(bits => ports.Where((_, at) => (bits >> at & 1) != 0).ToImmutableArray());
 
-    internal override void Arrive(Run run, Token token, Returned? returned)
+    internal override void Arrive(Run run, Token token, Returned? returned) =>
+        run.Take(token, ChooseRoute(run.Values()));
+
+    internal override ImmutableArray<string> ChooseRoute(IValues values)
     {
-        var values = run.Values();
         ImmutableArray<string> matches =
         [
             .. Cases.Where(branch => branch.Condition.Holds(values)).Select(branch => branch.Port),
         ];
         if (matches.IsEmpty)
             matches = [Default];
-        run.Take(token, MatchAny ? matches : [matches[0]]);
+        return MatchAny ? matches : [matches[0]];
     }
 }
 

@@ -50,7 +50,8 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         await DeadlinesFollowTheCorrectedRuleAsync();
         await ADraftIsKeptWhileTheUpdateComesIntoForceAsync();
         await TheAdmissionIsMergedAsync();
-        await RunningCasesMoveAsync(onPublishing: onPostgres);
+        await AdmissionsThatLackNewAnswersStayAsync(onPublishing: onPostgres);
+        await AMoveIsUndoneAsync();
         await TheRestIsSettledAsync();
 
         using var report = new StringWriter();
@@ -152,7 +153,7 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         ((int)(await administrator.DefinitionAsync("admission", "Published"))["version"]!).ShouldBe(18);
     }
 
-    private async Task RunningCasesMoveAsync(bool onPublishing)
+    private async Task AdmissionsThatLackNewAnswersStayAsync(bool onPublishing)
     {
         const string Procedure = "/api/designer/procedures/admission";
         var groups = (
@@ -178,15 +179,14 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         asked.ShouldNotContain("Thêm cách tính", customMessage: "the release's own changes are summed up");
         (await AwaitingApprovalAsync("waiting")).ShouldBe(["admission"]);
         await host.ApproveAsync(request);
-        if (!onPublishing)
-        {
-            var listed = (await administrator.GetAsync(Updates).JsonAsync()).Items("cases");
-            listed.Single(row => row.Text("procedure") == "admission").GetProperty("count").GetInt32().ShouldBe(4);
-            // the update has changed a restricted step
-            request = await MoveCasesAsync("admission").ShouldAwaitApprovalAsync(host);
-            (await AwaitingApprovalAsync("cases")).ShouldBe(["admission"]);
-            await host.ApproveAsync(request);
-        }
+        var published = await administrator.GetAsync($"{Procedure}/publications/latest").JsonAsync();
+        published.Items("failed").Length.ShouldBe(onPublishing ? 4 : 0);
+        var listed = (await administrator.GetAsync(Updates).JsonAsync()).Items("cases");
+        listed.Single(row => row.Text("procedure") == "admission").GetProperty("count").GetInt32().ShouldBe(4);
+        // the update has changed a restricted step
+        request = await MoveCasesAsync("admission").ShouldAwaitApprovalAsync(host);
+        (await AwaitingApprovalAsync("cases")).ShouldBe(["admission"]);
+        await host.ApproveAsync(request);
 
         (await DifferencesAsync("admission", "Published")).ShouldBe(
             [
@@ -198,13 +198,25 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
             ignoreOrder: true
         );
         var inForce = host.Get<DefinitionStore>().Latest("admission")!.VersionId;
-        (await host.CountAsync($"select count(*) from cases where definition_version = '{inForce}'")).ShouldBe(4);
+        // the update asks new questions at steps that all four have passed
+        (await host.CountAsync($"select count(*) from cases where definition_version = '{inForce}'")).ShouldBe(0);
         (await LimitOfAsync(Oldest)).Text("words").ShouldContain("chưa tính chậm");
 
         var robot = new Robot(host) { Reader = AnInstallation.Head };
         await robot.DriveAsync(await FindAsync(Oldest), until: "decision-received");
-        robot.StepsTaken.ShouldContain($"{OwnStep}:done");
         (await HistoryOfAsync(Oldest)).ShouldContain("trong hạn cũ, nên không tính là chậm");
+    }
+
+    private async Task AMoveIsUndoneAsync()
+    {
+        (await MoveCasesAsync("badge").JsonAsync()).GetProperty("moved").GetInt32().ShouldBe(2);
+
+        (await UndoAsync().JsonAsync()).GetProperty("moved").GetInt32().ShouldBe(2);
+
+        await UndoAsync().ProblemAsync(409, "nothing-to-undo");
+
+        Task<HttpResponseMessage> UndoAsync() =>
+            administrator.PostAsJsonAsync($"{Updates}/badge/move-cases/undo", new { });
     }
 
     private async Task TheRestIsSettledAsync()

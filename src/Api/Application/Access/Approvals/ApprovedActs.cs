@@ -33,6 +33,7 @@ public sealed class ApprovedActs(
             GuardedKind.Contacts => RunAsync(Read<GuardedContacts>(json), requester),
             GuardedKind.Publish => publications.RunAsync(Read<GuardedPublication>(json), requester),
             GuardedKind.UndoPublication => publications.RunAsync(Read<GuardedPublicationUndo>(json), requester),
+            GuardedKind.UndoCaseMove => publications.RunAsync(Read<GuardedCaseMoveUndo>(json), requester),
             GuardedKind.MoveCases => publications.RunAsync(Read<GuardedCaseMove>(json), requester),
             GuardedKind.Override => RunAsync(Read<GuardedOverride>(json), requester),
             GuardedKind.Register => register.RunAsync(Read<GuardedRegisterAct>(json), requester),

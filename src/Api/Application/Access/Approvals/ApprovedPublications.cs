@@ -27,4 +27,7 @@ public sealed class ApprovedPublications(PublishingCommands publishing, Correcte
 
     internal async Task<ApprovalResult> RunAsync(GuardedCaseMove stored, Viewer requester) =>
         new((await cases.MoveAsync(stored.Procedure, stored.Reason, requester, Language.Vietnamese)).Refusal);
+
+    internal async Task<ApprovalResult> RunAsync(GuardedCaseMoveUndo stored, Viewer requester) =>
+        new((await cases.UndoAsync(stored.Procedure, requester, Language.Vietnamese)).Refusal);
 }

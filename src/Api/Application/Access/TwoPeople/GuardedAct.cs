@@ -25,5 +25,6 @@ internal enum GuardedKind
     ConfirmImport,
     UndoImport,
     MoveCases,
+    UndoCaseMove,
     EarlierRecords,
 }

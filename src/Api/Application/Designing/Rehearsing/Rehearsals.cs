@@ -60,14 +60,11 @@ public sealed class Rehearsals(
             ? ViewOf(draft, null, mayBlock: false)
             : ViewOf(draft, await RunAsync(draft, move, cancel), MayBlock(draft, move));
 
-    /// <summary>Refuses a draft in which a new or a moved case is proven to get stuck.</summary>
-    public async Task<Refusal?> RefusalAsync(Definition draft, IEnumerable<MoveRehearsal> moves)
+    /// <summary>Refuses a draft in which a case is proven to get stuck. A case that may move to it runs like a new one.</summary>
+    public async Task<Refusal?> RefusalAsync(Definition draft)
     {
         foreach (var place in MayBlock(draft) ? Places.Where(cell => !HasPassed(draft, cell)) : [])
             if (RefusalOf(await RunAsync(draft, place, move: null, default)) is { } refusal)
-                return refusal;
-        foreach (var move in moves.Where(move => MayBlock(draft, move)))
-            if (RefusalOf(await RunAsync(draft, move, default)) is { } refusal)
                 return refusal;
         return null;
     }

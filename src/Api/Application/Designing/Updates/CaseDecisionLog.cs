@@ -6,12 +6,15 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
 using Procedures.Guarding;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing.Updates;
 
 internal sealed record GuardedCaseMove(string Procedure, string Reason) : GuardedAct(GuardedKind.MoveCases);
+
+internal sealed record GuardedCaseMoveUndo(string Procedure) : GuardedAct(GuardedKind.UndoCaseMove);
 
 /// <summary>Records what the administrator has decided about the cases of corrected versions, with a second person where needed.</summary>
 public sealed class CaseDecisionLog(
@@ -42,46 +45,97 @@ public sealed class CaseDecisionLog(
         ConcernsAllCommittees = true,
     };
 
+    private static readonly AuditAct MovedBack = new("cases-update-undone", (row, words) =>
+        new(
+            $"Hoàn tác việc chuyển hồ sơ của quy trình {row.OtherName} sang phiên bản {row.Detail}.",
+            $"Undid the move of the cases of the procedure {words.ProcedureInEnglish} to version {row.Detail}."
+        )
+    )
+    {
+        ConcernsAllCommittees = true,
+    };
+
     internal Task<Refusal?> AllowMoveAsync(CorrectedProcedure procedure, string reason, Viewer by) =>
         rule.GuardAsync(ActingUser.Of(by), async guard =>
         {
-            var change = await CanWidenAsync(procedure) ? ChangeOf(procedure, reason) : null;
+            var inForce = procedure.InForce;
+            var move = new CorrectionMove(inForce.Id, inForce.VersionId, [.. procedure.Versions], reason);
+            var change = await NeedsApprovalAsync(procedure.Lineage, move, isUndo: false)
+                ? ChangeOf(procedure, reason)
+                : null;
             var refusal = by.Administrator
-                ? guard.Check(new GuardedCaseMove(procedure.InForce.Id, reason), change)
+                ? guard.Check(new GuardedCaseMove(inForce.Id, reason), change)
                 : Refusal.NotAllowed;
             if (refusal is null)
-                await WriteAsync(guard, by, Moved, EntryOf(procedure) with { Reason = reason }, []);
+                await WriteAsync(
+                    guard,
+                    by,
+                    Moved,
+                    EntryOf(inForce) with
+                    {
+                        Reason = reason,
+                    },
+                    [PublicationStore.Recording(move)]
+                );
             return refusal;
         });
+
+    internal Task<Refusal?> AllowUndoAsync(Lineage lineage, Definition inForce, CorrectionMove move, Viewer by) =>
+        rule.GuardAsync(ActingUser.Of(by), async guard =>
+        {
+            var change = await NeedsApprovalAsync(lineage, move, isUndo: true) ? UndoOf(inForce) : null;
+            var refusal = by.Administrator
+                ? guard.Check(new GuardedCaseMoveUndo(inForce.Id), change)
+                : Refusal.NotAllowed;
+            if (refusal is null)
+                await WriteAsync(guard, by, MovedBack, EntryOf(inForce), []);
+            return refusal;
+        });
+
+    internal Task ForgetAsync(CorrectionMove move) => database.WriteAsync([PublicationStore.Forgetting(move)]);
 
     internal Task SettleAsync(CorrectedProcedure procedure) => database.WriteAsync([Settling(procedure)]);
 
     internal Task LeaveAsync(CorrectedProcedure procedure, string reason, Viewer by) =>
-        WriteAsync(guard: null, by, Left, EntryOf(procedure) with { Reason = reason }, [Settling(procedure)]);
+        WriteAsync(guard: null, by, Left, EntryOf(procedure.InForce) with { Reason = reason }, [Settling(procedure)]);
 
     private static Call Settling(CorrectedProcedure procedure) =>
         PublicationStore.Settling(procedure.InForce.Id, procedure.Lineage.InForce!.Origin!);
 
-    private static AuditLogEntry EntryOf(CorrectedProcedure procedure) =>
-        new(Other: procedure.InForce.Name.Vi, Detail: $"{procedure.InForce.Version}");
+    private static AuditLogEntry EntryOf(Definition inForce) =>
+        new(Other: inForce.Name.Vi, Detail: $"{inForce.Version}");
 
     /// <summary>No administrator has written a shipped version, so a move between two of them needs no second person.</summary>
-    private async Task<bool> CanWidenAsync(CorrectedProcedure procedure)
+    private async Task<bool> NeedsApprovalAsync(Lineage lineage, CorrectionMove move, bool isUndo)
     {
-        var inForce = procedure.Lineage.InForce!;
+        var inForce = lineage.InForce!;
         var published = referenceData.Current.Definitions.AllOf(inForce.Procedure);
-        var earlier = procedure.Lineage.Versions.Where(version => procedure.Versions.Contains(version.Id));
+        var earlier = lineage.Versions.Where(version => move.From.Contains(version.Id));
         foreach (var version in earlier.Where(version => !version.IsShipped || !inForce.IsShipped))
-            if (
-                GuardedDrawings.CanWiden(
-                    published,
-                    await updates.OfficeAsync(version, default),
-                    await updates.OfficeAsync(inForce, default)
-                )
-            )
+        {
+            var before = await updates.OfficeAsync(isUndo ? inForce : version, default);
+            var after = await updates.OfficeAsync(isUndo ? version : inForce, default);
+            if (GuardedDrawings.CanWiden(published, before, after) || GuardedVotes.Differ(before, after))
                 return true;
+        }
         return false;
     }
+
+    private AccessChange UndoOf(Definition inForce) =>
+        new(
+            new(
+                $"Hoàn tác việc chuyển hồ sơ của quy trình {inForce.Name.Vi} sang phiên bản {inForce.Version}",
+                $"Undo the move of the cases of {inForce.Name.En} to version {inForce.Version}"
+            ),
+            [
+                new(
+                    "Hồ sơ chưa được xử lý tiếp, kể cả hồ sơ hạn chế, trở lại các bước và người xử lý của bản cũ.",
+                    "Cases that nobody has worked on since, also restricted ones, return to the steps and assignees of their old version."
+                ),
+            ],
+            referenceData.Current.Directory.Root,
+            []
+        );
 
     private AccessChange ChangeOf(CorrectedProcedure procedure, string reason)
     {
@@ -93,9 +147,8 @@ public sealed class CaseDecisionLog(
             ),
             [
                 new(
-                    "Hồ sơ, kể cả hồ sơ hạn chế, sẽ theo các bước và người xử lý của bản này, gồm cả phần đơn vị đã sửa. Không hoàn tác được.",
-                    "Cases, also restricted ones, will follow this version's steps and assignees, including the office's changes. "
-                        + "This cannot be undone."
+                    "Hồ sơ, kể cả hồ sơ hạn chế, sẽ theo các bước và người xử lý của bản này, gồm cả phần đơn vị đã sửa.",
+                    "Cases, also restricted ones, will follow this version's steps and assignees, including the office's changes."
                 ),
                 .. procedure.Corrections.Select(note => new Text(
                     $"{note.Vi} ({note.Clause})",

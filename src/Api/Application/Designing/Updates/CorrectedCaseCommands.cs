@@ -1,9 +1,6 @@
 using Procedures.Api.Application.Access.Viewing;
-using Procedures.Api.Application.Designing.Rehearsing;
-using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
 using Procedures.Running;
-using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing.Updates;
 
@@ -11,31 +8,22 @@ namespace Procedures.Api.Application.Designing.Updates;
 public sealed class CorrectedCaseCommands(
     WaitingUpdates updates,
     CorrectedVersions corrected,
-    RunningCases cases,
-    Rehearsals rehearsals,
+    VersionMoves moves,
     CaseDecisionLog log
 )
 {
-    private static readonly ImmutableSortedDictionary<string, string> NoMapping = ImmutableSortedDictionary<
-        string,
-        string
-    >.Empty;
-
     private static readonly Refusal NothingToMove = new(
         "nothing-to-move",
         "Quy trình này không có hồ sơ nào cần chuyển sang bản đã sửa.",
         "This procedure has no cases that need to move to a corrected version."
     );
-    private static readonly Text LacksRestrictedStep = new(
-        "Bản mới không còn một bước hạn chế của bản cũ, nên cần chọn bước thay thế.",
-        "The new version lacks a restricted step of the old one, so a replacement must be chosen."
-    );
-    private static readonly Text WouldGetStuck = new(
-        "Chạy thử cho thấy hồ sơ sẽ bị tắc ở bản mới, nên hồ sơ giữ bản cũ.",
-        "A rehearsal showed that the case would get stuck in the new version, so it keeps its own."
+
+    private static readonly Refusal NothingToUndo = new(
+        "nothing-to-undo",
+        "Quy trình này không có lần chuyển hồ sơ nào để hoàn tác.",
+        "This procedure has no move of cases to undo."
     );
 
-    /// <summary>Restricted cases move too, but are neither counted nor listed. A repeated call continues an interrupted move.</summary>
     public async Task<Result<CasesMovedView>> MoveAsync(
         string procedure,
         string? reason,
@@ -49,32 +37,37 @@ public sealed class CorrectedCaseCommands(
             return invalid;
         if (await log.AllowMoveAsync(found, reason!.Trim(), viewer) is { } refusal)
             return refusal;
-        var moved = 0;
-        var stayed = new List<StayedCase>();
-        var obstacles = new Dictionary<(string Version, string? Step, bool IsVisible), Text?>();
-        await foreach (var (from, step, isVisible, batch) in cases.BatchesAsync(procedure, found.Versions, viewer))
-        {
-            // restricted cases are rehearsed apart, so that they cannot decide what happens to the others
-            var group = (from.VersionId, step, isVisible);
-            if (!obstacles.TryGetValue(group, out var obstacle))
-                obstacles[group] = obstacle = await ObstacleAsync(found.InForce, from, step, batch);
-            if (obstacle is not null)
-            {
-                var listed = batch.Where(state => !state.Class.IsNeedToKnow());
-                stayed.AddRange(listed.Select(state => new StayedCase(state.Number, obstacle.In(language))));
-                continue;
-            }
-            var command = new MigrateCase(from, found.InForce.VersionId, NoMapping, reason.Trim())
-            {
-                By = RunningCases.ActorOf(viewer),
-                IsCorrection = true,
-            };
-            var (done, failures) = await cases.RunAsync(batch, _ => command, language);
-            moved += done;
-            stayed.AddRange(failures);
-        }
+        var move = new VersionMove(procedure, found.InForce.VersionId, reason.Trim(), group =>
+            found.Versions.Contains(group.Version)
+        );
+        var result = await moves.MoveAsync(move, viewer, language);
         await log.SettleAsync(found);
-        return new CasesMovedView(moved, stayed);
+        return result;
+    }
+
+    /// <summary>Takes the moved cases back. A case on which somebody has worked since the move stays.</summary>
+    public async Task<Result<CasesMovedView>> UndoAsync(string procedure, Viewer viewer, Language language)
+    {
+        var undoable = await corrected.UndoableMovesAsync(default);
+        if (
+            undoable.FirstOrDefault(found => found.Move.Procedure == procedure) is not var (move, inForce)
+            || await updates.LineageAsync(procedure, default) is not { } lineage
+        )
+            return NothingToUndo;
+        if (await log.AllowUndoAsync(lineage, inForce, move, viewer) is { } refusal)
+            return refusal;
+        var result = await moves.MoveBackAsync(
+            inForce,
+            WasMoved,
+            $"Hoàn tác việc chuyển: {move.Reason}",
+            viewer,
+            language
+        );
+        await log.ForgetAsync(move);
+        return result;
+
+        bool WasMoved(CaseState state) =>
+            state.Migration is { } last ? move.From.Contains(last.From) : state.RanOn?.Overlaps(move.From) == true;
     }
 
     /// <summary>Records that the cases stay on their versions, so that the administrator is no longer asked.</summary>
@@ -92,20 +85,4 @@ public sealed class CorrectedCaseCommands(
         await updates.LineageAsync(procedure, default) is { } lineage
             ? await corrected.FindAsync(lineage, default)
             : null;
-
-    private async Task<Text?> ObstacleAsync(
-        Definition next,
-        Definition from,
-        string? step,
-        IReadOnlyList<CaseState> batch
-    )
-    {
-        // All cases of the version stay. Otherwise the answer would reveal which of them are at the restricted step.
-        if (from.SecretSteps().Any(secret => !RunningCases.CanMoveTo(next, secret, fromSecret: true)))
-            return LacksRestrictedStep;
-        if (step is null)
-            return null;
-        var deadEnd = await rehearsals.RefusalAsync(next, [new MoveRehearsal(from, step, NoMapping, batch)]);
-        return deadEnd is null ? null : WouldGetStuck;
-    }
 }

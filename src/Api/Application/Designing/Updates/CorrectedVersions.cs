@@ -19,6 +19,9 @@ internal sealed record CorrectedProcedure(
     public bool IsRestricted => InForce.Class.IsNeedToKnow();
 }
 
+/// <summary>A move of cases to the version that is still in force.</summary>
+internal sealed record UndoableMove(CorrectionMove Move, Definition InForce);
+
 /// <summary>Finds the running cases that still follow a legal fault. The result never depends on restricted cases.</summary>
 public sealed class CorrectedVersions(
     WaitingUpdates updates,
@@ -50,6 +53,14 @@ public sealed class CorrectedVersions(
                 found.Add(procedure);
         return [.. found.OrderBy(procedure => procedure.IsRestricted)];
     }
+
+    internal async Task<UndoableMove[]> UndoableMovesAsync(CancellationToken cancel) =>
+        [
+            .. from move in await publications.CorrectionMovesAsync(cancel)
+            let inForce = referenceData.Current.Definitions.Latest(move.Procedure)
+            where inForce?.VersionId == move.Version
+            select new UndoableMove(move, inForce),
+        ];
 
     internal async Task<CorrectedProcedure?> FindAsync(Lineage lineage, CancellationToken cancel)
     {

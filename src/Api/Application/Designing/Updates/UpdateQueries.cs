@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
 using Procedures.Publishing;
 using Procedures.Rules;
 
@@ -53,7 +54,18 @@ public sealed class UpdateQueries(
             [.. cases],
             [.. arrived.OrderByDescending(row => row.Corrections).ThenBy(row => row.Procedure, StringComparer.Ordinal)],
             await ChangedRulesAsync(viewer.Today, language)
-        );
+        )
+        {
+            Moved =
+            [
+                .. (await corrected.UndoableMovesAsync(cancel)).Select(found => new MovedProcedureView(
+                    found.Move.Procedure,
+                    found.InForce.Name.In(language),
+                    found.Move.Reason,
+                    found.InForce.Class.IsNeedToKnow()
+                )),
+            ],
+        };
     }
 
     /// <returns>null unless a release has shipped the procedure</returns>

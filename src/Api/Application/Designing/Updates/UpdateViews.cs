@@ -72,7 +72,15 @@ public sealed record UpdatesView(
     IReadOnlyList<CorrectedCasesView> Cases,
     IReadOnlyList<UpdateRowView> Arrived,
     IReadOnlyList<RuleUpdateView> Rules
-);
+)
+{
+    /// <summary>The procedures whose cases were moved to the version in force by a move that can be undone.</summary>
+    public IReadOnlyList<MovedProcedureView> Moved { get; init; } = [];
+}
+
+/// <param name="Reason">why the cases were moved</param>
+/// <param name="IsRestricted">all cases of the procedure are restricted, so there may be none</param>
+public sealed record MovedProcedureView(string Procedure, string Name, string Reason, bool IsRestricted);
 
 /// <param name="Corrections">how many corrections of the law the update has</param>
 public sealed record UpdateRowView(string Procedure, string Name, string? Cause, bool IsMerged, int Corrections)
@@ -97,7 +105,3 @@ public sealed record CorrectedCasesView(
 
 /// <param name="Basis">the clause on which the new value rests; null for an internal time</param>
 public sealed record RuleUpdateView(string Rule, string Before, string Now, string? Basis);
-
-/// <param name="Moved">restricted cases are not counted</param>
-/// <param name="Stayed">the cases that could not move, each with the reason</param>
-public sealed record CasesMovedView(int Moved, IReadOnlyList<Storage.Designing.StayedCase> Stayed);

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
@@ -30,6 +31,10 @@ internal static class UpdateEndpoints
             .MapPost("{id}/move-cases", MoveCases)
             .Confirmed()
             .Describe("MoveCorrectedCases", "Move running cases to the corrected version");
+        updates
+            .MapPost("{id}/move-cases/undo", UndoMove)
+            .Confirmed()
+            .Describe("UndoCorrectedCasesMove", "Undo the move to the corrected version");
         updates
             .MapPost("{id}/leave-cases", LeaveCases)
             .Describe("LeaveCorrectedCases", "Leave running cases on their versions");
@@ -62,13 +67,20 @@ internal static class UpdateEndpoints
         UpdateCommands updates
     ) => caller.NoContentOrRefuse(await updates.UnmergeAsync(id, request.Revision, caller.Viewer, caller.Aborted));
 
-    /// <summary>A case stays if its step was removed, or if a rehearsal shows that it would get stuck.</summary>
+    /// <summary>A case stays if its step was removed, or if it would skip a step or lack a value of the corrected version.</summary>
     private static async Task<Results<Ok<CasesMovedView>, ProblemHttpResult>> MoveCases(
         string id,
         CorrectedCasesRequest request,
         Caller caller,
         CorrectedCaseCommands cases
     ) => caller.OkOrRefuse(await cases.MoveAsync(id, request.Reason, caller.Viewer, caller.Language));
+
+    /// <summary>A case on which somebody has worked since the move stays on the corrected version.</summary>
+    private static async Task<Results<Ok<CasesMovedView>, ProblemHttpResult>> UndoMove(
+        string id,
+        Caller caller,
+        CorrectedCaseCommands cases
+    ) => caller.OkOrRefuse(await cases.UndoAsync(id, caller.Viewer, caller.Language));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> LeaveCases(
         string id,

@@ -184,8 +184,8 @@ internal sealed class StepRows(DataCipher cipher)
                     )
             );
         calls.AddRange(CaseAccessStatements.Of(after, rows, cipher));
-        // the work comes back with its drafts when a closing in bulk is undone, or a voided part is done again
-        var keepsDrafts = entry.Events is [ClosedInBulk, ..] || entry.Events.Only<PartVoided>().Any();
+        // the work comes back with its drafts when a closing in bulk or a migration is undone, or a voided part is done again
+        var keepsDrafts = entry.Events is [ClosedInBulk or CaseMigrated, ..] || entry.Events.Only<PartVoided>().Any();
         foreach (var item in rows.WorkItems)
             if (item.State != WorkItemRow.Open && !keepsDrafts)
                 calls.Add(StepStatements.DropDrafts.With(item.CaseId, item.Item));

@@ -6,7 +6,7 @@ namespace Procedures.Running;
 /// <summary>
 /// Migrates a running case to another version of its procedure, deliberately and with a reason. The run's definition is
 /// the new one. A work item continues if its step still exists. Otherwise the mapping names the step that replaces it.
-/// Deadlines that are configured differently are recounted.
+/// Deadlines that are configured differently are recounted. <see cref="MigrationObstacles"/> says which cases must stay.
 /// </summary>
 internal sealed class CaseMigration(Run run) : RunPart(run)
 {
@@ -20,11 +20,17 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             return Accept(Nothing);
         RefuseUnless(State.DefinitionVersion == migrate.From.VersionId, Refusal.StaleVersion);
 
+        var obstacles = new MigrationObstacles(Run, migrate);
+        if (obstacles.FindSecretObstacle() is { } secretObstacle)
+            return Decision.Refuse(secretObstacle);
         var places = State
             .Tokens.Values.Select(token => token.Node)
             .Concat(State.Scopes.Values.Select(scope => scope.Fork))
             .Distinct()
             .ToImmutableSortedDictionary(node => node, node => PlaceOf(node, migrate), StringComparer.Ordinal);
+        if (obstacles.FindObstacle() is { } obstacle)
+            return Decision.Refuse(obstacle);
+
         var deadlinesBefore = State.Deadlines;
         // a case that has already been opened to everybody does not become secret again
         var isDeclassified = State.Class < migrate.From.Class;
@@ -74,8 +80,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
     {
         foreach (var paused in State.Deadlines.Values.Where(deadline => deadline.AwaitsSupplement))
         {
-            var stepId = migrate.Mapping.GetValueOrDefault(paused.Of, paused.Of);
-            if (Definition.Nodes.GetValueOrDefault(stepId) is HumanStep step)
+            if (Definition.Nodes.GetValueOrDefault(paused.Of) is HumanStep step)
                 Run.DeadlineMigration.MigrateDeadline(paused, step, migrate.Reason);
             else
                 Run.Deadlines.Cancel(paused);
