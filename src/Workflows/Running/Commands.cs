@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Definitions;
 using Procedures.Papers;
 
@@ -14,6 +15,10 @@ public sealed record Actor(
 {
     /// <summary>Quartz or the daily job.</summary>
     public static readonly Actor Clock = new(null, "Hệ thống");
+
+    /// <summary>The person's account or session is not proven enough for restricted content, so the host treats them as an outsider.</summary>
+    [JsonIgnore]
+    public bool IsUnconfirmed { get; init; }
 }
 
 /// <summary>What somebody asks of a case. Everything a command needs is in it; the current time is passed separately.</summary>

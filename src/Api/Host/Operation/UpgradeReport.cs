@@ -17,8 +17,8 @@ internal static class UpgradeReport
         (
             13,
             new(
-                "Đọc mục “Older installations” trong docs/operators/upgrading.md.",
-                "Read “Older installations” in docs/operators/upgrading.md."
+                "Đọc mục “Older installations” trong CHANGELOG.md.",
+                "Read “Older installations” in CHANGELOG.md."
             )
         ),
         (
@@ -41,6 +41,13 @@ internal static class UpgradeReport
             new(
                 "Máy khác chỉ còn vào được bằng HTTPS. Ghi vào Backup:CopyTo một thư mục ở máy khác để giữ bản sao lưu.",
                 "Other machines now need HTTPS. Set Backup:CopyTo to a folder on another machine, for the backups."
+            )
+        ),
+        (
+            27,
+            new(
+                "Báo người quản trị, người duyệt và người làm hồ sơ hạn chế: từ nay cần xác thực hai bước, thêm ngay khi được hỏi (CHANGELOG.md).",
+                "Tell administrators, approvers and those with restricted cases: they now add a second factor when asked (CHANGELOG.md)."
             )
         ),
     ];

@@ -97,9 +97,6 @@ public sealed class AccountStore(IDatabase database)
     private static readonly Statement PutOneTimeHash = new(
         "update accounts set password_hash = $3:text where person = $1:int and stamp = $2:text and one_time and enabled"
     );
-    private static readonly Statement ReadUnconfirmed = new(
-        "select 1 from accounts where person = $1:int and unconfirmed is not null"
-    );
     private static readonly Statement ReadAddresses = new(
         "select p.id, p.name, p.cell, p.email from accounts a join persons p on p.id = a.person where p.email is not null order by p.id"
     );
@@ -210,9 +207,6 @@ public sealed class AccountStore(IDatabase database)
 
     internal static Query Reading(string issuer, string sub, Action<Account> onAccount) =>
         new(BySubject.With(issuer, sub), row => onAccount(Read(row)));
-
-    /// <summary>For reads that know only the person: calls back if their account has no access to restricted content.</summary>
-    internal static Query IfUnconfirmed(PersonId person, Action then) => new(ReadUnconfirmed.With(person), _ => then());
 
     internal static Query ReadingAll(Action<Account> onAccount) => new(All.With(), row => onAccount(Read(row)));
 

@@ -282,13 +282,14 @@ public sealed class CaseStore(
         var visibleCase = Redaction.Of(@case, Redaction.VersionsOf(@case, current.Definitions), person);
         if (command.FitsIn(visibleCase))
             return null;
+        if (command.By.IsUnconfirmed)
+            return visibleCase;
         var scope = Scope();
         var hasSecretWork = false;
         await read([
             new Query(CaseForReader.ReadOwnWork.With(@case.Id, person), row =>
                 hasSecretWork |= AssignedWork.Read(row) is { IsSecret: true } work && work.GivesAccessIn(scope)
             ),
-            AccountStore.IfUnconfirmed(person, () => hasSecretWork = false),
         ]);
         return hasSecretWork ? null : visibleCase;
     }

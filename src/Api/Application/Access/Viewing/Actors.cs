@@ -15,7 +15,7 @@ public static class Actors
             .OrderByDescending(held => held.Path.Length)
             .FirstOrDefault()
             ?? viewer.Posts.FirstOrDefault();
-        return new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, viewer.Administrator);
+        return InPost(viewer, post?.Role, post?.Organisation);
     }
 
     /// <summary>
@@ -25,16 +25,13 @@ public static class Actors
     public static Actor For(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
     {
         if (item.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person) is { } assignment)
-            return new Actor(
-                viewer.Person,
-                viewer.Name,
-                assignment.Role,
-                assignment.Organisation,
-                viewer.Administrator
-            );
+            return InPost(viewer, assignment.Role, assignment.Organisation);
         var officer = viewer.Posts.FirstOrDefault(post => post.Role == Roles.OrganisationOfficer);
         return officer is null
             ? At(viewer, @case.Organisation, context)
-            : new Actor(viewer.Person, viewer.Name, officer.Role, officer.Organisation, viewer.Administrator);
+            : InPost(viewer, officer.Role, officer.Organisation);
     }
+
+    private static Actor InPost(Viewer viewer, string? role, OrganisationId? organisation) =>
+        new(viewer.Person, viewer.Name, role, organisation, viewer.Administrator) { IsUnconfirmed = viewer.IsUnconfirmed };
 }

@@ -213,7 +213,6 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         SharedMeeting? found = null;
         var since = fact.OrEarlier ? fact.On.AddYears(-1) : fact.On;
         await read([
-            AccountStore.IfUnconfirmed(viewer.Person, () => viewer = viewer with { HidesRestricted = true }),
             new Query(
                 StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, viewer.Person, Case, since),
                 row =>
