@@ -34,6 +34,17 @@ public sealed class CalendarCommands(
         "You can only change the calendar for your own organisation and those under it."
     );
 
+    private static readonly Refusal NothingToMove = Refusal.Invalid(
+        "replaces",
+        "Ngày cũ không còn trong lịch. Đề nghị mở lại lịch làm việc.",
+        "The old date is no longer in the calendar. Open the working calendar again."
+    );
+    private static readonly Refusal DayTaken = Refusal.Invalid(
+        "day",
+        "Ngày này đã có trong lịch. Đề nghị chọn ngày khác, hoặc bỏ dòng của ngày đó trước.",
+        "This date is already in the calendar. Choose another date, or remove its entry first."
+    );
+
     /// <summary>Returns the calendar of a year that applies to an organisation; null for an unknown organisation.</summary>
     public async Task<CalendarView?> YearAsync(
         Viewer viewer,
@@ -104,6 +115,10 @@ public sealed class CalendarCommands(
     public CalendarRow? RowOf(int? organisation, DateOnly day) =>
         CalendarOf(UnitOf(organisation), referenceData.Current).RowOf(day);
 
+    /// <summary>Names the organisation whose calendar it is, or the whole province.</summary>
+    public string NameOf(int? organisation, Language language) =>
+        LabelOf(UnitOf(organisation), referenceData.Current).In(language);
+
     private WorkingCalendar CalendarOf(OrganisationId? unit, ReferenceData current) =>
         unit is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province;
 
@@ -116,10 +131,8 @@ public sealed class CalendarCommands(
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var entry = Read(request, viewer, current);
-        if (entry.IsRefused)
-            return entry.Refusal;
-        return await PreviewAsync(PlanOf(entry.Value, current), current, language, cancel);
+        var plan = PlanEntry(request, viewer, current);
+        return plan.IsRefused ? plan.Refusal : await PreviewAsync(plan.Value, current, language, cancel);
     }
 
     /// <summary>Previews which deadlines removing the day would move.</summary>
@@ -136,7 +149,7 @@ public sealed class CalendarCommands(
         return plan.IsRefused ? plan.Refusal : await PreviewAsync(plan.Value, current, language, cancel);
     }
 
-    /// <summary>Enters a day and starts the recount.</summary>
+    /// <summary>Enters or moves a day, and starts the recount.</summary>
     public async Task<Result<CalendarChangeView>> EnterAsync(
         Viewer viewer,
         CalendarRequest request,
@@ -145,13 +158,10 @@ public sealed class CalendarCommands(
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var entry = Read(request, viewer, current);
-        if (entry.IsRefused)
-            return entry.Refusal;
-        return ChangeView(
-            await SaveAsync(viewer, PlanOf(entry.Value, current), entry.Value.Reason, current, cancel),
-            language
-        );
+        var plan = PlanEntry(request, viewer, current);
+        if (plan.IsRefused)
+            return plan.Refusal;
+        return ChangeView(await SaveAsync(viewer, plan.Value, plan.Value.Entry!.Reason, current, cancel), language);
     }
 
     /// <summary>Withdraws the entry of a day, or removes a day that is inherited from above. Starts the recount.</summary>
@@ -187,24 +197,42 @@ public sealed class CalendarCommands(
         CancellationToken cancel
     )
     {
-        var (organisation, day, calendars, description) = plan;
-        var moves = await deadlineMoves.FindAsync(current with { Calendars = calendars }, organisation, day, cancel);
-        var change = new CalendarChange(
-            Guid.CreateVersion7().ToString("N"),
-            organisation,
-            day!.Value,
-            description,
-            reason,
-            viewer.Name,
-            clock.Now,
-            moves.Where(move => !move.IsHidden).Select(move => move.Case).Distinct().Count(),
-            0,
-            false
-        );
-        await store.ChangeAsync(change, viewer.Person, plan.Entry, plan.RemovesInherited, cancel);
+        var days = new List<DayChange>();
+        foreach (var part in plan.Parts())
+        {
+            var moves = await VisibleMovesAsync(part, current, cancel);
+            var change = new CalendarChange(
+                Guid.CreateVersion7().ToString("N"),
+                part.Organisation,
+                part.Date!.Value,
+                part.Description,
+                reason,
+                viewer.Name,
+                clock.Now,
+                moves.Select(move => move.Case).Distinct().Count(),
+                0,
+                false
+            );
+            days.Add(new(change, part.Entry, part.RemovesInherited));
+        }
+        await store.ChangeAsync(days, viewer.Person, cancel);
         await referenceData.RefreshAsync(cancel);
         recounts.Wake();
-        return change;
+        return days[0].Change;
+    }
+
+    private async Task<DeadlineMove[]> VisibleMovesAsync(Plan plan, ReferenceData current, CancellationToken cancel)
+    {
+        var moves = await deadlineMoves.FindAsync(
+            current with
+            {
+                Calendars = plan.After,
+            },
+            plan.Organisation,
+            plan.Date,
+            cancel
+        );
+        return [.. moves.Where(move => !move.IsHidden)];
     }
 
     internal async Task<CalendarPreview> PreviewAsync(
@@ -214,13 +242,13 @@ public sealed class CalendarCommands(
         CancellationToken cancel
     )
     {
-        var (organisation, day, calendars, description) = plan;
         var today = clock.Today;
-        var moves = (await deadlineMoves.FindAsync(current with { Calendars = calendars }, organisation, day, cancel))
-            .Where(move => !move.IsHidden)
-            .ToArray();
+        var found = new List<DeadlineMove>();
+        foreach (var part in plan.Parts())
+            found.AddRange(await VisibleMovesAsync(part, current, cancel));
+        var moves = found.Distinct().ToArray();
         return new CalendarPreview(
-            description.In(language),
+            plan.Description.In(language),
             moves.Length,
             moves.Select(move => move.Case).Distinct().Count(),
             moves.Count(BecomesOverdue),
@@ -257,18 +285,60 @@ public sealed class CalendarCommands(
             ?? new Text(move.Of);
     }
 
-    private static Plan PlanOf(CalendarEntry entry, ReferenceData current) =>
-        new(entry.Organisation, entry.Day, current.Calendars.With(entry.Edit), Describe(entry, current))
+    private Result<Plan> PlanEntry(CalendarRequest request, Viewer viewer, ReferenceData current)
+    {
+        var read = Read(request, viewer, current);
+        if (read.IsRefused)
+            return read.Refusal;
+        var entry = read.Value;
+        var plan = new Plan(entry.Organisation, entry.Day, current.Calendars.With(entry.Edit), Describe(entry, current))
         {
             Entry = entry,
         };
+        if (request.Replaces is null)
+            return plan;
+        if (Dates.ParseIsoOrNull(request.Replaces) is not { } oldDay)
+            return NothingToMove;
+        return oldDay == entry.Day ? plan : PlanMove(plan, oldDay, current);
+    }
 
-    private Result<Plan> PlanRemoval(Viewer viewer, OrganisationId? organisation, DateOnly day, ReferenceData current)
+    /// <summary>Adds to the plan of a new date that the old date ceases to apply.</summary>
+    private Result<Plan> PlanMove(Plan plan, DateOnly oldDay, ReferenceData current)
     {
-        var description = new Text(
+        var (organisation, newDay, entered, words) = plan;
+        var calendar = CalendarOf(organisation, current);
+        if (calendar.RowOf(oldDay) is not { } moved)
+            return NothingToMove;
+        if (calendar.RowOf(newDay!.Value) is not null)
+            return DayTaken;
+        // without its own entry, the old date may still be the same kind of day in the calendar above
+        var withdrawn = entered.Without(organisation, oldDay);
+        var isInherited =
+            CalendarOf(organisation, current with { Calendars = withdrawn }).RowOf(oldDay)?.Kind == moved.Kind;
+        var after = isInherited ? entered.With(new CalendarEdit(organisation, oldDay, null)) : withdrawn;
+        return plan with
+        {
+            After = after,
+            Description = new(
+                $"{words.Vi}, thay cho ngày {oldDay.Print()}",
+                $"{words.En}, instead of {oldDay.Print()}"
+            ),
+            Vacated = new(organisation, oldDay, after, DescribeRemoval(organisation, oldDay, current))
+            {
+                RemovesInherited = isInherited,
+            },
+        };
+    }
+
+    private static Text DescribeRemoval(OrganisationId? organisation, DateOnly day, ReferenceData current) =>
+        new(
             $"Lịch làm việc: bỏ dòng ngày {day.Print()}{OrganisationSuffix(organisation, current).Vi}",
             $"Working calendar: entry for {day.Print()} removed{OrganisationSuffix(organisation, current).En}"
         );
+
+    private Result<Plan> PlanRemoval(Viewer viewer, OrganisationId? organisation, DateOnly day, ReferenceData current)
+    {
+        var description = DescribeRemoval(organisation, day, current);
         if (!MayChange(viewer, organisation, current))
             return OutsideOwnOrganisation;
         if (current.Calendars.EditOf(organisation, day) is not null)
@@ -423,5 +493,10 @@ public sealed class CalendarCommands(
     {
         public CalendarEntry? Entry { get; init; }
         public bool RemovesInherited { get; init; }
+
+        /// <summary>The removal of the date from which the entry moves; null if it does not move.</summary>
+        public Plan? Vacated { get; init; }
+
+        public Plan[] Parts() => Vacated is null ? [this] : [this, Vacated];
     }
 }

@@ -18,7 +18,11 @@ public sealed record CalendarRequest(
     string? DocumentDate,
     [Required] string? State,
     [Required] string? Reason
-);
+)
+{
+    /// <summary>The date that the entry has had so far. If it differs from <c>day</c>, the entry moves.</summary>
+    public string? Replaces { get; init; }
+}
 
 /// <param name="Provisional">the yearly notice has not been issued yet</param>
 public sealed record CalendarView(

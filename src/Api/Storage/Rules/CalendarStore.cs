@@ -77,6 +77,10 @@ public sealed record CalendarChange(
     public bool MayCoverYear => Organisation is null && Day.DayOfYear == 1;
 }
 
+/// <summary>Enters a day, takes an entry back, or cancels a day that is inherited from above.</summary>
+/// <param name="Entry">null: the day is removed</param>
+public sealed record DayChange(CalendarChange Change, CalendarEntry? Entry, bool RemovesInherited);
+
 /// <summary>Stores the days that override the calendar files, and finds the deadlines that they move.</summary>
 public sealed class CalendarStore(IDatabase database)
 {
@@ -221,23 +225,25 @@ public sealed class CalendarStore(IDatabase database)
         );
 
     /// <summary>
-    /// Enters a day, takes an entry back, or cancels a day inherited from above. In the same transaction it increases the register's
-    /// version and records the change that must be carried out.
+    /// Changes days in one transaction, which also increases the register's version and records the changes that must be carried out.
     /// </summary>
-    public Task ChangeAsync(
-        CalendarChange change,
-        PersonId person,
-        CalendarEntry? entry,
-        bool removes,
-        CancellationToken cancel = default
-    )
-    {
-        var removal = removes
-            ? Cancelling(change.Day, change)
-            : DropDay.With(change.Organisation?.Value ?? 0, change.Day);
-        var day = entry is null ? removal : Entering(entry);
-        return database.WriteAsync([day, ReferenceDataCache.Invalidating(), Adding(change, person)], cancel);
-    }
+    public Task ChangeAsync(IReadOnlyList<DayChange> days, PersonId person, CancellationToken cancel = default) =>
+        database.WriteAsync(
+            [
+                .. days.Select(Writing),
+                ReferenceDataCache.Invalidating(),
+                .. days.Select(day => Adding(day.Change, person)),
+            ],
+            cancel
+        );
+
+    private static Call Writing(DayChange day) =>
+        day switch
+        {
+            { Entry: { } entry } => Entering(entry),
+            { RemovesInherited: true } => Cancelling(day.Change.Day, day.Change),
+            _ => DropDay.With(day.Change.Organisation?.Value ?? 0, day.Change.Day),
+        };
 
     /// <summary>Replaces the province's entries of a year with those of its notice.</summary>
     /// <param name="cancelled">days of the calendar files that do not apply</param>

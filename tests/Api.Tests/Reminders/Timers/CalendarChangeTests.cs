@@ -67,6 +67,51 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
         );
 
     [Fact]
+    public async Task A_day_that_moves_no_longer_counts_on_its_old_date()
+    {
+        await using var host = await StartAsync();
+        var commands = host.Get<CalendarCommands>();
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
+        await EnterAsync(Off(null, "2026-01-22"));
+        (await DueAsync(host, @case)).ShouldBe(Moved);
+        var move = Off(null, "2026-03-23") with { Replaces = "2026-01-22" };
+
+        var preview = await commands.PreviewAsync(Administrator(host), move, Language.Vietnamese);
+        await EnterAsync(move);
+
+        preview.Value!.Items.ShouldHaveSingleItem().To.ShouldBe(Due);
+        (await DueAsync(host, @case)).ShouldBe(Due);
+        commands.RowOf(null, new(2026, 1, 22)).ShouldBeNull();
+        commands.RowOf(null, new(2026, 3, 23)).ShouldNotBeNull();
+
+        async Task EnterAsync(CalendarRequest request)
+        {
+            (await commands.EnterAsync(Administrator(host), request, Language.Vietnamese)).Refusal.ShouldBeNull();
+            await host.Get<Recounts>().RunAsync();
+        }
+    }
+
+    [Fact]
+    public async Task A_shipped_holiday_moves_even_after_it_was_renamed_but_not_onto_another_entry()
+    {
+        await using var host = await StartAsync();
+        var commands = host.Get<CalendarCommands>();
+
+        (await EditAsync("2026-05-01")).ShouldBeNull();
+        (await EditAsync("2026-04-30")).ShouldNotBeNull().Errors.ShouldContainKey("day");
+        (await EditAsync("2026-05-05")).ShouldBeNull();
+
+        commands.RowOf(null, new(2026, 5, 1)).ShouldBeNull();
+        (await EditAsync("2026-05-06")).ShouldNotBeNull().Errors.ShouldContainKey("replaces");
+
+        async Task<Refusal?> EditAsync(string day)
+        {
+            var request = Off(null, day) with { Replaces = "2026-05-01" };
+            return (await commands.EnterAsync(Administrator(host), request, Language.Vietnamese)).Refusal;
+        }
+    }
+
+    [Fact]
     public async Task A_change_is_previewed_applied_once_and_undone()
     {
         await using var host = await StartAsync();
