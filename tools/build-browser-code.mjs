@@ -47,5 +47,5 @@ build(designer, ['designer-app/designer.js']);
 build(
   portal,
   ['portal-app/portal.css', 'site.css', 'demo.css'],
-  scripts.map((name) => join(wwwroot, name)),
+  [...scripts.map((name) => join(wwwroot, name)), join(designer, 'model/typedNumber.ts')],
 );

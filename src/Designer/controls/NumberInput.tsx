@@ -1,6 +1,7 @@
 import type { ComponentProps } from 'react';
 import { useState } from 'react';
-import { readNumber, writeNumber } from '../model/typedNumber';
+import type { NumberProblem } from '../model/typedNumber';
+import { parseNumber, readNumber, writeNumber } from '../model/typedNumber';
 import { language, t } from '../words/locale';
 
 interface NumberInputProps extends Omit<ComponentProps<'input'>, 'value' | 'onChange' | 'type'> {
@@ -10,7 +11,20 @@ interface NumberInputProps extends Omit<ComponentProps<'input'>, 'value' | 'onCh
   readonly isWhole?: boolean;
 }
 
-/** A number as people write it in their language. An unclear text stays in the box, with an example. */
+const messages: Record<NumberProblem, string> = {
+  NotANumber: t('Cần một số, ví dụ 2.500.000.', 'Enter a number, such as 2,500,000.'),
+  WrongGroups: t(
+    'Sau mỗi dấu ngăn hàng nghìn phải có đúng ba chữ số, ví dụ 2.500.000.',
+    'Each thousands separator must be followed by three digits, as in 2,500,000.',
+  ),
+  Unclear: t(
+    'Chưa rõ là số nào, vì dấu có thể ngăn hàng nghìn hoặc phần thập phân. Đề nghị ghi như 2.500.000 hoặc 2,5.',
+    'The number is not clear, because its separator could mark thousands or decimals. Write it like 2,500,000 or 2.5.',
+  ),
+  NotWhole: t('Cần một số nguyên, ví dụ 14.', 'Enter a whole number, such as 14.'),
+};
+
+/** A number as people write it in their language. A text that is not read stays in the box, with the reason. */
 export function NumberInput({ value, change, isWhole = false, ...input }: NumberInputProps) {
   const [typed, setTyped] = useState<string>();
   const [hasFocus, setHasFocus] = useState(false);
@@ -18,7 +32,8 @@ export function NumberInput({ value, change, isWhole = false, ...input }: Number
   const isCurrent = typed !== undefined && readNumber(typed, language, isWhole) === value;
   const written = value === undefined ? '' : writeNumber(value, language);
   const text = isCurrent && (hasFocus || value === undefined) ? typed : written;
-  const isUnclear = !hasFocus && value === undefined && text.trim() !== '';
+  const read = hasFocus || text.trim() === '' ? undefined : parseNumber(text, language, isWhole);
+  const problem = value === undefined && typeof read === 'string' ? read : undefined;
   return (
     <>
       <input
@@ -27,7 +42,7 @@ export function NumberInput({ value, change, isWhole = false, ...input }: Number
         inputMode={isWhole ? 'numeric' : 'decimal'}
         autoComplete="off"
         value={text}
-        aria-invalid={isUnclear || input['aria-invalid']}
+        aria-invalid={problem !== undefined || input['aria-invalid']}
         onFocus={() => setHasFocus(true)}
         onBlur={() => setHasFocus(false)}
         onChange={(event) => {
@@ -36,12 +51,9 @@ export function NumberInput({ value, change, isWhole = false, ...input }: Number
           change(readNumber(event.target.value, language, isWhole));
         }}
       />
-      {isUnclear && (
+      {problem && (
         <span className="error" role="alert">
-          {t(
-            'Chưa rõ là số nào. Đề nghị ghi như 2.500.000 hoặc 2,5.',
-            'The number is not clear. Write it like 2,500,000 or 2.5.',
-          )}
+          {messages[problem]}
         </span>
       )}
     </>

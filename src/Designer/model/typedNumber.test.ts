@@ -1,15 +1,17 @@
 import { expect, it } from 'vitest';
 import { repositoryFile } from '../test/shipped';
-import { readNumber, writeNumber } from './typedNumber';
+import { parseNumber, readNumber, writeNumber } from './typedNumber';
 
 const examples = JSON.parse(repositoryFile('tests/Examples/numbers.json')) as {
   typed: string;
-  vi: number | null;
-  en: number | null;
+  vi: number | string;
+  en: number | string;
+  whole: number | string;
 }[];
 
-it.each(examples)('reads "$typed" as the host does', ({ typed, vi, en }) => {
-  expect([readNumber(typed, 'vi') ?? null, readNumber(typed, 'en') ?? null]).toEqual([vi, en]);
+it.each(examples)('reads "$typed" as the host does', ({ typed, vi, en, whole }) => {
+  expect([parseNumber(typed, 'vi'), parseNumber(typed, 'en')]).toEqual([vi, en]);
+  expect([parseNumber(typed, 'vi', true), parseNumber(typed, 'en', true)]).toEqual([whole, whole]);
 });
 
 it.each(['vi', 'en'] as const)('reads back in %s what it writes', (language) => {

@@ -1,26 +1,50 @@
+// The one reader of typed numbers in the browser, for the designer and the portal. The host has the same reader (`TypedNumber`).
+// Both are tested against `tests/Examples/numbers.json`.
 import type { Language } from './text';
 
+export type NumberProblem = 'NotANumber' | 'WrongGroups' | 'Unclear' | 'NotWhole';
+
+const Currency = String.raw`\s*(?:đ|₫|đồng|dong|vnd|vnđ)?`;
 const Grouped = String.raw`[1-9]\d{0,2}(?<group>[.,\s])\d{3}(?<more>(?:\k<group>\d{3})*)`;
 const Parts = new RegExp(
-  String.raw`^(?:\+|(?<minus>[-−]))?(?<whole>${Grouped}|\d+|(?=[.,]))(?:(?<point>[.,])(?<decimals>\d+))?\s*(?:đ|₫|đồng|dong|vnd|vnđ)?$`,
+  String.raw`^(?:\+|(?<minus>[-−]))?(?<whole>${Grouped}|\d+|(?=[.,]))(?:(?<point>[.,])(?<decimals>\d+))?${Currency}$`,
   'i',
 );
+const SeparatedDigits = new RegExp(String.raw`^[-+−]?\d+(?:[.,\s]\d+)+${Currency}$`, 'i');
+const FullWidthSigns = /[\uff01-\uff5e]/g;
+const GroupLength = 3;
 
 const groupSigns = { vi: '.', en: ',' } as const;
 
-/**
- * Reads a number as a person typed it. It gives nothing for a text that is no number, or that could be two different numbers.
- * The host has the same reader (`TypedNumber`). Both are tested against `tests/Examples/numbers.json`.
- */
+const isZero = (digits: string): boolean => !/[1-9]/.test(digits);
+
+/** Reads a number as a person typed it, or says why it cannot be read. */
+export function parseNumber(typed: string, language: Language, isWhole = false): number | NumberProblem {
+  const text = typed
+    .normalize()
+    .replace(FullWidthSigns, (sign) => sign.normalize('NFKC'))
+    .trim();
+  const parts = Parts.exec(text)?.groups;
+  if (parts === undefined) return SeparatedDigits.test(text) ? 'WrongGroups' : 'NotANumber';
+  const { minus, whole = '', group, more, point, decimals } = parts;
+  const number = Number(`${minus === undefined ? '' : '-'}${whole.replace(/\D/g, '')}.${decimals ?? '0'}`);
+  if (decimals === undefined) {
+    const couldBeDecimals = !isWhole && (group === '.' || group === ',') && more === '';
+    return couldBeDecimals && group !== groupSigns[language] ? 'Unclear' : number;
+  }
+  if (group === point) return 'WrongGroups';
+  // 1500.000 may be a million and a half that lacks its first separator
+  if (decimals.length % GroupLength === 0 && !isZero(whole)) return 'Unclear';
+  if (!isWhole) return number;
+  if (!isZero(decimals)) return 'NotWhole';
+  // accounts write 1,500.00, but 500.00 may be half a million that lacks a zero
+  return group !== undefined && decimals.length < GroupLength ? number : 'Unclear';
+}
+
+/** Gives nothing for a text that is no number, or that could be two different numbers. */
 export function readNumber(typed: string, language: Language, isWhole = false): number | undefined {
-  const parts = Parts.exec(typed.normalize('NFKC').trim())?.groups;
-  if (parts === undefined) return undefined;
-  const { minus, whole = '', group, more, point, decimals = '0' } = parts;
-  if (group !== undefined && group === point) return undefined;
-  const couldBeDecimals = (group === '.' || group === ',') && point === undefined && more === '';
-  if (couldBeDecimals && !isWhole && group !== groupSigns[language]) return undefined;
-  if (whole === '' && point === undefined) return undefined;
-  return Number(`${minus === undefined ? '' : '-'}${whole.replace(/\D/g, '')}.${decimals}`);
+  const read = parseNumber(typed, language, isWhole);
+  return typeof read === 'number' ? read : undefined;
 }
 
 /** Longer numbers are easier to check with separators. A year has none. */

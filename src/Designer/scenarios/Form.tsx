@@ -155,7 +155,7 @@ function SingleControl({ field, value, change, attributes }: InputProps & { read
       return (
         <NumberInput
           {...attributes}
-          value={typeof value === 'number' ? value : readNumber(inputText(value), language)}
+          value={typeof value === 'number' ? value : readNumber(inputText(value), language, field.type === 'money')}
           isWhole={field.type === 'money'}
           change={change}
         />

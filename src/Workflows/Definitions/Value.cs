@@ -41,9 +41,9 @@ public abstract record Value
     public decimal? Number =>
         this is NumberValue numeric ? numeric.Amount
         : this is ShareValue share ? share.Part / share.Total
-        : this is TextValue text
-        && decimal.TryParse(text.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number)
-            ? number
+        // most texts are words, which conditions compare often
+        : this is TextValue { Text: [var first, ..] typed } && !char.IsLetter(first)
+            ? TypedNumber.Read(typed, Language.Vietnamese)
         : null;
 
     /// <summary>The value as a whole number that fits a count or an id; else null.</summary>

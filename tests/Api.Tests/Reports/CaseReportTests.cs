@@ -204,7 +204,7 @@ public sealed class CaseReportTests(AHost host)
         await page.OpenAsync(page.Address.Replace("/statistics?", "/statistics/filter?"));
         await page.FollowAsync("Số tiền");
         await page.PostAsync("filter", ("test", "ge"), ("value", "một triệu"));
-        page.Text.ShouldContain("Đề nghị nhập một số");
+        page.Text.ShouldContain("cần một số");
         page.Values("#f-value").ShouldBe(["một triệu"]);
         await page.PostAsync("filter", ("test", "ge"), ("value", "1.000.000"));
         page.Texts(".report-groups tfoot a").ShouldBe(["2", "3.000.000 đồng"]);

@@ -72,7 +72,7 @@ public sealed class MoneyJourney(Browser browser)
         await user.PressAsync(condition.GetByText("Chọn trường…"));
         await designer.PickAsync("Mức chi");
         await condition.GetByLabel("So sánh").SelectOptionAsync("at-least");
-        await user.FillAsync("Giá trị", "2.00.000", condition);
+        await user.FillAsync("Giá trị", "2000.000", condition);
         await page.Keyboard.PressAsync("Tab");
         await Assertions.Expect(condition).ToContainTextAsync("Chưa rõ là số nào");
         await user.FillAsync("Giá trị", "2.000.000", condition);

@@ -64,7 +64,6 @@ public sealed class ScriptArithmeticJourney(Browser browser)
         ).ToArray();
         var boxes = string.Concat(ballot.Select(grade => $"<input data-grade='{grade.Grade.Id}'>"));
         var page = await PageWithAsync(
-            "sheet.js",
             $"<div data-ballot='{BallotScriptData.Of(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>"
         );
 
@@ -109,7 +108,6 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             Groups: []
         );
         var page = await PageWithAsync(
-            "sheet.js",
             $"<ul data-quota='{QuotaScriptData.Of(quota, Language.Vietnamese)}'></ul><section></section>"
         );
 
@@ -161,7 +159,6 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             select new[] { present, votesFor }
         ).ToArray();
         var page = await PageWithAsync(
-            "site.js",
             $$"""
             <div data-sums data-base="{{members}}" data-needed="{{threshold.VotesNeeded(
                 members
@@ -242,12 +239,12 @@ public sealed class ScriptArithmeticJourney(Browser browser)
                 )),
         ];
 
-    private async Task<IPage> PageWithAsync(string script, string form)
+    private async Task<IPage> PageWithAsync(string form)
     {
         var page = await browser.NewPageAsync("about:blank");
         await page.SetContentAsync($"<main><form>{form}</form></main>");
         await page.AddScriptTagAsync(
-            new() { Path = Path.Combine(Repository.Root, "src", "Api", "Host", "wwwroot", script) }
+            new() { Path = Path.Combine(Repository.Root, "src", "Api", "Host", "wwwroot", "portal-app", "portal.js") }
         );
         return page;
     }

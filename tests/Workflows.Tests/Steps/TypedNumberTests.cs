@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Procedures.Definitions;
 using Procedures.Steps;
 
 namespace Procedures.Workflows.Tests.Steps;
@@ -8,7 +9,7 @@ public sealed class TypedNumberTests
     private static readonly Language[] Languages = [Language.Vietnamese, Language.English];
 
     [Fact]
-    public void The_examples_are_read_as_in_the_designer()
+    public void The_examples_are_read_as_in_the_browser()
     {
         var examples = JsonElement.Parse(
             File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Examples", "numbers.json"))
@@ -17,12 +18,38 @@ public sealed class TypedNumberTests
         foreach (var example in examples.EnumerateArray())
         {
             var typed = example.GetProperty("typed").GetString()!;
-            TypedNumber
-                .Read(typed, Language.Vietnamese)
-                .ShouldBe(example.GetProperty("vi").Deserialize<decimal?>(), typed);
-            TypedNumber
-                .Read(typed, Language.English)
-                .ShouldBe(example.GetProperty("en").Deserialize<decimal?>(), typed);
+            ShouldRead(Language.Vietnamese, isWhole: false, example.GetProperty("vi"));
+            ShouldRead(Language.English, isWhole: false, example.GetProperty("en"));
+            foreach (var language in Languages)
+                ShouldRead(language, isWhole: true, example.GetProperty("whole"));
+
+            void ShouldRead(Language language, bool isWhole, JsonElement expected)
+            {
+                var isNumber = expected.ValueKind == JsonValueKind.Number;
+                TypedNumber.Read(typed, language, isWhole).ShouldBe(isNumber ? expected.GetDecimal() : null, typed);
+                $"{TypedNumber.ProblemOf(typed, language, isWhole)}".ShouldBe(
+                    isNumber ? "" : expected.GetString(),
+                    typed
+                );
+            }
+        }
+    }
+
+    [Fact]
+    public void An_amount_with_any_of_its_separators_changed_or_left_out_is_read_rightly_or_refused()
+    {
+        string[] separators = [".", ",", " ", ""];
+        var dice = new Random(99);
+        for (var count = 0; count < 20_000; count++)
+        {
+            var amount = dice.Next(1, 1000) * (decimal)Math.Pow(10, dice.Next(10)) + dice.Next(2) * dice.Next(1000);
+            var groups = Language.English.Number(amount).Split(',');
+            var typed = groups.Aggregate((text, group) => text + separators[dice.Next(separators.Length)] + group);
+            var language = Languages[count % 2];
+
+            (TypedNumber.Read(typed, language) ?? amount).ShouldBe(amount, typed);
+            (TypedNumber.Read(typed, language, isWhole: true) ?? amount).ShouldBe(amount, typed);
+            (Value.Of(typed).Number ?? amount).ShouldBe(amount, typed);
         }
     }
 
@@ -60,11 +87,13 @@ public sealed class TypedNumberTests
     }
 
     [Theory]
-    [InlineData("500,000", 500)]
-    [InlineData("1.950", 1950)]
-    [InlineData("72.5", 72.5)]
-    public void The_api_reads_a_text_as_it_always_has(string sent, decimal read) =>
-        FormReader.NumberOf(JsonSerializer.SerializeToElement(sent)).ShouldBe(read);
+    [InlineData("1500.125", "1500.125")]
+    [InlineData("\"1.950\"", "1950")]
+    [InlineData("\"72.5\"", "72.5")]
+    [InlineData("\"500,000\"", "null")]
+    [InlineData("\"1500.125\"", "null")]
+    public void The_api_takes_a_json_number_exactly_and_reads_a_text_as_vietnamese(string sent, string read) =>
+        FormReader.NumberOf(JsonElement.Parse(sent)).ShouldBe(JsonSerializer.Deserialize<decimal?>(read));
 
     [Theory]
     [InlineData(0, "Không đồng")]

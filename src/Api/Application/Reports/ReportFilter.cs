@@ -113,10 +113,9 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
 
     private decimal? NumberOf(ReportColumn column)
     {
-        const NumberStyles Plain = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;
         if (column.Type == ReportType.Date)
             return Dates.ParseIsoOrNull(Operand)?.DayNumber;
-        var isNumber = decimal.TryParse(Operand, Plain, CultureInfo.InvariantCulture, out var number);
-        return isNumber && column.Type == ReportType.Number ? number : null;
+        // an address has a decimal point in both languages
+        return column.Type == ReportType.Number ? TypedNumber.Read(Operand, Language.English, column.IsMoney) : null;
     }
 }

@@ -1,6 +1,7 @@
 // Numbers typed into tables and ballots: the sums follow every keystroke, Enter leads down, and a column may be pasted from a spreadsheet. The server finds the
 // same from what is sent; without this script it says so once the form is sent.
-const typedNumber = box => { const typed = (box?.value ?? "").trim().replace(",", "."); return /^\d{1,9}(\.\d+)?$/.test(typed) ? Number(typed) : null; };
+import { countIn, numberIn } from "../../Browser/forms/numbers";
+
 const fill = (text, values) => text.replace(/\{(\w+)\}/g, (_, name) => values[name]);
 const written = number => String(Math.floor(Math.round(number * 1e6) / 1e4) / 100).replace(".", document.documentElement.lang === "vi" ? "," : ".");
 
@@ -24,9 +25,9 @@ function countBallot(place, form) {
   // most rows of a table have the ballot of the table
   const { words, ...ballot } = JSON.parse(place.dataset.ballot || place.closest("table").dataset.ballots);
   const boxes = [...place.querySelectorAll("[data-grade]:not(:disabled)")], typed = boxes.filter(box => box.value.trim() !== "");
-  const once = name => typedNumber(form.elements[`f.${name}`]), own = typedNumber(place.querySelector("[name$='.valid']"));
+  const once = name => countIn(form.elements[`f.${name}`]), own = countIn(place.querySelector("[name$='.valid']"));
   const valid = own ?? once("valid") ?? once("collected") ?? once("issued") ?? once("present"), present = once("present");
-  const votes = Object.fromEntries(boxes.map(box => [box.dataset.grade, typedNumber(box) ?? 0])), sum = Object.values(votes).reduce((all, one) => all + one, 0);
+  const votes = Object.fromEntries(boxes.map(box => [box.dataset.grade, countIn(box) ?? 0])), sum = Object.values(votes).reduce((all, one) => all + one, 0);
   const say = (text, tone, more) => {
     out.replaceChildren(Object.assign(document.createElement("span"), { textContent: text, className: tone }));
     if (more) out.append(" ", Object.assign(document.createElement("small"), { textContent: more, className: "soft" }));
@@ -46,7 +47,7 @@ function countBallot(place, form) {
 /** Points: their sum, the best grade that is open, and the choice beside them, which may not go beyond it. */
 function addPoints(place, form) {
   const words = JSON.parse(place.dataset.scores), out = place.querySelector("[data-found]");
-  const points = [...place.querySelectorAll("[data-points]")].map(box => box.type === "checkbox" ? (box.checked ? Number(box.dataset.points) : 0) : box.dataset.points ? Number(box.dataset.points) : typedNumber(box));
+  const points = [...place.querySelectorAll("[data-points]")].map(box => box.type === "checkbox" ? (box.checked ? Number(box.dataset.points) : 0) : box.dataset.points ? Number(box.dataset.points) : numberIn(box));
   const choice = words.grade && form.elements[words.grade];
   const options = choice ? [...choice.options ?? choice] : [];
   const sum = points.includes(null) ? null : points.reduce((all, one) => all + one, 0);

@@ -1,4 +1,6 @@
 // Enhancement only: every page works without it. "/" goes to the search; the tellers' sums follow the typing.
+import { countIn } from "../../Browser/forms/numbers";
+
 document.addEventListener("keydown", event => {
   const typing = event.target.closest("input, textarea, select");
   const search = document.querySelector("[data-search]");
@@ -10,7 +12,7 @@ document.addEventListener("keydown", event => {
 for (const sheet of document.querySelectorAll("[data-sums]")) {
   const box = name => sheet.querySelector(`[name="f.${name}"]`);
   // what is no whole number yet is not counted with; the form says so when it is sent
-  const number = name => { const typed = box(name)?.value.trim() ?? ""; return /^\d{1,9}$/.test(typed) ? Number(typed) : null; };
+  const number = name => countIn(box(name));
   const card = () => (sheet.querySelector('[name="f.form"]:checked') ?? box("form"))?.value === "member-card";
   const words = sheet.dataset;
   const say = (line, text, good) => {

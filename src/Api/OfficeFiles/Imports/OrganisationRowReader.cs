@@ -65,14 +65,7 @@ internal static class OrganisationRowReader
             Founded = founded,
             Faults = faults.ToImmutable(),
             Skipped = Examples.IsOrganisation(name) ? "example" : null,
-            Members = int.TryParse(
-                Text(Field.Members)?.Replace(".", "", StringComparison.Ordinal),
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var members
-            )
-                ? members
-                : null,
+            Members = TypedNumber.ReadCount(Text(Field.Members)),
         };
     }
 }

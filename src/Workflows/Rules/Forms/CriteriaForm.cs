@@ -196,8 +196,15 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     private static string Print(Worth worth) =>
         string.Create(
             Vietnamese.Culture,
-            $"{(worth.Of.Number is { } from ? from.ToString("0.####", Vietnamese.Culture) : AnswerOf(worth.Of))}: {worth.PerCent:0.##}"
+            $"{(worth.Of.Number is { } from ? Print(from) : AnswerOf(worth.Of))}: {worth.PerCent:0.##}"
         );
+
+    /// <summary>Exactly three decimals would look like thousands.</summary>
+    private static string Print(decimal number)
+    {
+        var text = number.ToString("0.####", Vietnamese.Culture);
+        return TypedNumber.Read(text, Language.Vietnamese) is null ? $"{text}0" : text;
+    }
 
     private static string AnswerOf(Value value) =>
         value.ToJson()?.ToString() is { } id ? Answers.FirstOrDefault(answer => answer.Id == id).Vi ?? id : "";
@@ -216,8 +223,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                 {
                     if (
                         pair.Split(':', StringSplitOptions.TrimEntries) is not [{ Length: > 0 } of, var share]
-                        || !TryParseNumber(share, out var percent)
-                        || percent is < 0 or > 100
+                        || NumberIn(row, share) is not (>= 0 and <= 100 and var percent)
                     )
                         throw row.ErrorAt(
                             "worth",
@@ -225,7 +231,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                             $"“{pair}” is not valid. Use the format 0,5: 60."
                         );
                     return new Worth(
-                        TryParseNumber(of, out var from) ? Value.Of(from)
+                        NumberIn(row, of) is { } from ? Value.Of(from)
                             : Answers.FirstOrDefault(answer => answer.Vi == of).Id is { } id
                                 ? id is "true" or "false" ? Value.Of(id == "true")
                                     : Value.Of(id)
@@ -236,11 +242,13 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         ];
     }
 
-    private static bool TryParseNumber(string text, out decimal number) =>
-        decimal.TryParse(
-            text.Replace(',', '.').TrimEnd('%', ' '),
-            NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
-            CultureInfo.InvariantCulture,
-            out number
-        );
+    /// <summary>Returns null for a word. A number that cannot be read is refused, so that it does not pass for a word.</summary>
+    private static decimal? NumberIn(RuleInput row, string text)
+    {
+        var typed = text.TrimEnd('%', ' ');
+        if (TypedNumber.ProblemOf(typed, Language.Vietnamese) is not ({ } problem and not NumberProblem.NotANumber))
+            return TypedNumber.Read(typed, Language.Vietnamese);
+        var why = TypedNumber.Explain(problem, isWhole: false);
+        throw row.ErrorAt("worth", $"“{text}”: {why.Vi}", $"“{text}”: {why.En}");
+    }
 }

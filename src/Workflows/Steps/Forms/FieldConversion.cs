@@ -1,10 +1,9 @@
 using System.Text;
-using System.Text.RegularExpressions;
 
 namespace Procedures.Steps;
 
 /// <summary>Turns what was sent into the value its field's type asks for. Form posts send text for everything; JSON sends types; both are read.</summary>
-internal static partial class FieldConversion
+internal static class FieldConversion
 {
     public const int TextLength = 500,
         LongTextLength = 10_000;
@@ -91,28 +90,15 @@ internal static partial class FieldConversion
         } // half a surrogate pair
     }
 
-    internal static decimal? NumberOf(JsonElement sent)
+    /// <summary>A JSON number is exact. A text is read as it is typed in Vietnamese.</summary>
+    internal static decimal? NumberOf(JsonElement sent, bool isWhole = false)
     {
         if (sent.ValueKind == JsonValueKind.Number)
             return sent.TryGetDecimal(out var exact) ? exact : null;
-        if (sent.ValueKind != JsonValueKind.String || Raw(sent) is not { } typed)
-            return null;
-        var text = Spelling.Figures(typed);
-        if (VietnameseNumber().IsMatch(text))
-            text = text.Replace(".", "", StringComparison.Ordinal);
-        return decimal.TryParse(
-            text.Replace(',', '.'),
-            NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
-            CultureInfo.InvariantCulture,
-            out var number
-        )
-            ? number
+        return sent.ValueKind == JsonValueKind.String && Raw(sent) is { } typed
+            ? TypedNumber.Read(typed, Language.Vietnamese, isWhole)
             : null;
     }
-
-    /// <summary>1.950 as Vietnamese writes it, with or without decimals after a comma.</summary>
-    [GeneratedRegex(@"^-?\d{1,3}(\.\d{3})+(,\d+)?$", RegexOptions.CultureInvariant)]
-    private static partial Regex VietnameseNumber();
 }
 
 /// <summary>What was sent for one field. It is never null or blank.</summary>
@@ -129,6 +115,8 @@ internal readonly record struct SentValue(
         Errors.Add(new FieldError(Path, new Text($"{Field.Label.Vi}: {vi}", $"{Field.Label.En}: {en}")));
         return null;
     }
+
+    public JsonNode? Refuse(Text why) => Refuse(why.Vi, why.En);
 
     /// <summary>Reads a list of distinct texts. A single text is a list of one.</summary>
     public JsonNode? AsList()

@@ -1,12 +1,12 @@
 namespace Procedures.Steps;
 
 /// <summary>
-/// Carries a typed number between an input and a form's data. The API reads a text in one fixed way, and a person's text depends on their
+/// Carries a typed number between an input and a form's data. The form reads a text as Vietnamese, and a person's text depends on their
 /// language. So a page converts the text before it sends it.
 /// </summary>
 public static class FormNumbers
 {
-    /// <summary>Follows a text that could be two different numbers, so that the form refuses it and a draft keeps it.</summary>
+    /// <summary>Follows a text that is unclear only in English, so that the form refuses it and a draft keeps it.</summary>
     private const char UnclearMark = '?';
 
     /// <summary>Longer numbers are easier to check with separators. A year has none.</summary>
@@ -16,9 +16,11 @@ public static class FormNumbers
     public static JsonNode ToSend(string typed, Language language, bool isWhole)
     {
         var meant = TypedNumber.Read(typed, language, isWhole);
-        if (meant == FieldConversion.NumberOf(JsonSerializer.SerializeToElement(typed)))
-            return typed;
-        return meant is { } number ? JsonValue.Create(number) : JsonValue.Create(typed + UnclearMark);
+        if (meant is { } number)
+            return number == TypedNumber.Read(typed, Language.Vietnamese)
+                ? JsonValue.Create(typed)
+                : JsonValue.Create(number);
+        return TypedNumber.Read(typed, Language.Vietnamese, isWhole) is null ? typed : typed + UnclearMark;
     }
 
     /// <summary>Returns the text of an input. <see cref="ToSend"/> reads it back.</summary>
@@ -29,8 +31,19 @@ public static class FormNumbers
         return IsUnclear(value) ? value.GetString()![..^1] : value.ToString();
     }
 
-    internal static bool IsUnclear(JsonElement sent) =>
+    /// <summary>Says why a value that was sent is no number.</summary>
+    internal static Text WhyRefused(JsonElement sent, bool isWhole)
+    {
+        var typed = sent.ValueKind == JsonValueKind.String ? FieldConversion.Raw(sent) : null;
+        var problem = IsUnclear(sent)
+            ? NumberProblem.Unclear
+            : TypedNumber.ProblemOf(typed ?? "", Language.Vietnamese, isWhole);
+        return TypedNumber.Explain(problem ?? NumberProblem.NotANumber, isWhole);
+    }
+
+    private static bool IsUnclear(JsonElement sent) =>
         sent.ValueKind == JsonValueKind.String
         && FieldConversion.Raw(sent) is [.. var typed, UnclearMark]
-        && FieldConversion.NumberOf(JsonSerializer.SerializeToElement(typed)) is not null;
+        && TypedNumber.Read(typed, Language.Vietnamese) is not null
+        && TypedNumber.Read(typed, Language.English) is null;
 }

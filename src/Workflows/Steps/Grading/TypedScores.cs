@@ -30,11 +30,8 @@ internal static class TypedScores
             else if (FieldConversion.NumberOf(value) is { } points && Math.Abs(points) < FieldConversion.MaxNumber)
                 given[line] = FieldConversion.AsPrinted(points);
             else
-                errors.Add(
-                    new FieldError(
-                        line == Scores.Total ? path : $"{path}.{line}",
-                        new Text($"{field.Label.Vi}: cần một số.", $"{field.Label.En}: enter a number.")
-                    )
+                new SentValue(field, value, line == Scores.Total ? path : $"{path}.{line}", errors).Refuse(
+                    FormNumbers.WhyRefused(value, isWhole: false)
                 );
         }
     }

@@ -156,16 +156,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         decimal?[] Numbers(string? column) =>
             column is null
                 ? []
-                :
-                [
-                    .. ContenderList
-                        .Cells(context, column)
-                        .Select(cell =>
-                            cell.Items.Max(item =>
-                                FieldConversion.NumberOf(JsonSerializer.SerializeToElement(item.ToJson()))
-                            )
-                        ),
-                ];
+                : [.. ContenderList.Cells(context, column).Select(cell => cell.Items.Max(item => item.Number))];
     }
 
     private IEnumerable<Contender> Contenders(StepContext context)

@@ -250,16 +250,18 @@ public sealed class RowImportTests
     }
 
     [Theory]
-    [InlineData("1.250", "1.250")]
-    [InlineData("2,000,000", "2000000")]
-    [InlineData("1,250", "1,250?")]
+    [InlineData("1.250", 1250)]
+    [InlineData("2,000,000", 2_000_000)]
+    [InlineData("1,250", null)]
+    [InlineData("1500.000", null)]
     public async Task A_text_cell_with_a_number_is_read_as_it_was_meant_or_left_for_the_form_to_refuse(
         string cell,
-        string read
+        int? read
     )
     {
         var (imported, _) = await ReadAsync($"Mã;Điểm\n1;{cell}");
 
-        $"{imported!.Rows[0]!["points"]}".ShouldBe(read);
+        var points = JsonSerializer.SerializeToElement(imported!.Rows[0]!["points"]);
+        FormReader.NumberOf(points).ShouldBe(read);
     }
 }

@@ -93,9 +93,7 @@ public sealed record SheetQuota(
         {
             Key = row.Key.ToString(),
             Grade = TextOf(chosen) is { Length: > 0 } typed ? typed : own.Grade,
-            TieFor = int.TryParse(TextOf(GradedFields.TieFor), CultureInfo.InvariantCulture, out var votes)
-                ? votes
-                : null,
+            TieFor = TypedNumber.ReadCount(TextOf(GradedFields.TieFor)),
             TakesNoPlace = TextOf(GradedFields.Down) == "true" || !isDecided,
         };
 

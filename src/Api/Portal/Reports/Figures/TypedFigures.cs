@@ -43,8 +43,14 @@ internal static class TypedFigures
                 return;
             var text = input.ToString().Trim();
             var read = TypedNumber.Read(text, language, isWhole: true);
-            var number = read is >= 0 and <= MaxFigure && decimal.IsInteger(read.Value) ? (long?)read : null;
-            if (text.Length > 0 && number is null)
+            var number = read is >= 0 and <= MaxFigure ? (long?)read : null;
+            if (
+                TypedNumber.ProblemOf(text, language, isWhole: true)
+                is { } problem
+                    and (NumberProblem.Unclear or NumberProblem.WrongGroups)
+            )
+                errors = errors.With(name, $"“{text}”: {TypedNumber.Explain(problem, isWhole: true).In(language)}");
+            else if (text.Length > 0 && number is null)
                 errors = errors.With(name, NoNumber.In(language));
             else if (number != stored)
                 typed.Add(new(FigureEntry.Typed, figure, cellPeriod, number, source));

@@ -7,7 +7,7 @@ internal sealed class MoneyFieldKind : NumberFieldKind
     public override Text Name => new("Số tiền", "Money");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
-        Read(value) is { } amount
+        Read(field, value) is { } amount
             ? $"{amount.ToString("#,0", names.Numbers)} {(names.English ? "VND" : "đồng")}"
             : Plain(value);
 
@@ -16,12 +16,6 @@ internal sealed class MoneyFieldKind : NumberFieldKind
 
     internal override JsonNode Invent(Field field, ExampleSources sources) =>
         Math.Min(Math.Max(ExampleAmount, field.Min ?? 0), field.Max ?? decimal.MaxValue);
-
-    /// <summary>An amount has no decimals, so it reads the same in both languages.</summary>
-    protected override decimal? Read(JsonElement sent) =>
-        sent.ValueKind == JsonValueKind.String
-            ? TypedNumber.Read(FieldConversion.Raw(sent) ?? "", Language.Vietnamese, isWhole: true)
-            : base.Read(sent);
 
     protected override decimal LimitOf(Field field) => FieldConversion.MaxNumber;
 }

@@ -5,21 +5,20 @@ internal class NumberFieldKind : FieldKind
     public override Text Name => new("Số", "Number");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
-        FieldConversion.NumberOf(value)?.ToString(IsYear(field) ? "0" : "#,0.##", names.Numbers) ?? Plain(value);
+        Read(field, value)?.ToString(IsYear(field) ? "0" : "#,0.##", names.Numbers) ?? Plain(value);
 
     internal override JsonNode? Convert(SentValue sent)
     {
-        if (Read(sent.Json) is not { } number)
-            return FormNumbers.IsUnclear(sent.Json)
-                ? sent.Refuse(TypedNumber.Advice.Vi, TypedNumber.Advice.En)
-                : sent.Refuse("cần một số.", "enter a number.");
+        var isWhole = sent.Field.Whole;
+        if (Read(sent.Field, sent.Json) is not { } number)
+            return sent.Refuse(FormNumbers.WhyRefused(sent.Json, isWhole));
         if (Math.Abs(number) > LimitOf(sent.Field))
             return sent.Refuse("số này lớn quá, đề nghị kiểm tra lại.", "this number is too large.");
-        if (!sent.Field.Whole)
+        if (!isWhole)
             return FieldConversion.AsPrinted(number);
         return number == decimal.Truncate(number)
             ? decimal.Truncate(number)
-            : sent.Refuse("cần một số nguyên, ví dụ 14.", "enter a whole number, e.g. 14.");
+            : sent.Refuse(TypedNumber.Explain(NumberProblem.NotWhole, isWhole));
     }
 
     internal override void Check(JsonNode value, CheckedField input)
@@ -52,7 +51,7 @@ internal class NumberFieldKind : FieldKind
     internal override JsonNode Invent(Field field, ExampleSources sources) =>
         Math.Min(Math.Max(1, field.Min ?? 1), field.Max ?? decimal.MaxValue);
 
-    protected virtual decimal? Read(JsonElement sent) => FieldConversion.NumberOf(sent);
+    protected static decimal? Read(Field field, JsonElement sent) => FieldConversion.NumberOf(sent, field.Whole);
 
     protected virtual decimal LimitOf(Field field) => field.Whole ? int.MaxValue : FieldConversion.MaxNumber;
 }

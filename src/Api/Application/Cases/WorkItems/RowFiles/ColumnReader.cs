@@ -75,10 +75,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
     /// <summary>Finds an option by its label. Accents and case matter only between options that differ in nothing else.</summary>
     private string? Find(string text)
     {
-        if (
-            decimal.TryParse(text.Replace('.', ','), NumberStyles.AllowDecimalPoint, Vietnamese.Culture, out var number)
-            && !options.Contains(CellText.Key(text))
-        )
+        if (!options.Contains(CellText.Key(text)) && TypedNumber.Read(text, column.Language) is { } number)
             text = Value.Of(number).Print();
         var matches = options[CellText.Key(text)].ToArray();
         if (matches.Length > 1)

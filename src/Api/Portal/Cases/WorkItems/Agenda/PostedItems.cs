@@ -69,7 +69,7 @@ internal static class PostedItems
         new([
             .. form[TicksOf(body)]
                 .Index()
-                .OrderBy(tick => int.TryParse(form[OrderOf(body, tick.Item!)], out var order) ? order : int.MaxValue)
+                .OrderBy(tick => TypedNumber.ReadCount(form[OrderOf(body, tick.Item!)]) ?? int.MaxValue)
                 .ThenByDescending(tick => tick.Index)
                 .Select(tick => new JsonObject { [SittingFields.Item] = tick.Item }),
         ]);

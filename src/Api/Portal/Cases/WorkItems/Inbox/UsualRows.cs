@@ -109,8 +109,7 @@ internal static class UsualRows
             )
         );
 
-        bool IsPossible(string number) =>
-            int.TryParse(number, CultureInfo.InvariantCulture, out var count) && count >= 0 && count <= most;
+        bool IsPossible(string number) => TypedNumber.ReadCount(number) <= most;
     }
 
     /// <summary>The base of a row if everybody came who counts only then.</summary>
