@@ -116,6 +116,8 @@ public sealed record ExampleWork
             if (
                 !data.ContainsKey(field.Id)
                 || field.Required
+                // a meeting needs either this or the votes of its motions
+                || (step is Meeting && field.Id == MeetingFields.AllInFavour)
                 || (RequiredOnly ? !Value.At(prefill, field.Id).IsEmpty : field.Example is not null)
                 || Data?.ContainsKey(field.Id) == true
                 || Told?.ContainsKey(field.Id) == true

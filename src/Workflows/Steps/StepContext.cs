@@ -37,6 +37,9 @@ internal sealed record StepContext
     /// <summary>The form's data: a draft, the submitted values or the initial values.</summary>
     public JsonElement Typed { get; init; } = CaseJson.Empty;
 
+    /// <summary>In a correction, the form as it was recorded; otherwise null.</summary>
+    public JsonElement? Recorded { get; init; }
+
     /// <summary>The outcome that somebody chose; null: none was chosen, or the step computes it.</summary>
     public Outcome? Chosen { get; init; }
 

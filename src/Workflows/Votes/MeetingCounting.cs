@@ -98,7 +98,7 @@ public static class MeetingCounting
     }
 
     /// <summary>
-    /// Counts a motion. If the votes in favour are not given, all remaining voters are in favour, because only the exceptions are counted.
+    /// Counts a motion. If the votes in favour are not given, all remaining voters are in favour.
     /// </summary>
     public static MotionCount CountMotion(
         VoteBase @base,

@@ -60,6 +60,7 @@ public sealed class CombinedMeetingTests(AHost host)
             ["length"] = "90",
             ["way"] = "in-person",
             ["rest"] = "present",
+            ["allInFavour"] = true,
             ["roll"] = new JsonArray(new JsonObject { ["member"] = absent, ["state"] = "absent" }),
             ["lines"] = new JsonArray(
                 new JsonObject

@@ -54,6 +54,7 @@ public sealed class MeetingLineTests(AHost host)
         {
             ["length"] = "90",
             ["rest"] = "present",
+            ["allInFavour"] = true,
             ["lines"] = new JsonArray(new JsonObject { ["item"] = line.Text("item"), ["done"] = true }),
         };
         foreach (var field in meeting.GetProperty("form").Items("fields"))

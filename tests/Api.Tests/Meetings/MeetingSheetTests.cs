@@ -31,7 +31,15 @@ public sealed class MeetingSheetTests(AHost host)
         (await withoutRollCall.Content.ReadAsStringAsync()).ShouldContain("Chưa điểm danh");
         var result = Sheet(item);
         result["rest"] = "present";
-        result["motions"] = new JsonArray(new JsonObject { ["motion"] = "resolution", ["against"] = 13 });
+        var voters = item.GetProperty("sheet").Items("numbers").Single(number => number.Text("id") == "summoned");
+        result["motions"] = new JsonArray(
+            new JsonObject
+            {
+                ["motion"] = "resolution",
+                ["for"] = voters.GetProperty("value").GetInt32() - 13,
+                ["against"] = 13,
+            }
+        );
         // the first outcome there is, which README's script takes, holds the meeting
         var first = item.Items("outcomes")[0].Text("id");
         var both = await Task.WhenAll(

@@ -45,6 +45,7 @@ public sealed class UnrecordedLineTests(AHost host)
             ["length"] = "90",
             ["way"] = "in-person",
             ["rest"] = "present",
+            ["allInFavour"] = true,
             ["lines"] = new JsonArray(new JsonObject { ["item"] = line.Text("item"), ["done"] = true }),
         };
         foreach (

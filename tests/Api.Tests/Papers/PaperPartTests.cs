@@ -59,7 +59,7 @@ public sealed class PaperPartTests
     [Fact]
     public void Minutes_print_no_vote_that_nobody_entered()
     {
-        var papers = Meeting("2027-01-03", """, "motions": [ { "motion": "resolution" } ]""");
+        var papers = Meeting("2027-01-03", """, "allInFavour": false, "motions": []""");
 
         TextOf(papers, "meeting-minutes").ShouldNotContain("tán thành");
     }

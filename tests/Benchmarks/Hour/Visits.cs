@@ -44,6 +44,7 @@ internal static partial class Visits
         for (var row = 0; form.ContainsKey($"f.roll[{row}].member"); row++)
             form[$"f.roll[{row}].state"] = "present";
         form["f.length"] = "90";
+        form["f.allInFavour"] = "true";
         form["f.conclusion"] = "Vận động các hộ góp công làm đường thôn";
         form["act"] = "send";
         var check = await tab.PostAsync("meeting: post", address, form);

@@ -23,6 +23,7 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(@case));
         await page.Locator("[data-all]").ClickAsync();
         await page.Locator("a[href='#agenda']").ClickAsync();
+        await page.GetByLabel("Tất cả tán thành").CheckAsync();
         await page.RunAndWaitForLoadAsync(() => page.Locator("main button[value=send]:visible").First.ClickAsync());
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await page.RunAndWaitForLoadAsync(() => page.Locator("main form button.main").ClickAsync());

@@ -146,6 +146,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         )
             await user.PressAsync(checkbox);
         await user.FillAsync("Kết luận (không bắt buộc)", "Vận động 12 hộ góp đất làm đường thôn.");
+        await user.PressAsync(page.GetByRole(AriaRole.Checkbox, new() { Name = "Tất cả tán thành" }));
         await user.PressAsync(page.Locator("summary", new() { HasText = "Kiến nghị với cấp trên" }));
         await user.FillAsync("Kiến nghị với cấp trên (không bắt buộc)", LampsProposal);
         await user.CheckPageAsync();

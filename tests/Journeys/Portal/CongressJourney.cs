@@ -29,6 +29,8 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         // a tie for the last seat is shown while typing
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         var votes = page.Locator(".typed input[name$='.for']");
+        await Assertions.Expect(page.Locator("[name='f.valid']")).ToBeEmptyAsync();
+        await page.Locator("[data-fill]").ClickAsync();
         var ballots = int.Parse(
             await page.Locator("[name='f.valid']").InputValueAsync(),
             System.Globalization.CultureInfo.InvariantCulture
@@ -44,6 +46,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Bầu lại giữa những người bằng phiếu");
         await Assertions.Expect(votes).ToHaveCountAsync(2);
+        await page.Locator("[data-fill]").ClickAsync();
         await votes.Nth(0).FillAsync($"{ballots / 2 + 1}");
         await votes.Nth(1).FillAsync($"{ballots - ballots / 2 - 1}");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Trúng cử 3/3");

@@ -57,6 +57,7 @@ internal sealed class DemoApi(string url, string reader = Accounts.CellSecretary
                 meetingDate = "2026-01-03",
                 roll,
                 rest = "present",
+                allInFavour = true,
                 endedOn = "",
                 newDate = "",
                 proposal = "",
@@ -147,7 +148,12 @@ internal sealed class DemoApi(string url, string reader = Accounts.CellSecretary
     public async Task HoldMeetingAsync(object values)
     {
         var item = await MeetingAsync();
-        var data = new JsonObject { ["rest"] = "present", ["length"] = "90" };
+        var data = new JsonObject
+        {
+            ["rest"] = "present",
+            ["allInFavour"] = true,
+            ["length"] = "90",
+        };
         foreach (var property in JsonSerializer.SerializeToElement(values).EnumerateObject())
             data[property.Name] = JsonNode.Parse(property.Value.GetRawText());
         foreach (var field in item.GetProperty("form").GetProperty("fields").EnumerateArray())

@@ -12,7 +12,7 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
     private int taps;
 
     [Fact]
-    public async Task A_meeting_with_full_attendance_is_recorded_in_eight_taps()
+    public async Task A_meeting_with_full_attendance_is_recorded_in_nine_taps()
     {
         var page = await OpenMeetingAsync(await app.UrlAsync(), "bithu.o21");
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
@@ -25,7 +25,22 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await ShouldBeAccessibleAndFitAsync(page);
         await SendAsync(page, "Có mặt");
         log.WriteLine($"{taps} taps when all came");
-        taps.ShouldBeLessThanOrEqualTo(8);
+        taps.ShouldBeLessThanOrEqualTo(9);
+    }
+
+    [Fact]
+    public async Task Beside_the_paper_each_screen_has_one_button_to_continue()
+    {
+        await using var demo = await DemoApp.StartAsync();
+        var page = await OpenMeetingAsync(demo.Url, Accounts.CellSecretary);
+        await page.SetViewportSizeAsync(1280, 800);
+        await Assertions.Expect(page.Locator(".paper-beside")).ToBeVisibleAsync();
+        var onward = page.Locator("main .button.main:visible");
+
+        await Assertions.Expect(onward).ToHaveAttributeAsync("href", "#agenda");
+        await onward.ClickAsync();
+
+        await Assertions.Expect(onward).ToHaveAttributeAsync("value", "send");
     }
 
     [Fact]
@@ -47,12 +62,12 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await TapAsync(page.Locator("a[href='#agenda']"));
         await SendAsync(page, $"Có mặt {memberCount - 2}/{memberCount}");
         log.WriteLine($"{taps} taps with two absent");
-        taps.ShouldBeLessThanOrEqualTo(12);
+        taps.ShouldBeLessThanOrEqualTo(13);
     }
 
-    /// <summary>139 seconds: 3 for each tap, 60 to speak the conclusion, 40 to read.</summary>
+    /// <summary>142 seconds: 3 for each tap, 60 to speak the conclusion, 40 to read.</summary>
     [Fact]
-    public async Task A_meeting_with_two_absentees_and_one_unfinished_task_takes_thirteen_taps()
+    public async Task A_meeting_with_two_absentees_and_one_unfinished_task_takes_fourteen_taps()
     {
         await using var demo = await DemoApp.StartAsync();
         await HoldJanuaryAsync(demo.Url, "Dọn đường thôn", "Rà soát hộ nghèo");
@@ -71,7 +86,7 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await page.Locator("[name='f.conclusion']").FillAsync("Vận động 12 hộ góp đất làm đường thôn.");
         await ShouldBeAccessibleAndFitAsync(page);
         await SendAsync(page, "Có mặt");
-        taps.ShouldBe(13);
+        taps.ShouldBe(14);
     }
 
     /// <summary>Records January's meeting with these tasks, and moves the clock to the day after February's.</summary>
@@ -94,6 +109,7 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
 
     private async Task SendAsync(IPage page, string expectedText)
     {
+        await TapAsync(page.GetByLabel("Tất cả tán thành"));
         await page.RunAndWaitForLoadAsync(() => TapAsync(page.Locator("main button[value=send]:visible").First));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync(expectedText);

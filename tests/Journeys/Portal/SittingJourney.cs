@@ -31,6 +31,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         var deputy = await InboxAsync(demo, Deputy, width);
         await TapAsync(TaskLink(deputy, "HN 2026/0001"));
         await TapAsync(SubmitButton(deputy));
+        await TapAsync(deputy.Locator("[data-fill]"));
         await ChooseSecretaryAsync(deputy, preparation);
         await TapAsync(deputy.GetByLabel("tất cả tán thành"));
         await TapAsync(SubmitButton(deputy));
@@ -70,6 +71,8 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("3. Kết nạp đảng viên: Quần chúng Mẫu 03");
 
         await page.GotoAsync($"/work-items/{sitting}");
+        await Assertions.Expect(page.Locator(".sitting-roll input:checked")).ToHaveCountAsync(0);
+        await TapAsync(page.Locator("[data-fill]"));
         await page.Locator(".sitting-roll input[type=checkbox]").Last.UncheckAsync();
         await ChooseSecretaryAsync(page, preparation);
         await TapAsync(Button(page, "Xét riêng Quần chúng Mẫu 02"));

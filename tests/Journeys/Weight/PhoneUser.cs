@@ -57,7 +57,7 @@ internal sealed partial class PhoneUser(IPage page)
     public async Task CompleteStepAsync(JsonElement item)
     {
         var address = $"/work-items/{item.GetProperty("id").GetString()}";
-        await TryTapAsync("[data-all]");
+        await TryTapAsync("[data-all], [data-fill]");
         for (var attempt = 0; attempt < MostAttempts; attempt++)
         {
             await AddRowsAsync(item);
@@ -69,6 +69,7 @@ internal sealed partial class PhoneUser(IPage page)
                 await Assertions.Expect(page.Locator("a[href='#agenda']:visible")).ToHaveCountAsync(0);
                 continue;
             }
+            await TryTapAsync("[name='f.allInFavour']:not(:checked)");
             await TryTapAsync("button[value=send]");
             if (page.Url.Contains("/check?", StringComparison.Ordinal))
             {
@@ -114,8 +115,6 @@ internal sealed partial class PhoneUser(IPage page)
         foreach (var name in await page.EvaluateAsync<string[]>(EmptyFields))
         {
             var input = page.Locator($"[name='{name}']:visible");
-            if (name is "f.for" or "f.listFor" && await page.Locator(".all-in-favour").IsVisibleAsync())
-                continue;
             var id = NotInIds().Replace(name, "-");
             if (ExampleOf(item, name) is var (field, value) && await IsRequiredAsync(field, id))
                 await FillAsync(input, value);

@@ -49,7 +49,7 @@ public sealed class WeightJourney(Browser browser)
 
         var steps = await WalkAsync(app, api, id, "congress");
 
-        steps.Sum(step => step.Taps.Length).ShouldBeLessThanOrEqualTo(58);
+        steps.Sum(step => step.Taps.Length).ShouldBeLessThanOrEqualTo(66);
     }
 
     [Fact]

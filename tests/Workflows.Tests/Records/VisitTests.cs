@@ -41,6 +41,7 @@ public sealed class VisitTests
                 visitors = FirstCame,
                 roll = absent,
                 rest = "present",
+                allInFavour = true,
             }
         );
         meeting.State.Visits["meeting"].Outcome.ShouldBe("no-meeting");
@@ -57,6 +58,7 @@ public sealed class VisitTests
                     meetingDate = "2027-01-08",
                     roll = Array.Empty<object>(),
                     rest = "present",
+                    allInFavour = true,
                 }
             );
         province.Does(Convened(SceneTree.Offices), "meeting", data: new { visitors = FirstCame });

@@ -182,6 +182,18 @@ internal sealed class ACase
         return this;
     }
 
+    /// <summary>Removes a text from the stored events, so that they are as an earlier release wrote them.</summary>
+    public void StoredWithout(string json)
+    {
+        CaseJson.Write([.. Events]).ShouldContain(json);
+        foreach (var (index, entry) in Entries.Index().ToArray())
+        {
+            var events = CaseJson.Write(entry.Events).Replace(json, "", StringComparison.Ordinal);
+            Entries[index] = entry with { Events = CaseJson.ReadEvents(events) };
+        }
+        State = CaseEntry.Fold(Entries);
+    }
+
     /// <summary>The command is accepted and stored.</summary>
     public Accepted Does(Command command)
     {

@@ -292,7 +292,11 @@ public sealed class DisciplineVoteTests
             .Completes(
                 "decision-vote",
                 data: Sheet(@case, """{"reprimand":4,"none":4}""", 9, first: 301)
-                    .Replace("\"present\":9", "\"present\":9,\"valid\":8", StringComparison.Ordinal)
+                    .Replace(
+                        "\"present\":9",
+                        "\"present\":9,\"issued\":9,\"collected\":9,\"valid\":8",
+                        StringComparison.Ordinal
+                    )
             )
             .Answer.Outcome.ShouldBe("none-reached");
         @case.Completes("hearing");

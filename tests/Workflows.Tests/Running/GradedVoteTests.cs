@@ -60,7 +60,13 @@ public sealed class GradedVoteTests
         // seven ballots are spoilt; a week later sixteen came
         var @case = Opened();
         var answer = @case
-            .Completes("vote", data: Sheet("""{"excellent":6,"good":3,"completed":1}""", more: ""","valid":10"""))
+            .Completes(
+                "vote",
+                data: Sheet(
+                    """{"excellent":6,"good":3,"completed":1}""",
+                    more: ""","issued":17,"collected":17,"valid":10"""
+                )
+            )
             .Answer;
         (answer.Outcome, @case.OpenSteps).ShouldBe(("none-reached", "vote"));
         answer.Explanation!.Vi.ShouldContain("Không mức nào đủ 11/20 phiếu");

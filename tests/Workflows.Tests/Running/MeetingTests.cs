@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -51,7 +52,7 @@ public sealed class MeetingTests
         string more = ""
     ) =>
         $$"""
-            {"meetingDate":"{{on}}","chair":101,"minutesTaker":102,"rest":"present","roll":[{{string.Join(
+            {"meetingDate":"{{on}}","chair":101,"minutesTaker":102,"rest":"present","allInFavour":true,"roll":[{{string.Join(
                 ",",
                 (excused ?? []).Select(id => $$"""{"member":{{id}},"state":"excused","reason":"duty"}""").Concat(
                     (absent ?? []).Select(id => $$"""{"member":{{id}},"state":"absent"}""")
@@ -317,7 +318,7 @@ public sealed class MeetingTests
                 "roll[0].reason",
                 @case.Completing(
                     "meeting",
-                    data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":203,"state":"excused"}]}"""
+                    data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","allInFavour":true,"roll":[{"member":203,"state":"excused"}]}"""
                 )
             )
             .ShouldBe("Enter a reason for Đảng viên 203’s absence, or mark it as unexcused.");
@@ -332,7 +333,7 @@ public sealed class MeetingTests
                 "roll[0]",
                 @case.Completing(
                     "meeting",
-                    data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":999,"state":"present"}]}"""
+                    data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","allInFavour":true,"roll":[{"member":999,"state":"present"}]}"""
                 )
             )
             .ShouldBe("Đảng viên 999 was not a member of Organisation 6 on that date.");
@@ -360,7 +361,7 @@ public sealed class MeetingTests
         static string ErrorAt(ACase @case, string path, string data) =>
             @case.Refuses(@case.Completing("meeting", data: data), "invalid").Errors[path].ShouldHaveSingleItem().Vi;
         static string Roll(string row) =>
-            $$"""{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{{row}}]}""";
+            $$"""{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","allInFavour":true,"roll":[{{row}}]}""";
     }
 
     [Fact]
@@ -381,9 +382,34 @@ public sealed class MeetingTests
             .ShouldBe("Resolution: the votes add up to 19, but the number of eligible voters present is 20.");
         @case.Completes(
             "meeting",
-            data: Result("2026-03-02", more: ""","motions":[{"motion":"resolution","against":10}]""")
+            data: Result("2026-03-02", more: ""","motions":[{"motion":"resolution","for":10,"against":10}]""")
         );
         @case.State.Outcome.ShouldBe("without");
+    }
+
+    [Fact]
+    public void A_meeting_that_was_stored_without_its_votes_can_still_be_corrected()
+    {
+        var @case = Opened(convened: false);
+        @case.Completes("meeting", data: Result("2026-03-02"));
+        @case.StoredWithout("\"allInFavour\":true,");
+
+        @case.Does(
+            new CorrectStep("meeting", JsonElement.Parse("""{"place":"Trường học"}"""), "Gõ nhầm") { By = Secretary }
+        );
+    }
+
+    [Theory]
+    [InlineData("[]", "allInFavour")]
+    [InlineData("""[{"motion":"resolution"}]""", "allInFavour")]
+    [InlineData("""[{"motion":"resolution","against":2}]""", "motions[0].for")]
+    public void Nobody_counts_as_in_favour_of_a_motion_unless_the_form_says_so(string motions, string path)
+    {
+        var @case = Opened(convened: false, mustVote: true);
+        var form =
+            $$"""{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","motions":{{motions}}}""";
+
+        @case.RefusesAt(path, @case.Completing("meeting", data: form));
     }
 
     [Fact]

@@ -591,7 +591,7 @@ public sealed class StoredFormatTests
             .On("13-03-2026")
             .Completes(
                 "meeting",
-                data: """{"meetingDate":"2026-03-13","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":203,"state":"excused","reason":"ill"},{"member":204,"state":"absent"}]}"""
+                data: """{"meetingDate":"2026-03-13","chair":101,"minutesTaker":102,"rest":"present","allInFavour":true,"roll":[{"member":203,"state":"excused","reason":"ill"},{"member":204,"state":"absent"}]}"""
             );
         return @case;
     }

@@ -138,6 +138,7 @@ public sealed class MonthlyMeetingTests
                         {
                             ["meetingDate"] = on,
                             ["rest"] = "present",
+                            ["allInFavour"] = true,
                             ["roll"] = new JsonArray(
                                 new JsonObject
                                 {

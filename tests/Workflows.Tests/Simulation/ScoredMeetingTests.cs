@@ -81,7 +81,12 @@ public sealed class ScoredMeetingTests
     public void Only_an_adopted_resolution_leaves_tasks_for_the_next_meeting(int against, bool isAdopted)
     {
         var province = Province("2027-01-04", scored: false);
-        var votes = new JsonObject { ["motion"] = "resolution", ["against"] = against };
+        var votes = new JsonObject
+        {
+            ["motion"] = "resolution",
+            ["for"] = 20 - against,
+            ["against"] = against,
+        };
         var january = new JsonObject
         {
             ["meetingDate"] = "2027-01-03",
@@ -112,6 +117,7 @@ public sealed class ScoredMeetingTests
             ["chairRating"] = "fair",
             ["principlesRating"] = "good",
             ["rest"] = "present",
+            ["allInFavour"] = true,
             ["roll"] = new JsonArray([
                 .. members
                     .TakeLast(2)

@@ -75,6 +75,7 @@ internal sealed class DemoMeetings(
             chair,
             minutesTaker = chair + 1,
             rest = "present",
+            allInFavour = true,
             length = "90",
             way = "in-person",
             conclusion = DemoTexts.Conclusion(state),

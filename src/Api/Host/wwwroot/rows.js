@@ -1,7 +1,5 @@
-// The ballots of a sheet: one tap gives a row all its votes, and the usual grade gets the votes that an exception leaves.
-
-/** @param {HTMLInputElement | null | undefined} box */
-const numberIn = (box) => (box && /^\d{1,9}$/.test(box.value.trim()) ? Number(box.value) : null);
+// The ballots of a sheet: one tap gives a row all its votes, and an exception is then taken from those votes.
+import { countIn } from '../../Browser/forms/numbers';
 
 /** @param {Element} row */
 const boxesOf = (row) => [...row.querySelectorAll('input')].filter((box) => box.matches('[data-grade]:enabled'));
@@ -22,7 +20,7 @@ function usualBoxOf(row) {
 function validOf(row) {
   const shared = ['valid', 'collected', 'issued', 'present'].map((count) => `[name='f.${count}']`);
   const boxes = [row.querySelector("[name$='.valid']"), ...shared.map((selector) => document.querySelector(selector))];
-  const counts = boxes.map((box) => (box instanceof HTMLInputElement ? numberIn(box) : null));
+  const counts = boxes.map((box) => (box instanceof HTMLInputElement ? countIn(box) : null));
   return counts.find((count) => count !== null) ?? null;
 }
 
@@ -39,8 +37,11 @@ function hasPossibleCount(row) {
 /** @param {Element} row */
 const isSplit = (row) => boxesOf(row).some((box) => box !== usualBoxOf(row) && !/^0?$/.test(box.value.trim()));
 
-/** The boxes in which the user has typed. They no longer follow the other boxes of their row. */
-const typedByHand = new WeakSet();
+/** The rows in which the user has given all votes to the usual grade. An empty row is never filled in by itself. */
+const filledRows = new WeakSet();
+
+/** @param {Element} row */
+const isUnanimous = (row) => isCounted(row) && !isSplit(row) && countIn(usualBoxOf(row)) === validOf(row);
 
 /** @param {Element} row */
 function giveRestToUsualGrade(row) {
@@ -48,13 +49,14 @@ function giveRestToUsualGrade(row) {
   const valid = validOf(row);
   if (!usual || valid === null) return;
   const others = boxesOf(row).filter((box) => box !== usual);
-  const rest = others.reduce((left, box) => left - (numberIn(box) ?? 0), valid);
+  const rest = others.reduce((left, box) => left - (countIn(box) ?? 0), valid);
   usual.value = rest > 0 ? String(rest) : '';
 }
 
 /** @param {HTMLTableElement} table */
 function followBallots(table) {
   const rows = [...table.querySelectorAll('tr[data-ballot]')];
+  for (const row of rows.filter(isUnanimous)) filledRows.add(row);
   const total = document.querySelector('[data-entered]');
   const showTotal = () => {
     const words = total?.getAttribute('data-entered') ?? '';
@@ -70,14 +72,16 @@ function followBallots(table) {
     // without a possible number the form is posted, and the server says what is wrong
     if (!unanimous.every(hasPossibleCount)) return;
     event.preventDefault();
-    unanimous.forEach(giveRestToUsualGrade);
+    for (const row of unanimous) {
+      giveRestToUsualGrade(row);
+      filledRows.add(row);
+    }
     table.dispatchEvent(new Event('input', { bubbles: true }));
   });
   table.addEventListener('input', ({ target }) => {
     const row = target instanceof HTMLInputElement && target.matches('[data-grade]') ? target.closest('tr') : null;
-    const usual = row && usualBoxOf(row);
-    if (usual && usual === target) typedByHand.add(usual);
-    if (row && usual && !typedByHand.has(usual)) giveRestToUsualGrade(row);
+    if (row && usualBoxOf(row) === target) filledRows.delete(row);
+    if (row && filledRows.has(row)) giveRestToUsualGrade(row);
     showTotal();
   });
   showTotal();

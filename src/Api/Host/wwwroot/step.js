@@ -11,6 +11,21 @@ function enterDay(button) {
   announce(box);
 }
 
+/**
+ * The button's value lists what it enters: "fill:issued=17,valid=17".
+ * @param {HTMLButtonElement} button
+ */
+function enterValues(button) {
+  for (const input of button.value.slice('fill:'.length).split(',')) {
+    const [path, value = ''] = input.split('=');
+    const box = button.form?.elements.namedItem(`f.${path}`);
+    if (!(box instanceof HTMLInputElement)) continue;
+    if (box.type === 'checkbox') box.checked = true;
+    else box.value = value;
+    announce(box);
+  }
+}
+
 /** Marks the likely day that a date box holds. */
 function markChosenDays() {
   for (const button of document.querySelectorAll('[data-day]')) {
@@ -87,10 +102,11 @@ function showScriptButtons() {
 }
 
 document.addEventListener('click', (event) => {
-  const button = event.target instanceof Element && event.target.closest('[data-day], [data-all-papers]');
-  if (!(button instanceof HTMLElement)) return;
+  const button = event.target instanceof Element && event.target.closest('[data-day], [data-fill], [data-all-papers]');
+  if (!(button instanceof HTMLButtonElement)) return;
   event.preventDefault();
   if (button.hasAttribute('data-day')) enterDay(button);
+  else if (button.hasAttribute('data-fill')) enterValues(button);
   else tickAllPapers(button);
 });
 document.addEventListener('input', ({ target }) => {

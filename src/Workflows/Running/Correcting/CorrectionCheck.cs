@@ -149,6 +149,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var context = new StepContext(Run, step, State.WorkItems[done.WorkItem])
         {
             Typed = typed,
+            Recorded = done.Data,
             Chosen = outcome.Computed ? null : outcome,
         };
         context = context with { Typed = step.Fill(context) };

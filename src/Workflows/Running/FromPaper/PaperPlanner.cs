@@ -78,7 +78,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         }
         outcome ??= step.Outcomes[0];
         var needed = PapersNeeded(run, step, outcome, form);
-        var command = CommandOf(item, outcome, VoteSheetFields.WithUsualCounts(form, step), needed, doneBy);
+        var command = CommandOf(item, outcome, form, needed, doneBy);
         var decision = Engine.Decide(state, definition, facts, command, now);
         if (decision is Needs needs)
             throw new FactMissing(needs.Keys);

@@ -16,6 +16,9 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
         var ofKind = step.Example(context);
         var data = JsonObject.Create(context.Typed)!;
+        // the form's reader drops empty rows, so an example must not count them
+        foreach (var rows in data.Select(field => field.Value).OfType<JsonArray>())
+            rows.RemoveAll(row => row is JsonObject { Count: 0 });
         outcome ??= step.Outcomes.FirstOrDefault()?.Id;
         // an example's counts fit only the example's own way of voting, so its choices replace the typed ones
         foreach (

@@ -213,7 +213,11 @@ internal sealed class Offers(Run run) : RunPart(run)
         var values = new CaseValues(Run, step.Id, null, State.EventDate, []);
         var data = new JsonObject();
         foreach (var field in step.Fields)
-            if (!Run.LateEntry.WouldGuess(field) && field.Prefill?.Of(values) is { IsEmpty: false } value)
+            if (
+                !Run.LateEntry.WouldGuess(field)
+                && !VoteSheetFields.IsCounted(field, step)
+                && field.Prefill?.Of(values) is { IsEmpty: false } value
+            )
                 data[field.Id] = FieldKind.Of(field.Type).Prefilled(value);
         return data;
     }

@@ -89,12 +89,7 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     public JsonObject Prefill()
     {
-        var data = new JsonObject
-        {
-            [ElectionFields.Issued] = present,
-            [ElectionFields.Collected] = present,
-            [ElectionFields.Valid] = present,
-        };
+        var data = new JsonObject();
         data[ElectionFields.Counts] = new JsonArray([
             .. CurrentRound.Names.Select(name => new JsonObject { ["member"] = name.Member.Value }),
         ]);
@@ -110,6 +105,8 @@ internal sealed class ElectionBallotWork : IElectionWork
     public JsonObject Example()
     {
         var data = Prefill();
+        foreach (var count in (string[])[ElectionFields.Issued, ElectionFields.Collected, ElectionFields.Valid])
+            data[count] = present;
         data[ElectionFields.RollChanges] = null;
         data[ElectionFields.Void] = null;
         data[ElectionFields.Counts] = new JsonArray([

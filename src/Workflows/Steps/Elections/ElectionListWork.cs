@@ -122,7 +122,7 @@ internal sealed class ElectionListWork : IElectionWork
 
     public JsonObject Prefill()
     {
-        var data = new JsonObject { [ElectionFields.ListFor] = electorate.Present, [ElectionFields.ListAgainst] = 0 };
+        var data = new JsonObject();
         if (AsksSeats && step.Seats?.Of(context.Values).Number is { } seats)
             data[ElectionFields.Seats] = seats;
         // start with the counting board of the previous list, without those who are candidates or absent
@@ -147,6 +147,8 @@ internal sealed class ElectionListWork : IElectionWork
     public JsonObject Example()
     {
         var data = Prefill();
+        data[ElectionFields.ListFor] = electorate.Present;
+        data[ElectionFields.ListAgainst] = 0;
         var prefilledSeats = (int?)data[ElectionFields.Seats]?.GetValue<decimal>();
         var seats = AsksSeats ? Math.Max(prefilledSeats ?? 1, rules.SeatsMin ?? 1) : Seats(context.Typed);
         if (AsksSeats)

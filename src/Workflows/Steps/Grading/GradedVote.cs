@@ -177,14 +177,21 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     private GradedBallot? TryBallot(StepContext context) =>
         StepContext.Try(() => new GradedBallot(this, context), out _);
 
-    /// <summary>The tellers are not required when no ballot was held.</summary>
+    /// <summary>The tellers and their counts are not required when no ballot was held.</summary>
     internal override ImmutableArray<Field> CurrentFields(StepContext context)
     {
         var ballot = TryBallot(context);
         var fields = VoteSheetFields.AskedOf(ballot?.Base, context.Step.Fields);
         return ballot is { IsHeld: false }
-            ? [.. fields.Select(field => field.Id == GradedFields.Tellers ? field with { Required = false } : field)]
+            ? [.. fields.Select(field => IsOfTellers(field) ? field with { Required = false } : field)]
             : fields;
+
+        static bool IsOfTellers(Field field) =>
+            field.Id
+                is GradedFields.Tellers
+                    or VoteSheetFields.Issued
+                    or VoteSheetFields.Collected
+                    or VoteSheetFields.Valid;
     }
 
     /// <summary>
@@ -235,25 +242,23 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         StepContext.Try(() => new GradedBallot(this, context).Example(), out _) ?? [];
 
     /// <summary>
-    /// Replaces the person who is graded as chair, minutes taker or teller of their own row. An empty ballot count takes the value of the
-    /// count before it (present, issued, collected, valid).
+    /// Replaces the person who is graded as chair, minutes taker or teller of their own row. Fills in the counts that
+    /// follow from the others.
     /// </summary>
     internal override JsonElement Fill(StepContext context)
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
         var typed = JsonObject.Create(context.Typed)!;
-        var before = VoteSheetFields.Present;
-        foreach (var count in (string[])[VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid])
-        {
-            if (Value.At(context.Typed, count).IsEmpty)
-                typed[count] = typed[before]?.DeepClone();
-            before = count;
-        }
+        if (Asked is not null)
+            VoteSheetFields.FillImpliedAbstentions(typed);
+        var ballot = TryBallot(context);
+        if (ballot is not { IsHeld: false })
+            VoteSheetFields.FillImpliedBallots(typed);
         if (typed[GradedFields.Votes] is JsonObject byGrade)
             typed[GradedFields.Votes] = RowsOf(byGrade, context);
         if (Value.At(context.Typed, GradedFields.Votes).IsEmpty)
-            typed[GradedFields.Votes] = TryBallot(context)?.NoVotes;
+            typed[GradedFields.Votes] = ballot?.NoVotes;
         if (context.Concerned is not { } concerned)
             return JsonSerializer.SerializeToElement(typed);
         if (GradedFields.PersonIn(context.Typed, GradedFields.StandIn) is { } standIn && standIn != concerned)

@@ -205,7 +205,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>A meeting without a quorum has put nothing to the vote.</summary>
     internal override JsonElement Recorded(JsonElement data, Settled settled) =>
         settled.Outcome == NoMeeting
-            ? FormFields.Of(data.EnumerateObject().Where(typed => typed.Name != MeetingFields.Motions))
+            ? FormFields.Of(
+                data.EnumerateObject()
+                    .Where(typed => typed.Name is not (MeetingFields.Motions or MeetingFields.AllInFavour))
+            )
             : data;
 
     internal override OfferedSheet? Offer(StepContext context) =>
@@ -367,6 +370,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var words = WithLengthNote(context, data, count.Words);
         foreach (var motion in count.IsValid ? MotionsIn(data) : [])
         {
+            if (MeetingForm.MissingVotes(context, motion, data) is not null)
+                continue;
             var votes = MeetingForm.CountMotion(this, context, motion, data, roll, count.Summoned);
             if (votes is not { AddsUp: true } || (votes.IsAdopted && !motion.IsOwn))
                 continue;
@@ -410,14 +415,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var count = MeetingForm.Count(this, context, summoned, roll, quorum?.Threshold);
         if (IsSitting)
             count = SittingForm.Counted(count, context);
-        var motions = MotionsIn(data)
-            .Select(motion =>
-                (Motion: motion, Count: MeetingForm.CountMotion(this, context, motion, data, roll, summoned))
-            )
-            .Where(entry => entry.Count is not null)
-            .ToArray();
-        foreach (var (motion, counted) in motions.Where(motion => count.IsValid && !motion.Count!.AddsUp))
-            errors.Add(motion.PathIn(data), counted!.Refusal(motion.Label));
+        var motions = CountMotions(context, data, roll, count, errors);
         if (!errors.IsEmpty)
             return null;
         return new Settled(
@@ -429,10 +427,38 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             Record = MeetingRecord.Of(
                 roll,
                 count,
-                motions.Select(motion => (motion.Motion.Id, motion.Count!)),
+                motions,
                 Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record)
             ),
         };
+    }
+
+    /// <summary>Returns the votes of each motion that was put. Without a quorum nobody has voted.</summary>
+    private List<(string Motion, MotionCount Count)> CountMotions(
+        StepContext context,
+        JsonElement data,
+        MeetingRoll roll,
+        MeetingCount attendance,
+        Errors errors
+    )
+    {
+        var counts = new List<(string, MotionCount)>();
+        foreach (var motion in MotionsIn(data))
+        {
+            if (MeetingForm.CountMotion(this, context, motion, data, roll, attendance.Summoned) is not { } votes)
+                continue;
+            if (!attendance.IsValid)
+                votes = votes with { For = 0, Against = 0, NoOpinion = 0 };
+            else if (MeetingForm.MissingVotes(context, motion, data) is var (path, sentence))
+            {
+                if (!errors.Has(path))
+                    errors.Add(path, sentence);
+            }
+            else if (!votes.AddsUp)
+                errors.Add(motion.PathIn(data), votes.Refusal(motion.Label));
+            counts.Add((motion.Id, votes));
+        }
+        return counts;
     }
 }
 
@@ -557,8 +583,8 @@ internal static class MeetingKind
                 "Motions",
                 "Nội dung biểu quyết bằng thẻ",
                 "Motions (show of cards)",
-                "Mọi người có mặt đều tán thành, trừ khi ghi khác",
-                "Everyone present is counted in favour unless you enter otherwise",
+                "Người ghi kết quả đánh dấu tất cả tán thành, hoặc ghi số phiếu",
+                "The user says that all were in favour, or enters the votes",
                 StepInput.Rule("Threshold", "Tỷ lệ cần đạt", "Threshold"),
                 StepInput.YesNo("Required", "Luôn đưa ra biểu quyết", "Always put to a vote", "", ""),
                 StepInput.Json(

@@ -20,6 +20,7 @@ public static class MeetingFields
         Roll = "roll",
         Rest = "rest",
         Motions = "motions",
+        AllInFavour = "allInFavour",
         OwnMotions = "ownMotions",
         Lines = "lines",
         Length = "length",
@@ -135,12 +136,15 @@ public static class MeetingFields
                 ? []
                 : (Field[])
                     [
-                        new(Motions, FieldType.Repeat, new("Biểu quyết bằng thẻ", "Motions (show of cards)"))
+                        new(AllInFavour, FieldType.YesNo, new("Tất cả tán thành", "All in favour"))
                         {
                             Help = new(
-                                "Để trống số tán thành: những người biểu quyết còn lại tán thành",
-                                "Leave “For” empty to count all remaining voters in favour"
+                                "Trừ nội dung có ghi số phiếu riêng",
+                                "Except for motions that have their own count"
                             ),
+                        },
+                        new(Motions, FieldType.Repeat, new("Biểu quyết bằng thẻ", "Motions (show of cards)"))
+                        {
                             Fields =
                             [
                                 new(Motion, FieldType.Choice, new("Nội dung", "Motion"))
@@ -151,7 +155,7 @@ public static class MeetingFields
                                         .. meeting.Motions.Select(motion => new FieldOption(motion.Id, motion.Label)),
                                     ],
                                 },
-                                // not required, because an empty count is computed
+                                // not required, because all may be in favour
                                 Field.Count(For, "Tán thành", "For"),
                                 Field.Count(Against, "Không tán thành", "Against"),
                                 Field.Count(NoOpinion, "Không có ý kiến", "Abstentions"),

@@ -183,7 +183,8 @@ internal static class MeetingForm
                 .. Members(meeting, context)
                     .Select(member => Row(member, RollStates.KnownOf(member) ?? RollStates.Present)),
             ]),
-            [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Unopposed(meeting, context),
+            [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : MotionRows(meeting, context),
+            [MeetingFields.AllInFavour] = meeting.Motions.IsEmpty ? null : true,
             [MeetingFields.Lines] = null,
             [MeetingFields.OwnMotions] = null,
             [GradedFields.StandIn] = null,
@@ -373,6 +374,21 @@ internal static class MeetingForm
         );
     }
 
+    /// <summary>
+    /// Says what the form must still state about a motion; null: nothing. Stored forms may leave the votes in favour to be computed, so
+    /// what was accepted once is not asked again when it is confirmed, or when another field is corrected.
+    /// </summary>
+    public static (string Path, Text Sentence)? MissingVotes(StepContext context, Motion motion, JsonElement data)
+    {
+        var wasAccepted =
+            context.Item?.Pending is not null
+            || context.Recorded is { } recorded
+                && !FormFields
+                    .Differing(recorded, data)
+                    .Any(field => field is MeetingFields.Motions or MeetingFields.AllInFavour);
+        return wasAccepted ? null : motion.MissingIn(data);
+    }
+
     /// <summary>Returns the counts of a motion; null: it was not put.</summary>
     public static MotionCount? CountMotion(
         Meeting meeting,
@@ -463,14 +479,6 @@ internal static class MeetingForm
         if (state is not null)
             row[MeetingFields.State] = state;
         return row;
-    }
-
-    private static JsonArray Unopposed(Meeting meeting, StepContext context)
-    {
-        var motions = MotionRows(meeting, context);
-        foreach (var motion in motions.OfType<JsonObject>())
-            motion[MeetingFields.Against] = 0;
-        return motions;
     }
 
     private static JsonArray MotionRows(Meeting meeting, StepContext context) =>

@@ -5,20 +5,40 @@ namespace Procedures.Steps;
 
 /// <summary>Something a meeting decides by member card.</summary>
 /// <param name="Threshold">rule of the share that it needs</param>
-/// <param name="Required">true: the motion must be put; false: it is put only if somebody types its counts</param>
+/// <param name="Required">true: the motion must be put; false: its row may be removed from the form</param>
 /// <param name="When">it is put only while this holds; null: always</param>
 public sealed record Motion(string Id, Text Label, string Threshold, bool Required, Condition? When = null)
 {
     private static readonly string[] Counts = [MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion];
+
+    private static readonly Text NoCount = new(
+        "Chưa ghi kết quả biểu quyết. Đề nghị đánh dấu “Tất cả tán thành”, hoặc ghi số phiếu.",
+        "The result of the vote is missing. Tick “All in favour”, or enter the votes."
+    );
 
     /// <summary>The meeting has worded the motion itself. The workflow does not name it.</summary>
     public bool IsOwn => OwnRow is not null;
 
     private int? OwnRow { get; init; }
 
-    /// <summary>Whether the meeting's form has any votes for the motion. Without them, the record assumes that it was unanimous.</summary>
-    public bool HasCount(JsonElement form) =>
+    /// <summary>Whether the meeting's form has any votes for the motion, or says that all were in favour.</summary>
+    public bool HasCount(JsonElement form) => HasOwnCount(form) || IsUnanimous(form);
+
+    /// <summary>Says what the form must still state about the motion's votes, and where; null: nothing.</summary>
+    internal (string Path, Text Sentence)? MissingIn(JsonElement form)
+    {
+        if (!HasCount(form))
+            return (MeetingFields.AllInFavour, NoCount);
+        if (IsUnanimous(form) || !Value.At(RowIn(form)!.Value, MeetingFields.For).IsEmpty)
+            return null;
+        return (PathIn(form), new($"{Label.Vi}: đề nghị ghi số tán thành.", $"{Label.En}: enter the votes in favour."));
+    }
+
+    private bool HasOwnCount(JsonElement form) =>
         RowIn(form) is { } row && Counts.Any(count => !Value.At(row, count).IsEmpty);
+
+    private bool IsUnanimous(JsonElement form) =>
+        !IsOwn && !HasOwnCount(form) && Value.At(form, MeetingFields.AllInFavour).YesNo == true;
 
     /// <summary>Reads the motions that a meeting has worded itself. A row without words is no motion.</summary>
     internal static IEnumerable<Motion> OwnIn(JsonElement form, string threshold) =>

@@ -136,6 +136,16 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         return sheet;
     }
 
+    internal override JsonElement Fill(StepContext context)
+    {
+        if (context.Typed.ValueKind != JsonValueKind.Object)
+            return context.Typed;
+        var sheet = JsonObject.Create(context.Typed)!;
+        VoteSheetFields.FillImpliedBallots(sheet);
+        VoteSheetFields.FillImpliedAbstentions(sheet);
+        return JsonSerializer.SerializeToElement(sheet);
+    }
+
     internal override OfferedSheet Offer(StepContext context)
     {
         if (StepContext.Try(() => RequirementsOf(context), out var error) is not { } vote)
@@ -152,7 +162,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             Rows = OfferedRows.Of(vote.Base),
             Result = Value.At(context.Typed, VoteSheetFields.For).IsEmpty
                 ? null
-                : StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out _),
+                : StepContext.Try(() => Settle(context, Fill(context), new Errors([]))?.Words, out _),
         };
     }
 

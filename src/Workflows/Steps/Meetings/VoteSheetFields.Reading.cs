@@ -20,18 +20,40 @@ public static partial class VoteSheetFields
             Number(data, NoOpinion)
         );
 
-    /// <summary>Fills in the counts of a vote that were left empty: no ballot was missing or invalid, and nobody abstained.</summary>
-    internal static JsonElement WithUsualCounts(JsonElement data, HumanStep step)
+    /// <summary>
+    /// Fills in the empty counts that the other counts leave no doubt about. Present ≥ issued ≥ collected ≥ valid, and the votes must
+    /// add up to the valid ballots. So an empty count either equals the count before it, or the sheet is refused for its sum. Once a
+    /// later count is lower, a ballot went missing somewhere, and only the tellers know where.
+    /// </summary>
+    internal static void FillImpliedBallots(JsonObject sheet)
     {
-        if (step is not Vote)
-            return data;
-        var sheet = JsonObject.Create(data)!;
-        sheet[NoOpinion] ??= 0;
-        sheet[Issued] ??= sheet[Present]?.DeepClone();
-        sheet[Collected] ??= sheet[Issued]?.DeepClone();
-        sheet[Valid] ??= sheet[Collected]?.DeepClone();
-        return JsonSerializer.SerializeToElement(sheet);
+        string[] chain = [Present, Issued, Collected, Valid];
+        var typed = JsonSerializer.SerializeToElement(sheet);
+        var counts = Array.ConvertAll(chain, count => Number(typed, count));
+        for (var index = 1; index < chain.Length; index++)
+        {
+            var before = counts[index - 1];
+            if (Value.At(typed, chain[index]).IsEmpty && !counts.Skip(index).Any(later => later < before))
+                sheet[chain[index]] = counts[index] = before;
+        }
     }
+
+    /// <summary>Nobody abstained if the votes for and against add up to those present. Otherwise the sheet is refused for its sum.</summary>
+    internal static void FillImpliedAbstentions(JsonObject sheet)
+    {
+        if (sheet[For] is not null)
+            sheet[NoOpinion] ??= 0;
+    }
+
+    /// <summary>Whether only the tellers can know a field's value. Such a field is never prefilled, whatever the workflow says.</summary>
+    internal static bool IsCounted(Field field, HumanStep step) =>
+        field is { Type: FieldType.Number, ReadOnly: false }
+        && field.Id switch
+        {
+            For or Against or NoOpinion or GradedFields.ListFor or GradedFields.ListAgainst => true,
+            Issued or Collected or Valid => step.IsConfirmed,
+            _ => false,
+        };
 
     private static VoteForm FormOf(JsonElement data) =>
         Value.TextAt(data, Form) switch

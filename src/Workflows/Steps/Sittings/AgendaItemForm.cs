@@ -48,9 +48,7 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
             );
     }
 
-    /// <summary>
-    /// Fills in the counts that nobody typed. It assumes that everybody present returned a valid ballot, and that nobody was against.
-    /// </summary>
+    /// <summary>Gives an item without objection the votes of everybody present.</summary>
     public void FillCounts(JsonObject form, bool withoutObjection, Errors errors)
     {
         if (withoutObjection)
@@ -70,11 +68,9 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
                 )
             );
 
-        form[Against] ??= 0;
-        form[NoOpinion] ??= 0;
-        form[Issued] ??= form[Present]!.DeepClone();
-        form[Collected] ??= form[Issued]!.DeepClone();
-        form[Valid] ??= form[Collected]!.DeepClone();
+        // the votes must add up, so this stands only if it is the one possible number
+        if (form[For] is not null)
+            form[Against] ??= 0;
     }
 
     /// <summary>The person whom the sitting names for a duty, or the stand-in.</summary>

@@ -16,15 +16,12 @@ internal static class SittingForm
             if (Value.At(invitation, field).IsEmpty && Value.At(agenda, field) is { IsEmpty: false } planned)
                 ofMeeting[field] = planned.ToJson();
 
-        if (ofMeeting[MeetingFields.Roll] is not JsonArray roll)
-            return ofMeeting;
-        foreach (var row in roll.OfType<JsonObject>())
-            row[MeetingFields.State] ??= RollStates.Present;
-        ofMeeting[MeetingFields.MinutesTaker] ??= LikelyMinutesTaker(ofMeeting, context.By.Person);
+        if (ofMeeting.ContainsKey(MeetingFields.Roll))
+            ofMeeting[MeetingFields.MinutesTaker] ??= LikelyMinutesTaker(ofMeeting, context.By.Person);
         return ofMeeting;
     }
 
-    /// <summary>Whoever enters the result takes the minutes. If that is the chair, the first other member who is present does.</summary>
+    /// <summary>Whoever enters the result takes the minutes. If that is the chair, the first other member who is expected does.</summary>
     private static int? LikelyMinutesTaker(JsonObject ofMeeting, PersonId? entering)
     {
         var form = JsonSerializer.SerializeToElement(ofMeeting);
@@ -34,7 +31,7 @@ internal static class SittingForm
         return Value
             .At(form, MeetingFields.Roll)
             .Items.OfType<ObjectValue>()
-            .Where(row => Value.TextAt(row.Json, MeetingFields.State) == RollStates.Present)
+            .Where(row => Value.TextAt(row.Json, MeetingFields.State) is null)
             .Select(row => Value.At(row.Json, MeetingFields.Member).Whole)
             .FirstOrDefault(member => member != chair, chair);
     }

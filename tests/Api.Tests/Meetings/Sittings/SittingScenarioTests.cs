@@ -94,6 +94,8 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var ballot = new
         {
             form = "secret-ballot",
+            issued = 8,
+            collected = 8,
             valid = 7,
             @for = 4,
             against = 3,

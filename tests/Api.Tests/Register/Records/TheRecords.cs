@@ -116,6 +116,7 @@ internal static class TheRecords
             ["unpaid"] = Array.Empty<int>(),
             ["roll"] = Roll(absent),
             ["rest"] = "present",
+            ["allInFavour"] = true,
         };
 
     public static object[] Roll(params int[] absent) => [.. absent.Select(member => new { member, state = "absent" })];

@@ -18,6 +18,9 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
 
     public async Task FillAsync()
     {
+        page.TypeAll("[name='f.allInFavour']", "true");
+        if (page.Find("[data-fill]") is { } usual && answered.Add(usual.GetAttribute("value")!))
+            await page.PressAsync(usual);
         do
         {
             while (NextQuestion() is { } question)

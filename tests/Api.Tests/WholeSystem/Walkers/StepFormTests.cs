@@ -44,7 +44,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Fact]
-    public async Task A_vote_form_prefills_the_last_officers_and_derives_ballot_counts_but_never_votes()
+    public async Task A_vote_form_prefills_the_last_officers_and_asks_where_a_ballot_went_missing()
     {
         var first = await BeginAsync("admission");
         await OpenAsync(first, "cell-resolution");
@@ -62,17 +62,24 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         page.Errors.ShouldNotBeNull("one ballot is missing");
         page.Type("f.valid", "18");
         await page.ActAsync("send");
+        WrongFields(page).ShouldBe(["#f-issued", "#f-collected"], page.Errors);
+        page.Type("f.issued", "19");
+        page.Type("f.collected", "18");
+        await page.ActAsync("send");
 
-        page.TextOf(".summary")!.ShouldMatch("phát ra ?19.*thu về ?19.*hợp lệ ?18", page.Errors);
+        page.TextOf(".summary")!.ShouldMatch("phát ra ?19.*thu về ?18.*hợp lệ ?18", page.Errors);
     }
 
     [Fact]
-    public async Task A_count_in_favour_is_named_by_the_button_and_the_next_page_offers_the_paper()
+    public async Task A_count_in_favour_is_asked_for_and_the_next_page_offers_the_paper()
     {
         var page = await OpenAsync(await BeginAsync("branch-congress"), "resolution");
 
         page.ValueOf("f.for").ShouldBe("");
-        page.TextOf("button[value=send]").ShouldStartWith("Cả 20 tán thành.");
+        await page.ActAsync("send");
+        WrongFields(page).ShouldBe(["#f-for", "#f-against"], page.Errors);
+        page.Type("f.for", "20");
+        page.Type("f.against", "0");
         await page.ActAsync("send");
         page.TextOf(".summary")!.ShouldMatch("Tán thành nghị quyết ?20", page.Errors);
         page.FillBlanks();
@@ -83,20 +90,39 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Fact]
-    public async Task A_meeting_shows_who_its_minutes_name_and_its_button_names_the_vote()
+    public async Task A_meeting_shows_who_its_minutes_name_and_asks_how_its_motions_went()
     {
         var id = await BeginAsync("branch-congress");
         await walker.ProcessAsync(id, state => state.WorkItems.Values.Any(item => item.Part == "hold"));
         var page = await OpenAsync(id, "congress");
 
         page.TextOf(".known summary")!.ShouldMatch("Chủ trì .*Thư ký ghi biên bản ");
-        page.TextOf("button[value=send]").ShouldStartWith("Tất cả tán thành.");
+        page.Filled().ShouldNotContain(entry => entry.Key == "f.allInFavour");
         await page.ActAsync("example");
-        page.TypeAll(".motions .number", "");
+        page.Type("f.allInFavour");
+        await page.ActAsync("send");
+        WrongFields(page).ShouldBe(["#f-allInFavour"], page.Errors);
+        page.Type("f.allInFavour", "true");
+        page.Type("f.motions[2].for", "18");
         page.Type("f.motions[2].against", "2");
         await page.ActAsync("send");
 
-        page.TextOf(".summary")!.ShouldMatch("chủ tịch: tất cả tán thành.*đại hội: Không tán thành 2", page.Errors);
+        page.TextOf(".summary")!
+            .ShouldMatch("chủ tịch: tất cả tán thành.*đại hội: Tán thành 18, Không tán thành 2", page.Errors);
+    }
+
+    [Fact]
+    public async Task An_election_has_no_ballots_until_its_button_enters_them()
+    {
+        var id = await BeginAsync("branch-congress");
+        await walker.ProcessAsync(id, state => state.WorkItems.Values.Any(item => item.Part == "ballot"));
+        var page = await OpenAsync(id, "elect-committee");
+        string[] ballots = ["f.issued", "f.collected", "f.valid"];
+
+        ballots.Select(page.ValueOf).ShouldAllBe(count => count == "");
+        await page.PressAsync(page.Find("[data-fill]")!);
+
+        ballots.Select(page.ValueOf).ShouldAllBe(count => count == "20");
     }
 
     [Fact]

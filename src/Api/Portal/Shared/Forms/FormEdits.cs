@@ -5,7 +5,10 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>Edits a form's JSON for its buttons: adds or removes a row, or sets a value.</summary>
 public static class FormEdits
 {
-    /// <summary>The form after a button that enters a day, or adds, removes or fills rows; any other button changes nothing.</summary>
+    /// <summary>More than any committee has members.</summary>
+    private const int MaxFilled = 300;
+
+    /// <summary>The form after a button that enters a day or usual answers, or adds, removes or fills rows; any other button changes nothing.</summary>
     public static JsonElement ApplyButton(JsonElement data, string? act) =>
         act?.Split(':') switch
         {
@@ -16,9 +19,22 @@ public static class FormEdits
                 index
             ),
             ["day", var path, var typed] when TypedDay.Read(typed) is { } day => Put(data, path, day.ToIso()),
+            ["fill", var values] => Fill(data, values),
             ["fill-down", var path, var column] => FillDown(data, path, column),
             _ => data,
         };
+
+    /// <summary>The value of a button that enters these values. The page's script reads it too.</summary>
+    public static string FillAct(IEnumerable<(string Path, string Value)> values) =>
+        "fill:" + string.Join(',', values.Select(input => $"{input.Path}={input.Value}"));
+
+    private static JsonElement Fill(JsonElement data, string values)
+    {
+        foreach (var input in values.Split(',').Take(MaxFilled))
+            if (input.Split('=') is [var path, var value])
+                data = Put(data, path, value);
+        return data;
+    }
 
     public static JsonElement AddRow(JsonElement data, string path) => Change(data, path, node =>
         {

@@ -3,21 +3,10 @@ using static Procedures.Steps.MeetingFields;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>
-/// The motions of a meeting on a page. Minutes print only counts that somebody entered. The main button says that all were in favour, and
-/// enters that for each motion without a count.
-/// </summary>
+/// <summary>The motions of a meeting on a page.</summary>
 internal static class MotionCounts
 {
     private static readonly string[] Counts = [For, Against, NoOpinion];
-
-    public static JsonElement WithNobodyAgainst(JsonElement data)
-    {
-        foreach (var (number, motion) in RowsOf(data.Property(Motions)).Index())
-            if (FormJson.TextAt(motion, Motion).Length > 0 && !HasCount(motion))
-                data = FormEdits.Put(data, FieldPath.Under(FieldPath.Row(Motions, number), Against), "0");
-        return data;
-    }
 
     /// <summary>A row would fold its optional columns, but the counts are what the user has opened it for.</summary>
     public static FieldView WithOpenCounts(FieldView motions) =>
@@ -26,20 +15,23 @@ internal static class MotionCounts
             Fields = [.. motions.Fields!.Select(column => column with { MayBeDemanded = true })],
         };
 
-    public static bool AreTyped(FieldView motions) => RowsOf(motions.Value).Any(motion => !IsUnopposed(motion));
+    public static bool AreTyped(FieldView motions) => RowsOf(motions.Value).Any(HasCount);
 
     public static string Names(FieldView motions) =>
         string.Join("; ", RowsOf(motions.Value).Select(motion => NameOf(motion, motions)));
 
     /// <summary>Says how each motion went.</summary>
-    public static string Words(FieldView motions, Language language)
+    /// <param name="areAllInFavour">the user has said so of the motions that have no count</param>
+    public static string Words(FieldView motions, bool areAllInFavour, Language language)
     {
-        var allInFavour = new Text("tất cả tán thành", "all in favour").In(language);
+        var withoutCount = areAllInFavour
+            ? new Text("tất cả tán thành", "all in favour")
+            : new Text("không ghi số phiếu", "no count");
         if (!AreTyped(motions))
-            return $"{Names(motions)}: {allInFavour}";
+            return $"{Names(motions)}: {withoutCount.In(language)}";
         var results = RowsOf(motions.Value)
             .Select(motion =>
-                $"{NameOf(motion, motions)}: {(IsUnopposed(motion) ? allInFavour : CountsOf(motion, motions))}"
+                $"{NameOf(motion, motions)}: {(HasCount(motion) ? CountsOf(motion, motions) : withoutCount.In(language))}"
             );
         return string.Join("; ", results);
     }
@@ -56,11 +48,6 @@ internal static class MotionCounts
         motions.Fields![0].Options?.FirstOrDefault(option => option.Id == FormJson.TextAt(motion, Motion))?.Label;
 
     private static bool HasCount(JsonElement motion) => Counts.Any(count => FormJson.TextAt(motion, count).Length > 0);
-
-    private static bool IsUnopposed(JsonElement motion) =>
-        FormJson.TextAt(motion, For).Length == 0
-        && FormJson.TextAt(motion, Against) is "" or "0"
-        && FormJson.TextAt(motion, NoOpinion) is "" or "0";
 
     private static JsonElement[] RowsOf(JsonElement? rows) =>
         rows is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : [];

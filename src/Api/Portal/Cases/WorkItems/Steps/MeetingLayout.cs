@@ -46,6 +46,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
                     is not (
                         MeetingFields.Roll
                         or MeetingFields.Rest
+                        or MeetingFields.AllInFavour
                         or MeetingFields.Motions
                         or MeetingFields.OwnMotions
                     )

@@ -28,13 +28,9 @@ internal sealed record PostedStep(
     public static PostedStep Read(WorkItemView item, IFormCollection form)
     {
         var outcome = OutcomeOf(item, form);
-        var data = VoteCounts.WithDerivedCounts(PostedForm.Read(item.Form.Fields, form), item.Form.Fields);
+        var data = PostedForm.Read(item.Form.Fields, form);
         if (form.ContainsKey(OutboxPosts.WithoutPrivate))
             data = WithSavedPrivateValues(data, item);
-        if (TextOf(form, "act") is "send" or "example" && TextOf(form, "allInFavour") is { } all)
-            data = VoteCounts.WithAllInFavour(data, item.Form.Fields, all);
-        if (TextOf(form, "act") is "send" && TextOf(form, "nobodyAgainst") is not null)
-            data = MotionCounts.WithNobodyAgainst(data);
         string?[] comments = [TextOf(form, "comment"), TextOf(form, $"comment.{outcome}")];
         var comment = string.Join('\n', comments.OfType<string>());
         return new(

@@ -48,22 +48,27 @@ internal static class RollSummary
         var names = roll
             .Rows.Where(row => row.Person is not null)
             .ToDictionary(row => $"{row.Person}", row => row.Name);
+        var areAllInFavour = fields.Any(field =>
+            field is { Id: MeetingFields.AllInFavour, Value.ValueKind: JsonValueKind.True }
+        );
         return
         [
-            .. fields.Select(field =>
-                field switch
-                {
-                    { Id: MeetingFields.Roll, Value: { ValueKind: JsonValueKind.Array } rows } => field with
+            .. fields
+                .Where(field => field.Id != MeetingFields.AllInFavour)
+                .Select(field =>
+                    field switch
                     {
-                        ValueWords = DescribeAbsences(field, rows, names, language),
-                    },
-                    { Id: MeetingFields.Motions, ValueWords.Length: > 0 } => field with
-                    {
-                        ValueWords = MotionCounts.Words(field, language),
-                    },
-                    _ => field,
-                }
-            ),
+                        { Id: MeetingFields.Roll, Value: { ValueKind: JsonValueKind.Array } rows } => field with
+                        {
+                            ValueWords = DescribeAbsences(field, rows, names, language),
+                        },
+                        { Id: MeetingFields.Motions, ValueWords.Length: > 0 } => field with
+                        {
+                            ValueWords = MotionCounts.Words(field, areAllInFavour, language),
+                        },
+                        _ => field,
+                    }
+                ),
         ];
     }
 

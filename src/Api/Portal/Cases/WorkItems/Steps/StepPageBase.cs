@@ -226,6 +226,10 @@ public abstract class StepPageBase : PortalPage
                     $"{Here}#{FieldPath.Id(path)}"
                 );
                 return;
+            case ["fill", var values]:
+                var firstFilled = FieldPath.Id(values.Split('=')[0]);
+                await SaveDraftAsync(typed with { Data = FormEdits.ApplyButton(data, act) }, $"{Here}#{firstFilled}");
+                return;
             case ["photo", _, ..]:
                 var paper = Uri.EscapeDataString(act["photo:".Length..]);
                 await SaveDraftAsync(typed, Addresses.With($"/cases/{item.Case.Id}/scans/{paper}", ("to", Here)));
