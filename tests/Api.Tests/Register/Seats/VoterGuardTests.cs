@@ -142,19 +142,21 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task The_first_list_of_a_cell_needs_no_second_person_but_undoing_it_on_a_later_day_does()
     {
-        var model = OrganisationProfile.Of(Directory.Get(new(OtherCell)), Today);
-        var profile = new OrganisationProfile("Chi bộ mới lập", "New cell", "", model.Type, model.Kind, model.Area);
-        var parent = Directory.ParentAt(new(OtherCell), Today)!.Value;
-        var founded = await host.Get<RegisterCommands>()
-            .DoAsync(await ViewerAsync(Officer), new FoundOrganisation(profile, parent, Today.AddDays(-30), Paper));
-        founded.Refusal.ShouldBeNull();
-        var cell = Directory.Get(founded.Organisation!.Value).Code;
+        var (_, list) = await ImportFirstListYesterdayAsync("Người Mẫu Đầu");
 
-        var first = await UploadAsync($"Người Mẫu Đầu,01/02/1980,03/02/2005,03/02/2006,{cell}");
-        await host.TryAsync(Officer, $"{first}/confirm", new { }).JsonAsync();
-        await host.MoveClockAsync($"{Today.AddDays(1):yyyy-MM-dd}");
+        await host.TryAsync(Officer, $"{list}/undo", new { }).ProblemAsync(409, Waits);
+    }
 
-        await host.TryAsync(Officer, $"{first}/undo", new { }).ProblemAsync(409, Waits);
+    [Fact]
+    public async Task A_correction_waits_if_it_changes_a_vote_from_before_the_first_list()
+    {
+        var (cell, _) = await ImportFirstListYesterdayAsync("Người Mẫu Khác");
+        var member = (await host.GetAsync(Officer, $"/api/members?organisation={cell.Id}")).Items().Single().Id();
+        Task<HttpResponseMessage> RecognisedOn(DateOnly officialDate) =>
+            host.TryAsync(Officer, $"/api/members/{member}/correct", new { officialDate, reason = Reason });
+
+        await RecognisedOn(cell.Founded.AddDays(-5)).JsonAsync();
+        await RecognisedOn(cell.Founded.AddDays(5)).ProblemAsync(409, Waits);
     }
 
     [Fact]
@@ -299,6 +301,22 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
         await host.DoAsync(proposer, $"/api/members/{member}/propose", new { exempt = true, reason = Reason });
         var proposal = await host.CountAsync("select max(id) from proposals");
         return await host.TryAsync(Officer, $"/api/proposals/{proposal}/accept", new { });
+    }
+
+    private async Task<(Organisation Cell, string Import)> ImportFirstListYesterdayAsync(string member)
+    {
+        var model = OrganisationProfile.Of(Directory.Get(new(OtherCell)), Today);
+        var profile = new OrganisationProfile($"Chi bộ {member}", member, "", model.Type, model.Kind, model.Area);
+        var parent = Directory.ParentAt(new(OtherCell), Today)!.Value;
+        var founded = await host.Get<RegisterCommands>()
+            .DoAsync(await ViewerAsync(Officer), new FoundOrganisation(profile, parent, Today.AddDays(-30), Paper));
+        founded.Refusal.ShouldBeNull();
+        var cell = Directory.Get(founded.Organisation!.Value);
+
+        var list = await UploadAsync($"{member},01/02/1980,03/02/2005,03/02/2006,{cell.Code}");
+        await host.TryAsync(Officer, $"{list}/confirm", new { }).JsonAsync();
+        await host.MoveClockAsync($"{Today.AddDays(1):yyyy-MM-dd}");
+        return (cell, list);
     }
 
     /// <returns>the address of the import</returns>
