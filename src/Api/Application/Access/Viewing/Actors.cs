@@ -32,6 +32,6 @@ public static class Actors
             : InPost(viewer, officer.Role, officer.Organisation);
     }
 
-    private static Actor InPost(Viewer viewer, string? role, OrganisationId? organisation) =>
+    public static Actor InPost(Viewer viewer, string? role, OrganisationId? organisation) =>
         new(viewer.Person, viewer.Name, role, organisation, viewer.Administrator) { IsUnconfirmed = viewer.IsUnconfirmed };
 }

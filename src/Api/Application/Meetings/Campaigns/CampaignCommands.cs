@@ -61,7 +61,7 @@ public sealed class CampaignCommands(
         if (to is not { } day)
             return Refusal.Invalid("to", "Đề nghị nhập ngày mới.", "Enter the new date.");
         var post = viewer.Posts.FirstOrDefault();
-        var actor = new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, viewer.Administrator);
+        var actor = Actors.InPost(viewer, post?.Role, post?.Organisation);
         var result = await runner.RunAsync(
             id,
             new MoveMilestone(visible.Stored.Step, milestone ?? "", day, reason ?? "") { By = actor },
