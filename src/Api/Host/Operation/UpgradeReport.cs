@@ -14,13 +14,7 @@ internal static class UpgradeReport
     /// <summary>Each task concerns those who upgrade from a data format below its own.</summary>
     private static readonly (int Format, Text Task)[] TasksOfFormats =
     [
-        (
-            13,
-            new(
-                "Đọc mục “Older installations” trong CHANGELOG.md.",
-                "Read “Older installations” in CHANGELOG.md."
-            )
-        ),
+        (13, new("Đọc mục “Older installations” trong CHANGELOG.md.", "Read “Older installations” in CHANGELOG.md.")),
         (
             17,
             new(

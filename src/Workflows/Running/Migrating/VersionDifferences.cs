@@ -83,7 +83,7 @@ internal sealed class VersionDifferences
             ]),
         };
 
-    private static IEnumerable<SwitchCase> ConditionsOf(Node node)
+    private static ImmutableArray<SwitchCase> ConditionsOf(Node node)
     {
         ImmutableArray<SwitchCase> routes = node switch
         {

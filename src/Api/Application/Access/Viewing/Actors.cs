@@ -33,5 +33,8 @@ public static class Actors
     }
 
     public static Actor InPost(Viewer viewer, string? role, OrganisationId? organisation) =>
-        new(viewer.Person, viewer.Name, role, organisation, viewer.Administrator) { IsUnconfirmed = viewer.IsUnconfirmed };
+        new(viewer.Person, viewer.Name, role, organisation, viewer.Administrator)
+        {
+            IsUnconfirmed = viewer.IsUnconfirmed,
+        };
 }

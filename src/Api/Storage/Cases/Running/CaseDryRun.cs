@@ -363,7 +363,12 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             loader ??= new FactLoader(database.Reader(cancel), clock.Now)
             {
                 Case = @case,
-                Viewer = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) with { HidesRestricted = by.IsUnconfirmed } : null,
+                Viewer = by.Person is { } person
+                    ? ReadScope.Of(person, current.Directory, clock.Today) with
+                    {
+                        HidesRestricted = by.IsUnconfirmed,
+                    }
+                    : null,
             };
             await loader.AddAsync(facts, needs.Keys);
             requestedKeys?.AddRange(needs.Keys);
