@@ -31,7 +31,8 @@ public sealed class UnknownPropertyTests
     [InlineData("requierd", Severity.Warning)]
     public void A_misspelt_property_is_an_error_if_it_should_have_kept_a_secret(string name, Severity severity)
     {
-        var workflow = Drawing("small-election").Replace("\"required\"", $"\"{name}\"", StringComparison.Ordinal);
+        const string TextField = "\"type\": \"text\"";
+        var workflow = Drawing("visit-money").Replace(TextField, $"\"{name}\": true, {TextField}");
 
         UnknownProperties
             .In(WorkflowDocument.Parse(workflow))

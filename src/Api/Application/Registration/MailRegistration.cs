@@ -21,7 +21,7 @@ public static class MailRegistration
                 : new NoMailServer()
         );
         services.AddSingleton(provider =>
-            DemoMode.Of(configuration).On
+            provider.GetService<DemoMode>() is { On: true }
                 ? new MailLinks(configuration, () => provider.GetService<IListeningAddress>()?.First)
                 : new MailLinks(configuration)
         );
