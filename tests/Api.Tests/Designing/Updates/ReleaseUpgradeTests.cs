@@ -180,9 +180,9 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         (await AwaitingApprovalAsync("waiting")).ShouldBe(["admission"]);
         await host.ApproveAsync(request);
         var published = await administrator.GetAsync($"{Procedure}/publications/latest").JsonAsync();
-        published.Items("failed").Length.ShouldBe(onPublishing ? 4 : 0);
+        published.Items("failed").Length.ShouldBe(onPublishing ? 3 : 0);
         var listed = (await administrator.GetAsync(Updates).JsonAsync()).Items("cases");
-        listed.Single(row => row.Text("procedure") == "admission").GetProperty("count").GetInt32().ShouldBe(4);
+        listed.Single(row => row.Text("procedure") == "admission").GetProperty("count").GetInt32().ShouldBe(onPublishing ? 3 : 4);
         // the update has changed a restricted step
         request = await MoveCasesAsync("admission").ShouldAwaitApprovalAsync(host);
         (await AwaitingApprovalAsync("cases")).ShouldBe(["admission"]);
@@ -198,8 +198,8 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
             ignoreOrder: true
         );
         var inForce = host.Get<DefinitionStore>().Latest("admission")!.VersionId;
-        // the update asks new questions at steps that all four have passed
-        (await host.CountAsync($"select count(*) from cases where definition_version = '{inForce}'")).ShouldBe(0);
+        // the update asks new questions at steps that all but the newest have passed
+        (await host.CountAsync($"select count(*) from cases where definition_version = '{inForce}'")).ShouldBe(1);
         (await LimitOfAsync(Oldest)).Text("words").ShouldContain("chưa tính chậm");
 
         var robot = new Robot(host) { Reader = AnInstallation.Head };
