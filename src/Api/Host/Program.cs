@@ -116,7 +116,6 @@ try
     app.MapOrganisations();
     app.MapSeats();
     app.MapSampleFiles();
-    app.MapMemberLists();
     app.MapLists();
     app.MapImports();
     app.MapUsers();

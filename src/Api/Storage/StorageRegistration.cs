@@ -33,6 +33,7 @@ using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Reports.Leading;
 using Procedures.Api.Storage.Reports.Search;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Upgrades;
 
 namespace Procedures.Api.Storage;
 
@@ -224,9 +225,7 @@ public static class StorageRegistration
         await services.GetRequiredService<DatabaseEncryption>().UnlockAsync(cancel);
         var settings = services.GetRequiredService<SettingStore>();
         await settings.LoadAsync(cancel);
-        await AuditLog.Chain.ChainOldRowsAsync(Store(services), settings, cancel);
-        await AccessLog.Chain.ChainOldRowsAsync(Store(services), settings, cancel);
-        await new StoredSpelling(Store(services), settings).RenewAsync(cancel);
+        await new DataUpgrades(Store(services), settings).RunAsync(cancel);
         await services.GetRequiredService<CaseClock>().LoadAsync(settings, cancel);
         // a host that knows this from its start needs no database for it during an outage
         await services.GetRequiredService<ClosedSignIn>().IsClosedAsync();

@@ -28,7 +28,7 @@ export function ProcedureRow({ procedure, download, retire, reactivate, remove }
           </span>
         )}{' '}
         {procedure.off && (
-          <a className="tag soon" href="/administration/switches">
+          <a className="tag soon" href="/administration/rollout">
             {t('Đang tắt, chờ quyết định', 'Disabled, awaiting authorisation')}
           </a>
         )}{' '}

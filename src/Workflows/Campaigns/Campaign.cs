@@ -9,10 +9,10 @@ namespace Procedures.Campaigns;
 public sealed record Campaign
 {
     /// <summary>The maximum number of milestones.</summary>
-    public const int MostMilestones = 8;
+    public const int MaxMilestones = 8;
 
     /// <summary>The maximum number of conditions in the structure.</summary>
-    public const int MostOfStructure = 16;
+    public const int MaxStructureConditions = 16;
 
     /// <summary>What the step waits for when no rule gives a share: all sub-cases, or none.</summary>
     public const string All = "all",

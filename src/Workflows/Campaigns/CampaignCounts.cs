@@ -52,7 +52,7 @@ public sealed record CampaignCounts
 public sealed record GivenAnswer(string Who, JsonElement Said)
 {
     /// <summary>The maximum number of answers that are kept in full in the case that asked.</summary>
-    public const int MostKept = 1_000;
+    public const int MaxKeptAnswers = 1_000;
     public const string Answer = "answer",
         By = "who",
         AtOrganisation = "organisation",
@@ -76,7 +76,7 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
                 .Where(field => field.Value.ValueKind == JsonValueKind.Number)
                 .GroupBy(field => field.Name)
                 .ToImmutableSortedDictionary(group => group.Key, group => group.Sum(field => field.Value.GetDecimal())),
-            Answers = [.. withOutcome.Take(MostKept).Select(answer => answer.Row)],
+            Answers = [.. withOutcome.Take(MaxKeptAnswers).Select(answer => answer.Row)],
         };
     }
 

@@ -30,22 +30,22 @@ internal static class CampaignReader
         };
         if (campaign.Opens.IsEmpty && activity["opens"].Input.IsNothing)
             activity["opens"].Error("Chưa chọn quy trình để mở cho cấp dưới.", "Choose a procedure for the sub-cases.");
-        if (campaign.Milestones.Length > Campaign.MostMilestones)
+        if (campaign.Milestones.Length > Campaign.MaxMilestones)
             milestones.Error(
-                $"Nhiều nhất {Campaign.MostMilestones} mốc.",
-                $"You can add up to {Campaign.MostMilestones} milestones."
+                $"Nhiều nhất {Campaign.MaxMilestones} mốc.",
+                $"You can add up to {Campaign.MaxMilestones} milestones."
             );
-        if (campaign.Structure.Length > Campaign.MostOfStructure)
+        if (campaign.Structure.Length > Campaign.MaxStructureConditions)
             activity["structure"]
                 .Error(
-                    $"Nhiều nhất {Campaign.MostOfStructure} mục cơ cấu.",
-                    $"The breakdown can have up to {Campaign.MostOfStructure} conditions."
+                    $"Nhiều nhất {Campaign.MaxStructureConditions} mục cơ cấu.",
+                    $"The breakdown can have up to {Campaign.MaxStructureConditions} conditions."
                 );
-        if (campaign.Structure.Count(named => named.People is not null) > StructureMark.MostOfPeople)
+        if (campaign.Structure.Count(named => named.People is not null) > StructureMark.MaxPeopleConditions)
             activity["structure"]
                 .Error(
-                    $"Nhiều nhất {StructureMark.MostOfPeople} mục cơ cấu đếm số người.",
-                    $"Up to {StructureMark.MostOfPeople} conditions in the breakdown can count people."
+                    $"Nhiều nhất {StructureMark.MaxPeopleConditions} mục cơ cấu đếm số người.",
+                    $"Up to {StructureMark.MaxPeopleConditions} conditions in the breakdown can count people."
                 );
         if (campaign.Plan is { } compared && campaign.Milestones.All(milestone => milestone.Id != compared))
             activity["plan"].Error($"Không có mốc “{compared}”.", $"There is no milestone “{compared}”.");

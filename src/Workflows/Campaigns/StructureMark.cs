@@ -9,15 +9,15 @@ namespace Procedures.Campaigns;
 public static class StructureMark
 {
     /// <summary>The maximum number of conditions that count people, and of people counted for one case.</summary>
-    public const int MostOfPeople = 2,
-        MostPeople = (1 << BitsPerCount) - 1;
+    public const int MaxPeopleConditions = 2,
+        MaxPeople = (1 << BitsPerCount) - 1;
 
     private const int BitsPerCount = 7;
 
     internal static int Of(ImmutableArray<Named> structure, Func<Condition, bool> holds, Func<Term, int> count)
     {
         var mark = 0;
-        var bitOffset = Campaign.MostOfStructure;
+        var bitOffset = Campaign.MaxStructureConditions;
         foreach (var (index, named) in structure.Index())
         {
             var applies = holds(named.When);
@@ -26,7 +26,7 @@ public static class StructureMark
             if (named.People is not { } people)
                 continue;
             if (applies)
-                mark |= Math.Clamp(count(people), 0, MostPeople) << bitOffset;
+                mark |= Math.Clamp(count(people), 0, MaxPeople) << bitOffset;
             bitOffset += BitsPerCount;
         }
         return mark;
@@ -35,7 +35,7 @@ public static class StructureMark
     /// <summary>What a case with this mark adds to each column.</summary>
     public static IEnumerable<int> Read(int mark, ImmutableArray<Named> structure)
     {
-        var bitOffset = Campaign.MostOfStructure;
+        var bitOffset = Campaign.MaxStructureConditions;
         foreach (var (index, named) in structure.Index())
         {
             if (named.People is null)
@@ -43,7 +43,7 @@ public static class StructureMark
                 yield return mark >> index & 1;
                 continue;
             }
-            yield return mark >> bitOffset & MostPeople;
+            yield return mark >> bitOffset & MaxPeople;
             bitOffset += BitsPerCount;
         }
     }

@@ -15,8 +15,8 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
     /// <summary>The limit of every number inside a property of this name. Any other number has the limit of a form's number.</summary>
     private static readonly Dictionary<string, decimal> Limits = new(StringComparer.OrdinalIgnoreCase)
     {
-        ["minItems"] = FormReader.MostRows,
-        ["maxItems"] = FormReader.MostRows,
+        ["minItems"] = FormReader.MaxRows,
+        ["maxItems"] = FormReader.MaxRows,
         ["addDays"] = 3_660,
         ["addWorkingDays"] = 1_000,
         ["addMonths"] = 1_200,

@@ -29,8 +29,6 @@ internal sealed class UnknownPaper() : ErrorCheck("unknown-paper")
         foreach (var (index, interrupt) in definition.Interrupts.Index())
         foreach (var code in interrupt.Lapse)
             uses.Add((null, $"interrupts[#{index}].lapse", code, allCodes));
-        foreach (var (node, use) in drawing.UsesOf<PaperUse>())
-            uses.Add((node.Id, use.Path, use.Code, allCodes));
         foreach (var (prefix, codes) in new[] { ("dossier.", lines), ("document.", issued) })
         foreach (var mention in drawing.Mentions)
         foreach (var reference in mention.References)

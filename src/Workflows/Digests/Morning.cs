@@ -59,9 +59,9 @@ public static class Morning
     private const int MaxNamedRows = 3;
 
     /// <summary>The maximum length of each list in an email. The email links to the full lists.</summary>
-    public const int MostTasks = 10,
-        MostUnits = 10,
-        MostParked = 5;
+    public const int MaxTasks = 10,
+        MaxUnits = 10,
+        MaxParked = 5;
 
     /// <param name="lines">the deadlines that concern the reader, from the <see cref="DigestBoard"/></param>
     /// <param name="reminded">true if a reminder or a notice waits for the reader</param>
@@ -78,7 +78,7 @@ public static class Morning
             .OrderBy(work => work.Due ?? DateOnly.MaxValue)
             .ThenBy(work => work.Told)
             .ToArray();
-        ImmutableArray<OwnWork> listed = [.. InLines(unrestricted).Take(MostTasks).SelectMany(rows => rows)];
+        ImmutableArray<OwnWork> listed = [.. InLines(unrestricted).Take(MaxTasks).SelectMany(rows => rows)];
         var ownLines = lines.Where(line => line.Item.Handlers.Contains(reader.Person) && !line.Item.Secret).ToArray();
         var overdueBelow = lines
             .Where(line =>
@@ -99,8 +99,8 @@ public static class Morning
             hasNews,
             listed,
             unrestricted.Length - listed.Length,
-            [.. LateUnits(overdueBelow, reader, tree, today).Take(MostUnits)],
-            [.. parked.Select(line => line.Item.Case).Distinct().Take(MostParked)],
+            [.. LateUnits(overdueBelow, reader, tree, today).Take(MaxUnits)],
+            [.. parked.Select(line => line.Item.Case).Distinct().Take(MaxParked)],
             own.Count(work => work.Restricted),
             [
                 .. ownLines

@@ -4,8 +4,6 @@ namespace Procedures.Mails;
 /// <param name="own">by the ids of texts; null: nothing was changed</param>
 public sealed class MailWords(MailTemplate template, JsonElement? own, Language language)
 {
-    public MailTemplate Template => template;
-
     /// <summary>Returns one text with its merge fields filled in.</summary>
     public string Say(string id, params ReadOnlySpan<(string Field, object? Value)> values)
     {

@@ -98,7 +98,7 @@ public sealed partial class OrganisationDirectory
     /// <summary>The name shown; an unknown organisation shows as its number.</summary>
     public Text LabelOf(OrganisationId id) => labels.GetValueOrDefault(id) ?? new($"#{id}", $"#{id}");
 
-    public string NameOf(OrganisationId id, bool english = false) => english ? LabelOf(id).En : LabelOf(id).Vi;
+    public string NameOf(OrganisationId id) => LabelOf(id).Vi;
 
     public string TypeAt(OrganisationId id, DateOnly on) => Get(id).TypeAt(on);
 

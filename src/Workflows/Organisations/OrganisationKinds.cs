@@ -44,6 +44,4 @@ public static class OrganisationKinds
 
     /// <summary>The name shown; an unknown kind shows as its id.</summary>
     public static Text LabelOf(string kind) => All.FirstOrDefault(entry => entry.Id == kind).Name ?? new(kind, kind);
-
-    public static string NameOf(string kind, bool english = false) => english ? LabelOf(kind).En : LabelOf(kind).Vi;
 }

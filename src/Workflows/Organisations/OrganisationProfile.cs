@@ -150,5 +150,5 @@ public static class OrganisationAreas
 
     public static Text LabelOf(string area) => All.FirstOrDefault(entry => entry.Id == area).Name ?? new(area, area);
 
-    public static string NameOf(string area, bool english = false) => english ? LabelOf(area).En : LabelOf(area).Vi;
+    public static string NameOf(string area) => LabelOf(area).Vi;
 }

@@ -46,7 +46,7 @@ public static class OrganisationTypes
     /// <summary>The name shown; an unknown type shows as its id.</summary>
     public static Text LabelOf(string type) => Names.GetValueOrDefault(type) ?? new(type, type);
 
-    public static string NameOf(string type, bool english = false) => english ? LabelOf(type).En : LabelOf(type).Vi;
+    public static string NameOf(string type) => LabelOf(type).Vi;
 
     /// <summary>Members meet and vote here; it has no committee below it.</summary>
     public static bool IsCell(string type) => type is Cell or GrassrootsCell;
@@ -92,13 +92,10 @@ public static class OrganisationFlags
 
     public static Text LabelOf(string flag) => Names.GetValueOrDefault(flag) ?? new(flag, flag);
 
-    public static string NameOf(string flag, bool english = false) => english ? LabelOf(flag).En : LabelOf(flag).Vi;
+    public static string NameOf(string flag) => LabelOf(flag).Vi;
 
     /// <summary>Returns the wording for an organisation that does not have the flag.</summary>
     public static Text LabelWithout(string flag) => Without.GetValueOrDefault(flag) ?? new(flag, flag);
-
-    public static string NameWithout(string flag, bool english = false) =>
-        english ? LabelWithout(flag).En : LabelWithout(flag).Vi;
 
     private static readonly FrozenDictionary<string, Text> Without = new Dictionary<string, Text>
     {

@@ -95,8 +95,6 @@ public abstract class OwnKind
 /// <summary>The content read from an override's form, or its errors.</summary>
 public sealed record OwnContent(JsonElement? Content, ImmutableArray<FieldError> Errors)
 {
-    public static OwnContent Of(JsonNode content) => new(JsonSerializer.SerializeToElement(content), []);
-
     public static OwnContent Wrong(string path, string vi, string en) => new(null, [new FieldError(path, new(vi, en))]);
 }
 

@@ -6,7 +6,7 @@ namespace Procedures.Papers;
 public readonly partial record struct BookNumber(int Serial, string Letter = "")
 {
     /// <summary>The limit on numbers typed at once. No office needs more.</summary>
-    public const int MostTyped = 500;
+    public const int MaxTypedAtOnce = 500;
 
     /// <summary>As it is printed: "05-QĐ/ĐU".</summary>
     public string In(string series) =>
@@ -29,7 +29,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
             {
                 var first = PaperNumbers.SerialOf(range.Groups["first"].Value);
                 var last = PaperNumbers.SerialOf(range.Groups["last"].Value);
-                if (first < 1 || last < first || last - first >= MostTyped)
+                if (first < 1 || last < first || last - first >= MaxTypedAtOnce)
                     return [];
                 for (var serial = first; serial <= last; serial++)
                     numbers.Add(new(serial));
@@ -41,7 +41,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
                 numbers.Add(new(serial, match.Groups["letter"].Value.ToLowerInvariant()));
             else
                 return [];
-            if (numbers.Count > MostTyped)
+            if (numbers.Count > MaxTypedAtOnce)
                 return [];
         }
         return [.. numbers.Distinct()];

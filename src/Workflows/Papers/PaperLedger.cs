@@ -35,7 +35,6 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     ];
 
     public PaperBook Book => book;
-    public int Before => before;
     public DateOnly? ClosedOn => closedOn;
 
     /// <summary>The refusal for a closed book. Null if the book is open.</summary>
@@ -75,8 +74,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             return refusal;
         if (wanted.IsDefaultOrEmpty)
             return Invalid(
-                $"Đề nghị ghi số, ví dụ 30 hoặc 19–21. Mỗi lần tối đa {BookNumber.MostTyped} số.",
-                $"Enter a number or a range, e.g. 30 or 19–21, up to {BookNumber.MostTyped} numbers at a time."
+                $"Đề nghị ghi số, ví dụ 30 hoặc 19–21. Mỗi lần tối đa {BookNumber.MaxTypedAtOnce} số.",
+                $"Enter a number or a range, e.g. 30 or 19–21, up to {BookNumber.MaxTypedAtOnce} numbers at a time."
             );
         foreach (var number in wanted)
         {

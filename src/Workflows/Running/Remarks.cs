@@ -8,11 +8,11 @@ namespace Procedures.Running;
 public static class Remarks
 {
     /// <summary>In characters.</summary>
-    public const int Longest = FieldConversion.LongTextLength;
+    public const int MaxLength = FieldConversion.LongTextLength;
 
     private static readonly Text TooLongSentence = new(
-        $"Dài quá {Longest.ToString("#,0", Vietnamese.Culture)} ký tự. Đề nghị viết gọn lại.",
-        FormattableString.Invariant($"Use {Numbers.Of(Longest).En} characters or fewer.")
+        $"Dài quá {MaxLength.ToString("#,0", Vietnamese.Culture)} ký tự. Đề nghị viết gọn lại.",
+        FormattableString.Invariant($"Use {Numbers.Of(MaxLength).En} characters or fewer.")
     );
 
     /// <summary><see cref="Refusal.ReasonMissing"/>, shown at the field "reason".</summary>
@@ -24,7 +24,7 @@ public static class Remarks
 
     /// <summary>Refuses a text that is too long, at its field. Null: it fits, or there is none.</summary>
     public static Refusal? TooLong(string? text, string field = "reason") =>
-        text?.Length > Longest ? Refusal.At(field, "too-long", TooLongSentence) : null;
+        text?.Length > MaxLength ? Refusal.At(field, "too-long", TooLongSentence) : null;
 
     /// <summary>Checks the length of a command's texts. A required reason is checked elsewhere, where it is required.</summary>
     internal static Refusal? TooLongIn(Command command) =>

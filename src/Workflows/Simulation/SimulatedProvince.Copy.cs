@@ -18,7 +18,6 @@ public sealed partial class SimulatedProvince
         copy.drafts = new(drafts);
         copy.identities = identities.ToDictionary(pair => pair.Key, pair => copy.cases[cases.IndexOf(pair.Value)]);
         copy.openedOnce = [.. openedOnce];
-        copy.accounts = [.. accounts];
         return copy;
     }
 

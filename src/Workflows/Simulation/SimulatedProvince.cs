@@ -48,7 +48,7 @@ public sealed partial class SimulatedProvince
     private Dictionary<(CaseId Case, int WorkItem), JsonElement> drafts = [];
     private Dictionary<(string Procedure, string Value), SimulatedCase> identities = [];
     private HashSet<string> openedOnce = [];
-    private HashSet<PersonId> accounts;
+    private readonly HashSet<PersonId> accounts;
 
     /// <param name="cancel">stops a scenario that takes too long; it is checked between two due events</param>
     public SimulatedProvince(
@@ -91,8 +91,6 @@ public sealed partial class SimulatedProvince
 
     /// <summary>Limits automatic opening by period to the scenario's procedure and place. Null means all procedures in all places.</summary>
     public (string Procedure, OrganisationId Place)? Recurring { get; set; }
-
-    public bool HasAccount(PersonId person) => accounts.Contains(person);
 
     /// <summary>Who is competent for a cell on a day in the matter of a procedure.</summary>
     /// <exception cref="NobodyCompetent">No row of the table fits.</exception>
@@ -210,15 +208,6 @@ public sealed partial class SimulatedProvince
     /// <summary>Writes a row of the register outside a case (an import, a transfer).</summary>
     public void Record(MemberRecord record, DateOnly from, string cause = "import") =>
         Register.Add(new MemberRow(record, from, null, Now, cause));
-
-    /// <summary>Changes who can sign in.</summary>
-    public void SetAccount(PersonId person, bool has)
-    {
-        if (has)
-            accounts.Add(person);
-        else
-            accounts.Remove(person);
-    }
 
     /// <summary>Re-routes open work after posts, seats or the tree have changed.</summary>
     public void Reorganise(OrganisationDirectory organisations, string reason)

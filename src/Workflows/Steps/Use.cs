@@ -156,10 +156,6 @@ public abstract record Use(string Path)
     /// <summary>Marks something that may only come after the competent body has decided.</summary>
     public static ImmutableArray<Use> Decision(string path, bool needed) =>
         needed ? [new DecisionUse(path), new MatterUse(path, null)] : [];
-
-    /// <summary>A paper or a line of the dossier, by its code.</summary>
-    public static ImmutableArray<Use> Paper(string path, string? code) =>
-        string.IsNullOrEmpty(code) ? [] : [new PaperUse(path, code)];
 }
 
 public sealed record RuleUse(string Path, string Id, Type Content) : Use(Path);
@@ -212,5 +208,3 @@ public sealed record BodyUse(string Path, VotingBody Of) : Use(Path);
 public sealed record MatterUse(string Path, VotingBody? Of) : Use(Path);
 
 public sealed record DecisionUse(string Path) : Use(Path);
-
-public sealed record PaperUse(string Path, string Code) : Use(Path);

@@ -56,7 +56,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     [Fact]
     public async Task An_issued_token_authenticates_its_account()
     {
-        using var answer = await GetAsync(Tokens.Issue("17", "Đảng viên 0123"));
+        using var answer = await GetAsync(Tokens.Issue("17", "Đảng viên 0123", "session"));
         answer.StatusCode.ShouldBe(HttpStatusCode.OK);
         (await answer.Content.ReadAsStringAsync()).ShouldBe("17 Đảng viên 0123");
     }
@@ -64,7 +64,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     [Fact]
     public async Task A_token_lasts_eight_hours_and_not_a_second_longer()
     {
-        var token = Tokens.Issue("17", "Đảng viên 0123");
+        var token = Tokens.Issue("17", "Đảng viên 0123", "session");
         host.Clock.Advance(AccessTokens.Lifetime - TimeSpan.FromSeconds(1));
         (await StatusAsync(token)).ShouldBe(HttpStatusCode.OK);
         host.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -75,7 +75,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     public async Task A_token_signed_with_another_key_is_refused() =>
         (
             await StatusAsync(
-                new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), host.Clock).Issue("17", "x")
+                new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), host.Clock).Issue("17", "x", "session")
             )
         ).ShouldBe(HttpStatusCode.Unauthorized);
 
@@ -99,7 +99,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     [Fact]
     public async Task A_token_without_signature_is_refused()
     {
-        var parts = Tokens.Issue("17", "x").Split('.');
+        var parts = Tokens.Issue("17", "x", "session").Split('.');
         (await StatusAsync($"{Base64UrlEncoder.Encode("""{"alg":"none","typ":"JWT"}""")}.{parts[1]}.")).ShouldBe(
             HttpStatusCode.Unauthorized
         );
@@ -108,7 +108,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     [Fact]
     public async Task A_changed_token_is_refused()
     {
-        var parts = Tokens.Issue("17", "x").Split('.');
+        var parts = Tokens.Issue("17", "x", "session").Split('.');
         var changed = Base64UrlEncoder.Encode(
             Base64UrlEncoder.Decode(parts[1]).Replace("\"17\"", "\"18\"", StringComparison.Ordinal)
         );

@@ -210,14 +210,8 @@ public abstract class SessionTests(AccountsHost host)
     }
 
     [Fact]
-    public async Task A_program_of_an_earlier_release_keeps_its_token_and_signs_in_as_before()
+    public async Task A_token_lasts_eight_hours()
     {
-        var account = await host.AccountAsync(user);
-        var withoutSession = host
-            .Factory.Services.GetRequiredService<AccessTokens>()
-            .Issue(user, account.Name, account.Stamp);
-        await ShouldBeSignedInAsync(host.ApiClientWith(withoutSession));
-
         var answer = await host
             .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = user, password = "demo" })
             .JsonAsync();

@@ -10,6 +10,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Projecting;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
+using Procedures.Api.Storage.Upgrades;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Operation.Backup;

@@ -56,7 +56,7 @@ public sealed class RuleReviewTests(AHost host)
         var session = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
         Text(await session.GetAsync("/rules")).ShouldContain("giá trị dựa trên văn bản đã bị thay thế");
         Text(await session.GetAsync("/rules/appeal.resolve")).ShouldContain($"đã được thay bằng {InForce}");
-        Text(await session.GetAsync("/rules/reviews")).ShouldContain($"chưa được đối chiếu với {InForce}");
+        Text(await session.GetAsync("/regulations")).ShouldContain($"chưa được đối chiếu với {InForce}");
     }
 
     [Fact]

@@ -38,8 +38,8 @@ public sealed class ReappointmentJourney(Browser browser)
         await api.RequestAsync(
             Accounts.Administrator,
             HttpMethod.Post,
-            "/api/begin/first-days/reappointment",
-            new { day = "2026-01-05" }
+            "/api/rollout",
+            new { cells = new[] { new { group = "cadres" } }, to = "on" }
         );
         official = await Official.CreateAsync(browser, app.Url, Widths.Desk);
         await SwitchSigningOnAsync();

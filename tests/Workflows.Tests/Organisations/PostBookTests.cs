@@ -56,9 +56,9 @@ public sealed class PostBookTests
     [Fact]
     public void An_assignee_named_by_a_field_has_the_title_Member() =>
         (
-            Roles.Shipped.NameOfHolder(Roles.CellSecretary),
-            Roles.Shipped.NameOfHolder("person"),
-            Roles.Shipped.NameOfHolder("person", english: true)
+            Roles.Shipped.LabelOfHolder(Roles.CellSecretary).Vi,
+            Roles.Shipped.LabelOfHolder("person").Vi,
+            Roles.Shipped.LabelOfHolder("person").En
         ).ShouldBe(("Bí thư chi bộ", "Đảng viên", "Member"));
 
     [Fact]

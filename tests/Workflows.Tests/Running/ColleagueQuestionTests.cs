@@ -91,7 +91,7 @@ public sealed class ColleagueQuestionTests
     public void Questions_and_answers_need_text_and_are_no_longer_than_a_remark()
     {
         var @case = Begun();
-        var tooLong = new string('a', Remarks.Longest + 1);
+        var tooLong = new string('a', Remarks.MaxLength + 1);
         @case.RefusesAt("text", Asking with { Text = " " });
         @case.Refuses(Asking with { Text = tooLong }, "too-long");
 

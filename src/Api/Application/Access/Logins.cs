@@ -36,21 +36,17 @@ public sealed class Logins(
 
     /// <summary>Null when the session has ended, also because the account was closed or its password changed.</summary>
     /// <param name="stamp">the account's stamp when the session began</param>
-    /// <param name="sessionId">null for a token of a release that kept no sessions; it works until it expires</param>
-    public async Task<Viewer?> ViewerAsync(string userName, string stamp, string? sessionId)
+    public async Task<Viewer?> ViewerAsync(string userName, string stamp, string sessionId)
     {
         // another host may have ended a post, or the account, a moment ago
         var (current, account, session) = await referenceData.RefreshWithAccountAsync(userName, sessionId);
         if (account is not { Enabled: true } || account.Stamp != stamp)
             return null;
-        if (MustUseProvider(account) && session?.Kind != SessionKind.Provider)
+        if (session is null || !sessions.IsAlive(session))
             return null;
-        if (sessionId is not null)
-        {
-            if (session is null || !sessions.IsAlive(session))
-                return null;
-            await sessions.TouchAsync(session);
-        }
+        if (MustUseProvider(account) && session.Kind != SessionKind.Provider)
+            return null;
+        await sessions.TouchAsync(session);
         var viewer = Viewer.Of(
             account.UserName,
             account.Person,
@@ -64,8 +60,8 @@ public sealed class Logins(
             Now = clock.Now,
             Session = session,
             HasUnconfirmedAccount = account.Unconfirmed is not null,
-            MustSignInAgain = session is not null && sessions.MustSignInAgain(session),
-            LacksSecondFactor = options.Value.RequireSecondFactor && session is not { HasSecondFactor: true },
+            MustSignInAgain = sessions.MustSignInAgain(session),
+            LacksSecondFactor = options.Value.RequireSecondFactor && !session.HasSecondFactor,
             HasEmail = account.Email is not null,
             HasRecoveryAddress = account.RecoveryAddress is not null,
         };

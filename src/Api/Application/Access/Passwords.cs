@@ -6,8 +6,8 @@ namespace Procedures.Api.Application.Access;
 /// <summary>Rejects passwords that are too short or easy to guess.</summary>
 internal static class Passwords
 {
-    public const int Shortest = 12,
-        Longest = 200;
+    public const int MinLength = 12,
+        MaxLength = 200;
 
     private static readonly FrozenSet<string> CommonWords = ReadCommonWords();
 
@@ -15,16 +15,16 @@ internal static class Passwords
     public static Text? FaultOf(string password, string userName, string name)
     {
         password = Credentials.Normalized(password);
-        if (password.Length < Shortest)
+        if (password.Length < MinLength)
             return new(
-                $"Mật khẩu cần ít nhất {Shortest} ký tự: càng dài càng khó đoán. Một câu ngắn dễ nhớ là tốt.",
-                $"Use at least {Shortest} characters. Longer passwords are harder to guess, so a short "
+                $"Mật khẩu cần ít nhất {MinLength} ký tự: càng dài càng khó đoán. Một câu ngắn dễ nhớ là tốt.",
+                $"Use at least {MinLength} characters. Longer passwords are harder to guess, so a short "
                     + "sentence works well."
             );
-        if (password.Length > Longest)
+        if (password.Length > MaxLength)
             return new(
-                $"Mật khẩu dài nhất {Longest} ký tự.",
-                $"The password cannot be longer than {Longest} characters."
+                $"Mật khẩu dài nhất {MaxLength} ký tự.",
+                $"The password cannot be longer than {MaxLength} characters."
             );
         if (password.Distinct().Count() < 5)
             return new(
@@ -89,11 +89,11 @@ internal static class Passwords
 /// <summary>Names to sign in with: nguyen van an → annv.</summary>
 public static class UserNames
 {
-    public const int Shortest = 3,
-        Longest = 50;
+    public const int MinLength = 3,
+        MaxLength = 50;
 
     public static bool IsValid(string userName) =>
-        userName.Length is >= Shortest and <= Longest
+        userName.Length is >= MinLength and <= MaxLength
         && char.IsAsciiLetterLower(userName[0])
         && userName.All(letter =>
             char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_'
@@ -122,8 +122,8 @@ public static class UserNames
         var userName = char.IsAsciiLetter(givenName[0]) ? givenName + initials : initials + givenName;
         if (userName.Length == 0 || !char.IsAsciiLetter(userName[0]))
             userName = "nd" + userName;
-        return userName.Length < Shortest
-            ? userName.PadRight(Shortest, 'x')
-            : userName[..Math.Min(userName.Length, Longest - 3)];
+        return userName.Length < MinLength
+            ? userName.PadRight(MinLength, 'x')
+            : userName[..Math.Min(userName.Length, MaxLength - 3)];
     }
 }

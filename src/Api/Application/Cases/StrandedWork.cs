@@ -9,14 +9,14 @@ public sealed record StrandedHolderView(int Person, string Name, string Post, in
 /// <summary>Shows the administrator the tasks whose assignees cannot sign in.</summary>
 public sealed class StrandedWork(StrandedWorkStore store, ViewContexts views)
 {
-    public const int Most = 200;
+    public const int MaxItems = 200;
 
     public async Task<IReadOnlyList<StrandedHolderView>> AssigneesAsync(Viewer viewer, Language language)
     {
         if (!viewer.Administrator)
             return [];
         var context = views.Context(viewer, language);
-        return (await store.AssigneesAsync(Most)).ConvertAll(assignee =>
+        return (await store.AssigneesAsync(MaxItems)).ConvertAll(assignee =>
         {
             var organisation = context.OrganisationName(assignee.Organisation);
             return new StrandedHolderView(

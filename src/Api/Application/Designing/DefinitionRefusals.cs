@@ -115,11 +115,4 @@ public static class DefinitionRefusals
                     )
             ),
         };
-
-    /// <summary>Nothing sends this today, but the released API lists its code.</summary>
-    public static readonly Refusal NotPublished = new(
-        "not-published",
-        "Quy trình này không có phiên bản đang có hiệu lực.",
-        "No version of this procedure is in force."
-    );
 }

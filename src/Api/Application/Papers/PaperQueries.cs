@@ -114,7 +114,7 @@ public sealed class PaperQueries(
         var definition = found.Definition;
         var context = views.Context(viewer, language);
         var papers = CasePapers.Of(found.Entries, definition, context);
-        if (papers.FirstOrDefault(candidate => candidate.Id == paper || candidate.LegacyId == paper) is not { } wanted)
+        if (papers.FirstOrDefault(candidate => candidate.Id == paper) is not { } wanted)
             return null;
         var rights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         return await ReadAsync(new(wanted, found, papers), viewer, context) with

@@ -84,7 +84,7 @@ public sealed class WaitingDocuments(
     /// <summary>The papers of the ticked tasks, in that order.</summary>
     public async Task<Result<List<WaitingDocument>>> PickAsync(Viewer viewer, IReadOnlyList<string?> items)
     {
-        if (items.Count is 0 or > PickedItems.Most)
+        if (items.Count is 0 or > PickedItems.MaxCount)
             return PickedItems.CountOutOfRange;
         var assigned = await AssignedToAsync(viewer);
         var picked = new List<WaitingDocument>();

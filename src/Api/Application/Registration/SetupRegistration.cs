@@ -11,7 +11,7 @@ public static class SetupRegistration
             .AddSingleton<AccountSteps>()
             .AddSingleton<StaffingQueries>()
             .AddSingleton<StaffingCommands>()
-            .AddSingleton<FirstDayQueries>()
+            .AddSingleton<GroupAssumptions>()
             .AddSingleton<SwitchCommands>()
             .AddSingleton<RolloutQueries>()
             .AddSingleton<RolloutPreviews>()

@@ -64,7 +64,6 @@ internal static class AccessRegistration
                 options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
                 // The session on the server decides when a cookie ends.
                 options.SlidingExpiration = false;
-                options.Events.OnValidatePrincipal = RequireSession;
                 options.LoginPath = "/sign-in";
                 options.AccessDeniedPath = "/no-right";
                 options.ReturnUrlParameter = "to";
@@ -110,16 +109,6 @@ internal static class AccessRegistration
         return http.IsCall() && !usesCookie
             ? BearerRegistration.Scheme
             : CookieAuthenticationDefaults.AuthenticationScheme;
-    }
-
-    /// <summary>
-    /// Rejects a cookie without a session, from a release without server-side sessions. Signing out could not end it, so its owner must sign in again.
-    /// </summary>
-    private static Task RequireSession(CookieValidatePrincipalContext context)
-    {
-        if (context.Principal?.FindFirst(AccountClaims.Session) is null)
-            context.RejectPrincipal();
-        return Task.CompletedTask;
     }
 
     private static Task RedirectOrSetStatus(RedirectContext<CookieAuthenticationOptions> context, int status)

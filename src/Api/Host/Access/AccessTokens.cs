@@ -61,10 +61,10 @@ public sealed class AccessTokens
     private DateTime Now => _clock.GetUtcNow().UtcDateTime;
 
     /// <param name="account">The account's lasting id, not its user name.</param>
+    /// <param name="session">the token ends with this session</param>
     /// <param name="stamp">the account's stamp; the token becomes invalid when the stamp changes</param>
     /// <param name="oneTime">true after a sign-in with a one-time password, which only allows choosing a new password</param>
-    /// <param name="session">the token ends with this session</param>
-    public string Issue(string account, string name, string stamp = "", bool oneTime = false, string? session = null)
+    public string Issue(string account, string name, string session, string stamp = "", bool oneTime = false)
     {
         // a token's times are whole seconds, so round down to make it valid at once
         var now = new DateTime(Now.Ticks / TimeSpan.TicksPerSecond * TimeSpan.TicksPerSecond, DateTimeKind.Utc);

@@ -17,17 +17,16 @@ internal sealed class TokenSessions(Sessions sessions, AccessTokens tokens)
     {
         var method = SignInMethod.PasswordAndAnyCode(account) with { Kind = SessionKind.Token };
         var session = await sessions.BeginAsync(account, method, http.Origin());
-        var token = tokens.Issue(account.UserName, account.Name, account.Stamp, account.OneTime, session.Id);
+        var token = tokens.Issue(account.UserName, account.Name, session.Id, account.Stamp, account.OneTime);
         return new(token, LifetimeSeconds);
     }
 
     /// <summary>Gives the caller a new token after an act that has ended all sessions. It lasts no longer than the session that asked.</summary>
-    public async Task<IssuedToken> ReissueAsync(HttpContext http, Viewer viewer, Account account)
+    public async Task<IssuedToken> ReissueAsync(Viewer viewer, Account account)
     {
-        if (viewer.Session is not { } session)
-            return await SignInAsync(http, account);
+        var session = viewer.Session!;
         await sessions.RestampAsync(session, account);
-        var token = tokens.Issue(account.UserName, account.Name, account.Stamp, session: session.Id);
+        var token = tokens.Issue(account.UserName, account.Name, session.Id, account.Stamp);
         var secondsLeft = (int)sessions.TimeLeft(session).TotalSeconds;
         return new(token, Math.Min(secondsLeft, LifetimeSeconds));
     }

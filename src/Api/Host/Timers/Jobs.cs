@@ -13,8 +13,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.SetAside;
 using Quartz;
 
-// Quartz keeps the full names of these types in PostgreSQL. They stay in this namespace and this assembly.
-namespace Procedures.Api.Timers;
+namespace Procedures.Api.Host.Timers;
 
 /// <summary>A job whose failure shows on the health page.</summary>
 internal abstract class WatchedJob(WorkKind kind, Quarantine quarantine) : IJob

@@ -2,7 +2,6 @@ using Npgsql;
 using Procedures.Api.Application.Operation.Health;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Timers;
 using Quartz;
 
 namespace Procedures.Api.Host.Timers;

@@ -104,7 +104,7 @@ internal sealed partial class XlsxFile : TableFile
                 headers[sheet] = header = $"{header} {text.Of(xml)}";
             if (sheetMerges.Count > MaxMerges)
                 throw new UnreadableException(ReadRefusals.TooManyMerges);
-            if (header.Length > XmlText.Longest)
+            if (header.Length > XmlText.MaxLength)
                 throw new UnreadableException(ReadRefusals.TextTooLong);
         }
         merges[sheet] = sheetMerges;

@@ -50,9 +50,9 @@ internal sealed class XlsxStrings
 /// <summary>Reads the text of an element without ever holding more than a cell may have: 32,767 characters.</summary>
 internal sealed class XmlText
 {
-    public const int Longest = 32_767;
+    public const int MaxLength = 32_767;
 
-    private readonly char[] buffer = new char[Longest + 1];
+    private readonly char[] buffer = new char[MaxLength + 1];
 
     /// <summary>Returns all text in the element, without Japanese phonetic readings. The reader stops at the element's end.</summary>
     public ReadOnlySpan<char> Of(XmlReader xml)

@@ -77,11 +77,11 @@ public sealed partial record PartyTitle(string Words)
     /// <summary>The number of words with which a title begins at this word, or 0.</summary>
     private static int LengthOfTitle(string[] words, int at)
     {
-        const int Longest = 3;
+        const int MaxWords = 3;
         // without accents, the committee of an institute ("Đảng ủy Viện …") would read as "Đảng ủy viên"
         var beginning = words
             .Skip(at)
-            .Take(Longest)
+            .Take(MaxWords)
             .TakeWhile(word => !word.Equals("viện", StringComparison.OrdinalIgnoreCase));
         var match = TitleStart().Match(CellText.Key(string.Join(' ', beginning)));
         return match.Success ? match.Value.Split(' ').Length : 0;

@@ -51,7 +51,7 @@ public sealed class SentCodes(
     public async Task<Result<string>> SendForPasswordAsync(HttpContext http, string typedName)
     {
         var userName = Logins.KeyOf(typedName);
-        if (userName.Length is 0 or > UserNames.Longest)
+        if (userName.Length is 0 or > UserNames.MaxLength)
             return Refusal.Invalid("userName", "Đề nghị nhập tên đăng nhập.", "Enter your username.");
         if (!throttle.MaySendCode(userName, ClientNetwork.Of(http.Connection.RemoteIpAddress)))
             return TooMany;

@@ -16,7 +16,6 @@ internal sealed class ChainedLog
     private static readonly Statement ReadCounter = new(
         "select last from case_numbers where prefix = $1:text and year = 0"
     );
-    private static readonly Statement DropSetting = new("delete from settings where name = $1:text");
 
     private readonly string counter;
     private readonly Column[] types;
@@ -26,14 +25,11 @@ internal sealed class ChainedLog
     private readonly Statement readHash;
     private readonly Statement setHash;
 
-    /// <summary>The migration that adds the hashes writes this setting if the table already has rows.</summary>
-    private readonly string unchainedSetting;
-
     /// <param name="columns">all columns but the hash; the first is the number</param>
     public ChainedLog(string table, string counter, params (string Name, Column Type)[] columns)
     {
         this.counter = counter;
-        unchainedSetting = $"unchained.{table}";
+        Table = table;
         types = [.. columns.Select(column => column.Type)];
         columnNames = [.. columns.Select(column => column.Name)];
         var names = string.Join(", ", columnNames);
@@ -49,6 +45,8 @@ internal sealed class ChainedLog
         readHash = new($"select hash from {table} where number = $1:int");
         setHash = new($"update {table} set hash = $2:bytes where number = $1:int");
     }
+
+    public string Table { get; }
 
     /// <summary>The columns that Database:Key encrypts. The hash covers their plain text, so it outlasts a change of the key.</summary>
     public string[] Encrypted { get; init; } = [];
@@ -87,23 +85,12 @@ internal sealed class ChainedLog
         return last < expected ? last + 1 : null;
     }
 
-    /// <summary>Gives hashes to the rows of earlier releases, once.</summary>
-    public async Task ChainOldRowsAsync(IDatabase database, SettingStore settings, CancellationToken cancel)
+    /// <summary>Computes and stores the hash of every row.</summary>
+    public async Task HashAllRowsAsync(ITransaction transaction)
     {
-        if (await settings.GetAsync(unchainedSetting, cancel) is null)
-            return;
-        await database.RunAsync(
-            async transaction =>
-            {
-                await TakeNumbersAsync(transaction, 0);
-                await foreach (var block in LinksAsync(transaction.ReadAsync))
-                    await transaction.WriteAsync([.. block.Select(link => setHash.With(link.Number, link.Computed))]);
-                await transaction.CommitAsync([DropSetting.With(unchainedSetting)]);
-                return true;
-            },
-            alone: true,
-            cancel
-        );
+        await TakeNumbersAsync(transaction, 0);
+        await foreach (var block in LinksAsync(transaction.ReadAsync))
+            await transaction.WriteAsync([.. block.Select(link => setHash.With(link.Number, link.Computed))]);
     }
 
     private sealed record Link(int Number, byte[]? Stored, byte[] Computed);

@@ -11,7 +11,7 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
     /// <summary>For more keys, PostgreSQL may scan the table. It can then hash the keys only if it plans with their values.</summary>
     private const int MaxKeysOfKeptPlan = 100;
 
-    private static readonly int[] Sizes = [1, 10, 50, MaxKeysOfKeptPlan, 200, Most];
+    private static readonly int[] Sizes = [1, 10, 50, MaxKeysOfKeptPlan, 200, MaxKeys];
 
     private Statement[]? ofSize;
 
@@ -20,7 +20,7 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
         : this(TypedSql.WithoutTypes(typedSql), TypedSql.Keys(typedSql), TypedSql.Parameters(typedSql)) { }
 
     /// <summary>The most keys in one query. More keys are split over several queries.</summary>
-    public const int Most = 500;
+    public const int MaxKeys = 500;
 
     /// <inheritdoc cref="Statement.KeepsPlan"/>
     public bool KeepsPlan { get; init; }
@@ -33,7 +33,7 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
     /// <summary>Returns the calls of a statement that writes.</summary>
     public IEnumerable<Call> Calls<T>(IEnumerable<T> keys, params object?[] values) =>
         keys.Distinct()
-            .Chunk(Most)
+            .Chunk(MaxKeys)
             .Select(chunk =>
             {
                 var at = Array.FindIndex(Sizes, size => size >= chunk.Length);

@@ -12,7 +12,7 @@ internal sealed class SqliteSession : IDisposable
 {
     private static readonly string[] Names =
     [
-        .. Enumerable.Range(1, 2 * ManyStatement.Most).Select(i => "$" + i.ToString(CultureInfo.InvariantCulture)),
+        .. Enumerable.Range(1, 2 * ManyStatement.MaxKeys).Select(i => "$" + i.ToString(CultureInfo.InvariantCulture)),
     ];
 
     private static readonly Call Begin = new Statement("begin").With(),

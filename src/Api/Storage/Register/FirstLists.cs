@@ -16,7 +16,7 @@ public sealed class FirstLists
     public static async Task<FirstLists> ReadAsync(ITransaction transaction, IEnumerable<OrganisationId> cells)
     {
         var lists = new FirstLists();
-        foreach (var block in cells.Distinct().Chunk(ManyStatement.Most))
+        foreach (var block in cells.Distinct().Chunk(ManyStatement.MaxKeys))
             await transaction.ReadAsync([
                 .. block.Select(cell => new Query(Read.With(cell), row => lists.days[cell] = row.Day(0))),
             ]);

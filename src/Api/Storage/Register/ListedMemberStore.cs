@@ -13,7 +13,7 @@ public sealed record ListedMemberRow(MemberRecord Record, string? Card, string? 
 public sealed class ListedMemberStore(IDatabase database)
 {
     /// <summary>The most people that one query reads.</summary>
-    public const int MaxAtOnce = ManyStatement.Most;
+    public const int MaxAtOnce = ManyStatement.MaxKeys;
     private static readonly ManyStatement Histories = new(
         "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in ($keys:int) order by person, id"
     );

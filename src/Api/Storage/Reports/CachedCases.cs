@@ -46,7 +46,7 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
 
     private async Task LoadAsync(OrganisationId[] organisations, CancellationToken cancel)
     {
-        foreach (var block in organisations.Chunk(ManyStatement.Most))
+        foreach (var block in organisations.Chunk(ManyStatement.MaxKeys))
         {
             var stored = new List<StoredCase>();
             await database.ReadAllAsync(ReadOfOrganisations.Of(block, row => stored.Add(Read(row)), procedure), cancel);

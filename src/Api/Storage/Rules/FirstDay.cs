@@ -32,21 +32,6 @@ public sealed record FirstDay(DateOnly Day)
         return Earlier.Any(pilot => pilot.Opens(organisation, period, directory, today));
     }
 
-    /// <summary>Returns this first day as the replacement of another. A pilot that has begun and still takes part is not interrupted.</summary>
-    public FirstDay After(FirstDay? before, OrganisationDirectory directory, DateOnly today)
-    {
-        if (before is null)
-            return this;
-        var earlier = new List<FirstDay>();
-        foreach (var begun in before.Earlier.Append(before).Where(wave => wave.Day <= today))
-        {
-            OrganisationId[] staying = [.. begun.Pilots.Where(pilot => Includes(pilot, directory, today))];
-            if (staying.Length > 0)
-                earlier.Add(begun with { Pilots = staying, Earlier = [] });
-        }
-        return this with { Earlier = earlier };
-    }
-
     /// <summary>Returns this first day together with another one, which goes on unchanged.</summary>
     public FirstDay Beside(FirstDay? other) => this with { Earlier = [.. other?.Waves() ?? []] };
 

@@ -25,7 +25,7 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     /// <summary>Refreshes the data and reads an account and its session. Every request needs all three, so they share one round trip.</summary>
     public async Task<(ReferenceData Register, Account? Account, Session? Session)> RefreshWithAccountAsync(
         string userName,
-        string? sessionId,
+        string sessionId,
         CancellationToken cancel = default
     )
     {

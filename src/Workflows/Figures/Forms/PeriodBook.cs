@@ -104,10 +104,6 @@ public sealed class PeriodBook
         return counted[unit] = tally.ToFigures();
     }
 
-    /// <summary>Returns by how much today's count exceeds a reported number.</summary>
-    public long? Since(OrganisationId unit, string figure, FigureNumber reported) =>
-        Of(unit).TryGetValue(figure, out var now) && now.IsKnown ? now.N - reported.N : null;
-
     /// <summary>
     /// Counts each cell's members at the start of the period. Uses the day before, or the cell's first list if that starts on the first
     /// day.

@@ -29,6 +29,5 @@ public static class Ethnicities
 
     public static Text LabelOf(string ethnicity) => Names.GetValueOrDefault(ethnicity) ?? new(ethnicity, ethnicity);
 
-    public static string NameOf(string ethnicity, bool english = false) =>
-        english ? LabelOf(ethnicity).En : LabelOf(ethnicity).Vi;
+    public static string NameOf(string ethnicity) => LabelOf(ethnicity).Vi;
 }

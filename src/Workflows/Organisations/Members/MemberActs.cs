@@ -263,9 +263,9 @@ public static class MemberActs
             return MemberDecision.Refuse(
                 new(
                     "changed-meanwhile",
-                    $"{staleField.Name.Vi} đã được người khác sửa thành “{staleField.Print(recordOnDate, facts.Directory.NameOf).Vi}”. Đề nghị xem lại.",
+                    $"{staleField.Name.Vi} đã được người khác sửa thành “{staleField.Print(recordOnDate, facts.Directory.LabelOf).Vi}”. Đề nghị xem lại.",
                     $"{staleField.Name.En} was changed to "
-                        + $"“{staleField.Print(recordOnDate, facts.Directory.NameOf).En}” by another user. Review "
+                        + $"“{staleField.Print(recordOnDate, facts.Directory.LabelOf).En}” by another user. Review "
                         + "the change and try again."
                 )
             );
@@ -275,7 +275,7 @@ public static class MemberActs
             null,
             added,
             changesCell ? EndPosts(record.Id, edit.From ?? facts.Today, facts, edit.Seen.Cell) : [],
-            Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.NameOf))),
+            Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.LabelOf))),
             facts.OpenCase is { } number
                 ?
                 [
@@ -360,7 +360,7 @@ public static class MemberActs
             null,
             moved.RowsSince(timeline, facts.Now, facts.Cause),
             posts,
-            MemberField.All.Single(field => field.Id == "cell").Change(recordOnDate, wanted, facts.Directory.NameOf),
+            MemberField.All.Single(field => field.Id == "cell").Change(recordOnDate, wanted, facts.Directory.LabelOf),
             Describe(posts, facts.Directory.Roles)
         );
     }

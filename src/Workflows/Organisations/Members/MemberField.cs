@@ -155,16 +155,13 @@ public sealed record MemberField(
         [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
 
     /// <summary>The value in words; empty when there is none.</summary>
-    public Text Print(MemberRecord record, Func<OrganisationId, bool, string>? organisation = null) =>
+    public Text Print(MemberRecord record, Func<OrganisationId, Text>? organisation = null) =>
         Read(record) switch
         {
             null => new(""),
             bool yes => yes ? new("có", "yes") : new("không", "no"),
             DateOnly day => new(day.Print()),
-            OrganisationId cell => new(
-                organisation?.Invoke(cell, false) ?? $"#{cell}",
-                organisation?.Invoke(cell, true)
-            ),
+            OrganisationId cell => organisation?.Invoke(cell) ?? new($"#{cell}"),
             string word => Id switch
             {
                 "state" => MemberStates.LabelOf(word),
@@ -181,7 +178,7 @@ public sealed record MemberField(
         };
 
     /// <summary>"Ngày sinh: 1961 → 25/09/1961".</summary>
-    public Text Change(MemberRecord from, MemberRecord to, Func<OrganisationId, bool, string>? organisation = null) =>
+    public Text Change(MemberRecord from, MemberRecord to, Func<OrganisationId, Text>? organisation = null) =>
         Changes.Describe(Name, Print(from, organisation), Print(to, organisation));
 }
 

@@ -54,11 +54,9 @@ public static class MemberStates
             Deceased,
         ];
 
-    public static bool IsKnown(string state) => Names.ContainsKey(state);
-
     public static Text LabelOf(string state) => Names.GetValueOrDefault(state) ?? new(state, state);
 
-    public static string NameOf(string state, bool english = false) => english ? LabelOf(state).En : LabelOf(state).Vi;
+    public static string NameOf(string state) => LabelOf(state).Vi;
 
     /// <summary>
     /// Returns the state to show to a reader. A reader who may see no sanctions sees an expelled person only as no longer on a list.

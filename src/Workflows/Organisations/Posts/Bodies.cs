@@ -58,5 +58,5 @@ public sealed class Bodies
     /// <summary>The name shown; an unknown body shows as its id.</summary>
     public Text LabelOf(string body) => labels.GetValueOrDefault(body) ?? new(body, body);
 
-    public string NameOf(string body, bool english = false) => english ? LabelOf(body).En : LabelOf(body).Vi;
+    public string NameOf(string body) => LabelOf(body).Vi;
 }

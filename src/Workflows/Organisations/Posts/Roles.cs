@@ -98,7 +98,7 @@ public sealed class Roles
     /// <summary>The name shown; an unknown role shows as its id.</summary>
     public Text LabelOf(string role) => labels.GetValueOrDefault(role) ?? new(role, role);
 
-    public string NameOf(string role, bool english = false) => english ? LabelOf(role).En : LabelOf(role).Vi;
+    public string NameOf(string role) => LabelOf(role).Vi;
 
     /// <summary>The role of somebody who does the work of a post that they no longer hold: "for:clerk".</summary>
     internal static string StandInFor(string post) => StandInPrefix + post;
@@ -114,9 +114,6 @@ public sealed class Roles
             return label;
         return role == Confirmer ? new("Người xác nhận", "Person confirming the result") : new("Đảng viên", "Member");
     }
-
-    public string NameOfHolder(string role, bool english = false) =>
-        english ? LabelOfHolder(role).En : LabelOfHolder(role).Vi;
 
     /// <summary>Who steps in at the same organisation, in order; empty for an unknown role, whose work then goes to the organisation officer.</summary>
     public ImmutableArray<string> ChainOf(string role) => Find(role)?.StandIns ?? [];

@@ -9,7 +9,7 @@ namespace Procedures.Running;
 public sealed record AgendaItem(CaseId Case, int WorkItem, string Number, Text Matter, string Name)
 {
     /// <summary>The maximum number of items on one agenda.</summary>
-    public const int Most = 300;
+    public const int MaxPerAgenda = 300;
 
     /// <summary>Why it was added after the invitation.</summary>
     public string? LateReason { get; init; }

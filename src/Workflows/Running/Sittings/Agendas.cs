@@ -9,8 +9,8 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
         SittingFields.Items,
         "agenda-full",
         new(
-            $"Một hội nghị xét nhiều nhất {AgendaItem.Most} hồ sơ.",
-            $"A sitting can have up to {AgendaItem.Most} agenda items."
+            $"Một hội nghị xét nhiều nhất {AgendaItem.MaxPerAgenda} hồ sơ.",
+            $"A sitting can have up to {AgendaItem.MaxPerAgenda} agenda items."
         )
     );
 
@@ -19,7 +19,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
         var sitting = Sitting.Of(State, Definition) ?? throw new RefusedException(Sitting.AgendaClosed);
         RefuseUnless(change.Seen == State.Version, Refusal.StaleVersion);
         RefuseUnless(MayEditAgenda(sitting), Refusal.NotAllowed);
-        RefuseUnless(change.Items.Length <= AgendaItem.Most, AgendaFull);
+        RefuseUnless(change.Items.Length <= AgendaItem.MaxPerAgenda, AgendaFull);
 
         var known = sitting.Items.Select(item => (item.Case, item.WorkItem)).ToHashSet();
         var added = change.Items.Count(IsNew);

@@ -6,7 +6,7 @@ namespace Procedures.Steps;
 public static class FormLimits
 {
     /// <summary>How many free passages and blanks one step can have together.</summary>
-    public const int MostPassages = TypedPassages.MaxPassages + TypedPassages.MaxBlanks;
+    public const int MaxPassagesAndBlanks = TypedPassages.MaxPassages + TypedPassages.MaxBlanks;
 
     /// <summary>Refuses texts that are too long, and too many rows or passages, each at its path. Null: everything fits.</summary>
     public static Refusal? Check(
@@ -34,13 +34,13 @@ public static class FormLimits
     /// </summary>
     public static string Shorten(string text)
     {
-        const int Longest = FieldConversion.LongTextLength;
-        if (text.Length <= Longest)
+        const int MaxLength = FieldConversion.LongTextLength;
+        if (text.Length <= MaxLength)
             return text;
         var clean = FieldConversion.Clean(JsonSerializer.SerializeToElement(text), lines: true) ?? text;
-        if (clean.Length <= Longest)
+        if (clean.Length <= MaxLength)
             return clean;
-        var end = char.IsHighSurrogate(clean[Longest - 1]) ? Longest + 1 : Longest;
+        var end = char.IsHighSurrogate(clean[MaxLength - 1]) ? MaxLength + 1 : MaxLength;
         return $"{clean[..end]}…";
     }
 
@@ -73,7 +73,7 @@ public static class FormLimits
         {
             case JsonValueKind.String when field is { Type: FieldType.Text or FieldType.LongText }:
             case JsonValueKind.Array
-                when field is { Type: FieldType.Repeat } && sent.GetArrayLength() > FormReader.MostRows:
+                when field is { Type: FieldType.Repeat } && sent.GetArrayLength() > FormReader.MaxRows:
                 // the field's kind words the refusal, as it does when the step is sent
                 FieldConversion.Convert(field, sent, path, errors);
                 break;

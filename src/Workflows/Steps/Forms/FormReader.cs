@@ -9,7 +9,7 @@ namespace Procedures.Steps;
 public static class FormReader
 {
     /// <summary>The maximum number of rows of a repeat. It is enough for the candidates of a large examination.</summary>
-    public const int MostRows = 5_000;
+    public const int MaxRows = 5_000;
 
     /// <summary>The maximum number of characters of a text, and of a long text.</summary>
     public const int TextLength = FieldConversion.TextLength,

@@ -6,7 +6,7 @@ namespace Procedures.Steps;
 public static partial class TypedDays
 {
     /// <summary>A longer range is a typing mistake.</summary>
-    private const int LongestRange = 31;
+    private const int MaxDaysInRange = 31;
 
     /// <summary>Returns every day that the text names; null if a part of it cannot be read.</summary>
     /// <param name="year">the year of the days that name none</param>
@@ -19,7 +19,7 @@ public static partial class TypedDays
             if (RangeOf(part.Trim().TrimEnd('.'), year) is not var (first, last))
                 return null;
             var length = last.DayNumber - first.DayNumber + 1;
-            if (length is < 1 or > LongestRange)
+            if (length is < 1 or > MaxDaysInRange)
                 return null;
             days.UnionWith(Enumerable.Range(0, length).Select(first.AddDays));
         }

@@ -17,7 +17,7 @@ internal static class TypedScores
         if (sent.ValueKind != JsonValueKind.Object)
             ReadLine(Scores.Total, sent);
         else
-            foreach (var line in Lines(field.Scores!.By, sent).EnumerateObject().Take(FormReader.MostRows))
+            foreach (var line in Lines(field.Scores!.By, sent).EnumerateObject().Take(FormReader.MaxRows))
                 ReadLine(line.Name, line.Value);
         return given.Count == 0 ? null : new JsonObject { [Scores.Given] = given };
 

@@ -16,7 +16,7 @@ public sealed record SentField(string Id, Text Label, string Path);
 /// <param name="Connection">the id of a connection that the operator has configured, never an address</param>
 public sealed record Sending(string Connection, ImmutableArray<SentField> Fields)
 {
-    private const int LongestId = 60;
+    private const int MaxIdLength = 60;
 
     internal static readonly ImmutableArray<StepInput> Inputs =
     [
@@ -44,7 +44,7 @@ public sealed record Sending(string Connection, ImmutableArray<SentField> Fields
 
     /// <summary>An id has small letters, digits, "-" and "_" only, so no address fits into it.</summary>
     public static bool IsConnectionId(string id) =>
-        id.Length is > 0 and <= LongestId
+        id.Length is > 0 and <= MaxIdLength
         && id.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '_');
 
     internal static Sending Read(Source activity) =>

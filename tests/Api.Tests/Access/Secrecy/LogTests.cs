@@ -5,6 +5,7 @@ using Procedures.Api.Application.Reports.Exports;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Upgrades;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Operation.Backup;
 using Procedures.Api.Storage.Rules;
@@ -43,13 +44,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
         (await Get<AnchorStore>().SealAsync(dawn)).ShouldNotBeNull();
         (await FaultsAsync()).ShouldBeEmpty();
 
-        foreach (
-            var (table, log, chain) in new[]
-            {
-                ("administration_acts", "audit log", AuditLog.Chain),
-                ("looks", "access log", AccessLog.Chain),
-            }
-        )
+        foreach (var (table, log) in new[] { ("administration_acts", "audit log"), ("looks", "access log") })
         {
             await RunAsync($"create table kept_{table} as select * from {table}");
             string[] tamperings =
@@ -66,7 +61,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
             }
 
             await Get<SettingStore>().SetAsync($"unchained.{table}", "");
-            await chain.ChainOldRowsAsync(Get<IDatabase>(), Get<SettingStore>(), default);
+            await new DataUpgrades(Get<IDatabase>(), Get<SettingStore>()).RunAsync(default);
             (await FaultsAsync()).ShouldStartWith("the anchor of");
             await RunAsync($"delete from {table}", $"insert into {table} select * from kept_{table}");
             (await FaultsAsync()).ShouldBeEmpty();

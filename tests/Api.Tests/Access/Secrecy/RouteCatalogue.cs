@@ -23,7 +23,7 @@ internal sealed record RouteCall(
 )
 {
     /// <summary>False for the export of a campaign: it is a GET, but it writes to the audit log.</summary>
-    public bool Reads => Method == "GET" && Route != "/api/campaigns/{id}/excel";
+    public bool Reads => Method == "GET";
 
     public bool EndsWith(string end) => Route.EndsWith(end, StringComparison.Ordinal);
 
@@ -125,7 +125,6 @@ internal sealed partial class RouteCatalogue
         "/api/cases/{id}/circle",
         "/cases/{id}/circle",
         // the procedure has no start date; Studio's page redirects, and its other routes need Studio's own requests
-        "/api/begin/first-days/{procedure}",
         "/studio",
         "/elsa/hubs/workflow-instance",
         "/elsa/hubs/workflow-instance/negotiate",
@@ -367,7 +366,6 @@ internal sealed partial class RouteCatalogue
                     ("organisations" or "paper-books" or "units", "id" or "organisation") => Number(office.Host.Cell),
                     (
                         "procedures"
-                            or "first-days"
                             or "start"
                             or "designer"
                             or "workflow-definitions"

@@ -80,6 +80,23 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await ShouldVerifyAsync(host);
     }
 
+    [Fact]
+    public async Task The_notices_in_an_unsent_email_of_format_19_wait_for_the_email_that_replaces_it()
+    {
+        using var folder = new TemporaryFolder();
+        StoredDatabases.Unpack("format-19", StoredDatabases.Sqlite, folder.File("procedures.db"));
+        await using (IStore old = new SqliteStore(folder.File("procedures.db")))
+            await old.WriteAsync([
+                new Statement("update outbox set state = 'queued' where kind = 'morning'").With(),
+            ]);
+
+        await using var host = HostOn.Sqlite(folder.File("procedures.db"));
+        await host.InitializeAsync();
+
+        (await host.CountAsync("select count(*) from outbox where kind = 'notice' and included_in is not null")).ShouldBe(4);
+        await ShouldVerifyAsync(host);
+    }
+
     private static async Task ShouldOpenAsync(HostOn host, string format)
     {
         await using (host)

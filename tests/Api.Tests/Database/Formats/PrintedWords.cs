@@ -40,8 +40,7 @@ internal static partial class PrintedWords
     public static async Task ShouldPrintAsAsync(this AHost host, string fixture)
     {
         var then = Of(fixture);
-        // the first release gave its papers other ids
-        var now = await host.PrintAllAsync(stored: true, withEarlierIds: fixture == "format-1");
+        var now = await host.PrintAllAsync(stored: true);
         now.ToDictionary(paper => paper.Key, paper => In(paper.Value)).ShouldHaveSameTextsAs(then);
     }
 

@@ -75,7 +75,7 @@ public abstract class SubCaseCountTests(StoreUnderTest store)
                 Milestones =
                 [
                     .. Enumerable
-                        .Range(0, random.Next(Campaign.MostMilestones + 1))
+                        .Range(0, random.Next(Campaign.MaxMilestones + 1))
                         .Select(_ => new MilestoneDay(RandomDate(), RandomDate())),
                 ],
             };

@@ -73,51 +73,6 @@ public sealed class BeginTests(AnOffice shared)
             .ShouldBe("Có 3 người không có thư điện tử; chọn phiếu in cho những người này.");
     }
 
-    [Fact]
-    public async Task The_page_says_how_many_cases_open_that_morning_before_the_day_is_set()
-    {
-        await using var office = new Office();
-        await office.InitializeAsync();
-        var http = office.Administrator;
-        var day = SampleRegister.Today.AddDays(1).ToString("yyyy-MM-dd");
-        var before = await http.GetAsync($"/api/begin/first-days/recognition?day={day}").JsonAsync();
-        before.GetProperty("firstDay").ValueKind.ShouldBe(System.Text.Json.JsonValueKind.Null);
-        before.GetProperty("opens").GetInt32().ShouldBeGreaterThan(0);
-        await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day = "2020-01-01" })
-            .ProblemAsync(422, "invalid");
-        await http.PostAsJsonAsync("/api/begin/first-days/admission", new { day }).ProblemAsync(404, "not-found");
-        (await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day }).JsonAsync())
-            .Text("firstDay")
-            .ShouldBe(day);
-        office
-            .Services.GetRequiredService<ReferenceDataCache>()
-            .Current.FirstDays["recognition"]
-            .Day.ShouldBe(SampleRegister.Today.AddDays(1));
-    }
-
-    [Fact]
-    public async Task The_API_counts_and_sets_a_first_day_for_pilots_and_refuses_an_unknown_one()
-    {
-        var http = shared.Administrator;
-        const string Address = "/api/begin/first-days/thematic-meeting";
-        var day = $"{SampleRegister.Today.Year + 1}-05-20";
-        var ward = SampleRegister.At("52.202").Value;
-        async Task<int> OpensAsync(string query) =>
-            (await http.GetAsync($"{Address}?day={day}{query}").JsonAsync()).GetProperty("opens").GetInt32();
-
-        (await OpensAsync("")).ShouldBe(8);
-        (await OpensAsync($"&pilots={ward}")).ShouldBe(3);
-        (await OpensAsync("&fromNextPeriod=true")).ShouldBe(0);
-        await http.PostAsJsonAsync(Address, new { day, pilots = new[] { 9_999 } }).ProblemAsync(422, "invalid");
-
-        var set = await http.PostAsJsonAsync(Address, new { day, pilots = new[] { ward } }).JsonAsync();
-        set.GetProperty("pilots").EnumerateArray().Select(pilot => pilot.GetInt32()).ShouldBe([ward]);
-        (await OpensAsync("")).ShouldBe(3);
-
-        await http.PostAsJsonAsync(Address, new { }).JsonAsync();
-        shared.Services.GetRequiredService<ReferenceDataCache>().Current.FirstDays.ShouldBeEmpty();
-    }
-
     private sealed class Office(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice
     {
         protected override IReadOnlyDictionary<string, string?> Settings => settings ?? base.Settings;

@@ -1,8 +1,7 @@
-using Procedures.Api.Application.Access.Viewing;
 using Procedures.Api.Application.Cases.Occasions;
-using Procedures.Api.Application.Operation.Setup;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Reminders.Timers;
 
@@ -98,18 +97,11 @@ public sealed class FirstDayTests
         params string[] pilots
     )
     {
-        var commands = ActivatorUtilities.CreateInstance<RolloutCommands>(host.Get<IServiceProvider>());
-        var viewer = Viewer.Of(
-            SampleRegister.Administrator,
-            SampleRegister.AdministratorId,
-            SampleRegister.Administrator,
-            "Quản trị",
-            host.Get<ReferenceDataCache>().Current.Directory,
-            host.Clock.Today
-        );
-        var choice = new FirstDayChoice(fromNextPeriod, [.. pilots.Select(code => SampleRegister.At(code).Value)]);
-        (await commands.SetFirstDayAsync(ActingUser.Of(viewer), procedure, day, choice)).ShouldBeNull();
-        host.Get<ReferenceDataCache>().Current.FirstDays[procedure].Day.ShouldBe(day);
+        var cache = host.Get<ReferenceDataCache>();
+        var firstDay = new FirstDay(day) { FromNextPeriod = fromNextPeriod, Pilots = [.. pilots.Select(SampleRegister.At)] };
+        var stored = firstDay.Beside(cache.Current.FirstDays.GetValueOrDefault(procedure));
+        await host.Get<IDatabase>().WriteAsync([.. FirstDayStore.Setting(procedure, stored), ReferenceDataCache.Invalidating()]);
+        await cache.RefreshAsync();
     }
 
     private static async Task<List<(OrganisationId Cell, string Period)>> OpenedAsync(TimersHost host, string procedure)

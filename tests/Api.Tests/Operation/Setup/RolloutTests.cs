@@ -203,12 +203,6 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
         await administrator.PostAsJsonAsync("/api/rollout/preview", JsonElement.Parse(json)).ProblemAsync(422, code);
     }
 
-    [Theory]
-    [InlineData("/administration/first-days")]
-    [InlineData("/administration/switches")]
-    public async Task The_addresses_of_the_earlier_pages_show_the_switchboard(string address) =>
-        (await PageAsync(host.UserWith(Roles.Administrator), address)).Find("table.switches").ShouldNotBeNull();
-
     [Fact]
     public async Task An_organisation_officer_can_neither_read_nor_change_the_rollout()
     {

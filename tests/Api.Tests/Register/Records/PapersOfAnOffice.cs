@@ -20,8 +20,7 @@ internal static class PapersOfAnOffice
     /// <param name="stored">false: nothing is read from the store, and nothing is frozen</param>
     public static async Task<Dictionary<string, string>> PrintAllAsync(
         this AHost host,
-        bool stored,
-        bool withEarlierIds = false
+        bool stored
     )
     {
         var reader = host.Get<ViewContexts>().ProvinceReader();
@@ -31,7 +30,7 @@ internal static class PapersOfAnOffice
             var content = stored
                 ? await host.Get<FrozenPapers>().ReadAsync(paper, found, reader)
                 : await host.Get<PaperPrinter>().PrintAsync(paper, found, reader);
-            texts[$"{found.State.Number} {(withEarlierIds ? paper.LegacyId : paper.Id)}"] = content.Html;
+            texts[$"{found.State.Number} {paper.Id}"] = content.Html;
         }
         return texts;
     }

@@ -4,6 +4,8 @@ namespace Procedures.Api.Tests.Shared.Endpoints;
 [Collection<WithShippedProcedures>]
 public sealed class MemberListEndpointTests(AHost host)
 {
+    private const string Export = "/api/lists/members/excel";
+
     [Fact]
     public async Task A_secretary_exports_only_their_own_cell_and_a_large_export_needs_a_purpose()
     {
@@ -16,24 +18,24 @@ public sealed class MemberListEndpointTests(AHost host)
             .GetProperty("organisation")
             .GetProperty("id")
             .GetInt32();
-        using var export = await secretary.PostAsJsonAsync("/api/members/excel", new { });
+        using var export = await secretary.PostAsJsonAsync(Export, new { });
         export.Content.Headers.ContentType!.MediaType.ShouldBe(
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
         );
         export.Content.Headers.ContentDisposition!.FileName.ShouldStartWith("dang-vien_chi-bo-thon-1_");
         await secretary
-            .PostAsJsonAsync("/api/members/excel", new { organisation = otherCell })
+            .PostAsJsonAsync(Export, new { filter = new { organisation = $"{otherCell}" } })
             .ProblemAsync(404, "not-found");
         await secretary
-            .PostAsJsonAsync("/api/members/excel", new { state = "applicant" })
+            .PostAsJsonAsync(Export, new { filter = new { state = "applicant" } })
             .ProblemAsync(404, "not-found");
         await (await host.AsAsync(host.UserWith("teller", host.Cell)))
-            .PostAsJsonAsync("/api/members/excel", new { })
+            .PostAsJsonAsync(Export, new { })
             .ProblemAsync(404, "not-found");
 
         var officer = await host.AsAsync(host.UserWith("provincial-organisation-officer"));
-        await officer.PostAsJsonAsync("/api/members/excel", new { }).ProblemAsync(422, "required");
-        using var all = await officer.PostAsJsonAsync("/api/members/excel", new { purpose = "Đại hội" });
+        await officer.PostAsJsonAsync(Export, new { }).ProblemAsync(422, "required");
+        using var all = await officer.PostAsJsonAsync(Export, new { purpose = "Đại hội" });
         all.IsSuccessStatusCode.ShouldBeTrue();
         var auditEntry = (
             await (await host.AsAsync(host.UserWith("administrator")))

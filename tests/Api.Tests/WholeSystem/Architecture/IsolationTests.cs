@@ -8,7 +8,7 @@ using Procedures.Api.OfficeFiles.Texts;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.SetAside;
-using Procedures.Api.Timers;
+using Procedures.Api.Host.Timers;
 using Quartz;
 
 namespace Procedures.Api.Tests.WholeSystem.Architecture;

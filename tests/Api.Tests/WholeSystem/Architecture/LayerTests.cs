@@ -11,7 +11,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
-using Quartz;
 
 namespace Procedures.Api.Tests.WholeSystem.Architecture;
 
@@ -96,19 +95,7 @@ public sealed class LayerTests
     }
 
     [Fact]
-    public void Jobs_keep_the_names_that_released_databases_hold()
-    {
-        var jobs = HostLayer
-            .GetTypes()
-            .Where(typeof(IJob).IsAssignableFrom)
-            .Select(job => $"{job.FullName}, {job.Assembly.GetName().Name}")
-            .ToArray();
-        foreach (var released in new[] { "Due", "Openings", "Anchor", "Count", "Recount", "Outbox", "Tidy" })
-            jobs.ShouldContain($"Procedures.Api.Timers.{released}Job, Procedures.Api");
-    }
-
-    [Fact]
-    public void Only_the_released_name_methods_take_the_language_as_a_flag()
+    public void No_method_takes_the_language_as_a_flag()
     {
         const BindingFlags Any =
             BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance;
@@ -120,10 +107,7 @@ public sealed class LayerTests
             .SelectMany(method => method.GetParameters())
             .Where(parameter => parameter.ParameterType == typeof(bool) && parameter.Name is "english" or "en");
 
-        flags
-            .Select(flag => flag.Member.Name)
-            .Distinct()
-            .ShouldBe(["NameOf", "NameOfHolder", "NameWithout"], ignoreOrder: true);
+        flags.Select(flag => flag.Member.Name).ShouldBeEmpty();
     }
 
     /// <summary>Records, constants and exceptions are values, which every layer may name.</summary>

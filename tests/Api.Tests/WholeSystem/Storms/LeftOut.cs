@@ -8,11 +8,11 @@ internal static class LeftOut
     [
         (
             "It writes nothing: it searches, previews or exports.",
-            "/search /statistics/filter /statistics/columns /api/*/search /api/members/excel /api/lists /lists /api/figures/forms/excel /figures/forms/file /rules/template/word /rules/template/pdf /api/calendars/preview /api/cases/*/verify /status /error /language"
+            "/search /statistics/filter /statistics/columns /api/*/search /api/lists /lists /api/figures/forms/excel /figures/forms/file /rules/template/word /rules/template/pdf /api/calendars/preview /api/cases/*/verify /status /error /language"
         ),
         (
             "It concerns only signing in, or what one person is mailed.",
-            "/sign-in /sign-out /signed-out /api/sign-in /account/password /account/recovery /account/second-factor /account/passkeys /account/sessions /api/account/password /api/account/second-factor /api/account/sessions /api/account/sign-out-everywhere /api/users/*/one-time-password /api/users/*/subject /api/digest /api/outbox"
+            "/sign-in /sign-out /signed-out /api/sign-in /account/password /account/recovery /account/second-factor /account/sessions /api/account/password /api/account/second-factor /api/account/sessions /api/account/sign-out-everywhere /api/users/*/one-time-password /api/users/*/subject /api/digest /api/outbox"
         ),
         ("The storm drives the clock itself.", "/clock /api/simulation /demo"),
         (
@@ -30,7 +30,7 @@ internal static class LeftOut
         ("It sets an office up, before there are cases.", "/api/begin /api/posts/accounts /administration/province"),
         (
             "It needs a workbook, a regulation or a signed file, which their own tests make.",
-            "/regulations /rules/reviews /api/imports /imports /work-items/*/rows /api/cases/*/papers/*/signed"
+            "/regulations /api/imports /imports /work-items/*/rows /api/cases/*/papers/*/signed"
         ),
         ("No shipped procedure asks another system. The table of disturbances has a row for it.", "/api/service"),
         (

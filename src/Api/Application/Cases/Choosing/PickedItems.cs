@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Cases.Choosing;
 public static class PickedItems
 {
     /// <summary>The most items that fit into a URL and into one sitting.</summary>
-    public const int Most = 200;
+    public const int MaxCount = 200;
 
     /// <summary>16 for the id of the case, and 2 for the number of the task.</summary>
     private const int BytesPerItem = 18;
@@ -18,8 +18,8 @@ public static class PickedItems
         "items",
         "too-many",
         new(
-            $"Mỗi lần làm được từ 1 đến {Most} việc. Đồng chí chọn lại.",
-            $"Select between 1 and {Most} tasks at a time."
+            $"Mỗi lần làm được từ 1 đến {MaxCount} việc. Đồng chí chọn lại.",
+            $"Select between 1 and {MaxCount} tasks at a time."
         )
     );
 
@@ -27,7 +27,7 @@ public static class PickedItems
     {
         var bytes = new List<byte>();
         Span<byte> buffer = stackalloc byte[BytesPerItem];
-        foreach (var item in items.Distinct().Take(Most))
+        foreach (var item in items.Distinct().Take(MaxCount))
         {
             item.Case.Value.TryWriteBytes(buffer, bigEndian: true, out _);
             BinaryPrimitives.WriteUInt16BigEndian(buffer[16..], (ushort)item.Item);
@@ -48,7 +48,7 @@ public static class PickedItems
             [
                 .. bytes
                     .Chunk(BytesPerItem)
-                    .Take(Most)
+                    .Take(MaxCount)
                     .Select(chunk => new WorkItemKey(
                         new CaseId(new Guid(chunk.AsSpan(0, 16), bigEndian: true)),
                         BinaryPrimitives.ReadUInt16BigEndian(chunk.AsSpan(16))

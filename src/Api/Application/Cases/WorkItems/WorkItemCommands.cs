@@ -176,19 +176,6 @@ public sealed class WorkItemCommands(
     internal static PutOff PutOffCommand(WorkItemKey key, PutOffRequest request, Actor by) =>
         new(key.Item, request.Version, request.Reason ?? "", request.NewDate ?? default) { By = by };
 
-    /// <summary>Why putting it off would be refused now; null when it would be accepted.</summary>
-    public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, PutOffRequest request) =>
-        await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
-            ? Refusal.AlreadyDone
-            : await dryRuns.RefusalOfAsync(
-                open.State,
-                PutOffCommand(
-                    key,
-                    request,
-                    Actors.For(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese))
-                )
-            );
-
     /// <summary>Takes back the viewer's last completion. What was sent is restored to the form as a draft.</summary>
     public Task<CommandResult> TakeBackAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
         TakeBackWithAsync(viewer, key, corrected: null, idempotency);

@@ -15,7 +15,6 @@ public sealed record FlowchartView(
 );
 
 /// <param name="Kind">start, end, finish, decision, switch, fork, join, intake, task, approval, vote, document, wait, notice, register-change</param>
-/// <param name="Face">the same as the height</param>
 /// <param name="Told">the state and the text shown at the step</param>
 public sealed record FlowchartNode(
     string Id,
@@ -27,7 +26,6 @@ public sealed record FlowchartNode(
     double Y,
     double Width,
     double Height,
-    double Face,
     IReadOnlyList<FlowchartPort> Ports,
     FlowchartNote Told
 );

@@ -46,7 +46,6 @@ internal static class FlowchartViews
             card.Box.Y,
             card.Box.Width,
             card.Box.Height,
-            Face: card.Box.Height,
             Ports: [.. ports],
             Told: card.Note with
             {

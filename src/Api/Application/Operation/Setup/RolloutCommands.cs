@@ -23,7 +23,8 @@ public sealed class RolloutCommands(
     CaseClock clock
 )
 {
-    private static readonly AuditAct FirstDaySet = new("first-day-set", (row, words) => row switch
+    /// <summary>Only earlier releases wrote this.</summary>
+    internal static readonly AuditAct FirstDaySet = new("first-day-set", (row, words) => row switch
         {
             { FirstDay: null } => new(
                 $"Quy trình {row.OtherName} không tự mở hồ sơ nữa.",
@@ -57,12 +58,6 @@ public sealed class RolloutCommands(
         "This date is in the past. Choose today or a later date."
     );
 
-    private static readonly Refusal UnknownPilot = Refusal.Invalid(
-        "pilots",
-        "Có tổ chức thí điểm không có trong sổ vào ngày áp dụng. Đề nghị chọn lại.",
-        "A pilot organisation is not in the register on the start date. Choose again."
-    );
-
     /// <summary>A change that changes nothing is accepted, and writes nothing.</summary>
     public async Task<Refusal?> ChangeAsync(ActingUser by, RolloutChange change)
     {
@@ -76,55 +71,6 @@ public sealed class RolloutCommands(
         await database.RunAsync(transaction => WriteAsync(transaction, by, change, current, now), alone: true);
         await referenceData.RefreshAsync();
         return null;
-    }
-
-    /// <summary>Sets the first day of one procedure, and leaves the switchboard as it is.</summary>
-    /// <param name="day">null: it opens nothing automatically any more</param>
-    public async Task<Refusal?> SetFirstDayAsync(ActingUser by, string procedure, DateOnly? day, FirstDayChoice choice)
-    {
-        if (!by.Administrator)
-            return Refusal.NotAllowed;
-        var current = await referenceData.RefreshAsync();
-        if (current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
-            return Refusals.NotFound;
-        if (day < clock.Today)
-            return PastDay;
-        FirstDay? firstDay = null;
-        if (day is { } first)
-        {
-            firstDay = choice.ToFirstDay(procedure, first, current, clock.Today);
-            if (firstDay.Pilots.Any(pilot => current.Directory.Find(pilot)?.Exists(first) != true))
-                return UnknownPilot;
-        }
-        await database.RunAsync(
-            async transaction =>
-            {
-                var entry = new AuditLogEntry(First: day, Other: definition.Name.Vi, Detail: DetailOf(firstDay));
-                await transaction.CommitAsync([
-                    .. FirstDayStore.Setting(procedure, firstDay),
-                    ReferenceDataCache.Invalidating(),
-                    await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, FirstDaySet, entry),
-                ]);
-                return true;
-            },
-            alone: true
-        );
-        await referenceData.RefreshAsync();
-        return null;
-    }
-
-    /// <summary>What the audit log keeps beside the day; null: nothing was chosen.</summary>
-    private string? DetailOf(FirstDay? firstDay)
-    {
-        var parts = new List<string>();
-        if (firstDay is { FromNextPeriod: true })
-            parts.Add("từ kỳ tiếp theo");
-        if (firstDay is { Pilots.Count: > 0 })
-        {
-            var names = firstDay.Pilots.Select(pilot => referenceData.Current.Directory.NameOf(pilot));
-            parts.Add($"thí điểm tại {string.Join(", ", names)}");
-        }
-        return parts.Count == 0 ? null : string.Join("; ", parts);
     }
 
     /// <returns>whether anything was written</returns>

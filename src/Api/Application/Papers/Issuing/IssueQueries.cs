@@ -29,7 +29,7 @@ public sealed class IssueQueries(
         var held = await waiting.AssignedToAsync(viewer);
         var wanted = only.Count == 0 ? held : [.. only.SelectMany(OfCase).Distinct()];
         var lines = new List<WaitingPaperView>();
-        foreach (var document in wanted.Take(PickedItems.Most))
+        foreach (var document in wanted.Take(PickedItems.MaxCount))
             lines.Add(await LineAsync(viewer, document, language));
         return new(lines, wanted.Count - lines.Count);
 

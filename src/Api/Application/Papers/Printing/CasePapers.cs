@@ -10,14 +10,12 @@ namespace Procedures.Api.Application.Papers.Printing;
 
 /// <summary>A paper of a case: issued with a number, or printed from what a step or an interrupt recorded.</summary>
 /// <param name="Id">the step that made the paper and its number within that step: "cell-vote-1". It reveals nothing else about the case</param>
-/// <param name="LegacyId">its id in the URLs of earlier versions: the entry that made it and its position in that entry</param>
 /// <param name="Entry">the number of that entry; the paper shows what was known then</param>
 /// <param name="Number">null if the paper has no number from a register</param>
 /// <param name="LapsedOn">the day on which the round that made it was repeated, or an outcome voided it</param>
 /// <param name="Row">its row, if the step issues one paper for each row</param>
 public sealed record CasePaper(
     string Id,
-    string LegacyId,
     int Entry,
     PrintedPaper Definition,
     string? Number,
@@ -235,7 +233,6 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         papers = papers.Add(
             new CasePaper(
                 $"{step}-{papers.Count(paper => paper.Step == step) + 1}",
-                $"{entry.Number}-{papers.Count(paper => paper.Entry == entry.Number) + 1}",
                 entry.Number,
                 paperDefinition,
                 number,

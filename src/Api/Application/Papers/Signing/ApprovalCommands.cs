@@ -62,7 +62,7 @@ public sealed class ApprovalCommands(
 
     private async Task<Refusal?> AnswerAsync(Viewer viewer, IReadOnlyList<string?> ids, string state, string? reason)
     {
-        if (ids.Count is 0 or > PickedItems.Most)
+        if (ids.Count is 0 or > PickedItems.MaxCount)
             return PickedItems.CountOutOfRange;
         var requests = (await queries.RequestsAsync(viewer)).FindAll(request => ids.Contains(request.Id));
         if (requests.Count < ids.Distinct().Count())

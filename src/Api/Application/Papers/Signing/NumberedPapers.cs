@@ -79,7 +79,7 @@ public sealed class NumberedPapers(
     private CasePaper? NumberedIn(FoundCase visibleCase, string paperId, Viewer viewer) =>
         CasePapers
             .Of(visibleCase.Entries, visibleCase.Definition, views.Context(viewer, Language.Vietnamese))
-            .Find(paper => paper.Number is not null && (paper.Id == paperId || paper.LegacyId == paperId));
+            .Find(paper => paper.Number is not null && paper.Id == paperId);
 
     private async Task<Text?> WhyNotInForceAsync(CasePaper paper, PaperNotice? partlyVoid)
     {

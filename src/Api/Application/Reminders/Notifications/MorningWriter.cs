@@ -199,11 +199,7 @@ public sealed class MorningWriter(
         var plan = Morning.Of(reader.Leader, ownTasks, reader.Lines, reminded: false, tree, reader.Today);
         CaseNews[] news = [.. reader.News.Where(entry => !entry.IsRestricted)];
         OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
-        ImmutableArray<MorningNotice> notices =
-        [
-            .. MorningNotices.NotCoveredBy(listed, news),
-            .. reader.Unsent.SelectMany(LegacyNoticesOf),
-        ];
+        ImmutableArray<MorningNotice> notices = [.. MorningNotices.NotCoveredBy(listed, news)];
         if (brief is not null)
             return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked)
             {
@@ -223,7 +219,7 @@ public sealed class MorningWriter(
             reader.Today,
             [.. Morning.InLines(listed).Select(rows => MorningNotices.TaskOf(rows, news))],
             plan.MoreTasks,
-            [.. late.Take(Morning.MostUnits).Select(UnitOf)],
+            [.. late.Take(Morning.MaxUnits).Select(UnitOf)],
             notices,
             plan.Parked
         )
@@ -244,10 +240,4 @@ public sealed class MorningWriter(
             HeldAbove = group.Filter.HeldAbove,
         };
     }
-
-    /// <summary>Returns the notices in an unsent email of an earlier release, which did not record where its notices came from.</summary>
-    private static IEnumerable<MorningNotice> LegacyNoticesOf(OutboxMail unsent) =>
-        unsent.Model is { } json && MailJson.Read(unsent.Kind, json) is MorningMail mail
-            ? mail.Notices.Where(notice => notice is { Passing: false, At: null })
-            : [];
 }

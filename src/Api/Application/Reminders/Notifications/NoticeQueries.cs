@@ -13,7 +13,7 @@ public sealed record NoticeView(DateOnly On, string Title, string Text, string? 
 public sealed class NoticeQueries(MorningStore store, MailWriter writer, CaseStore cases)
 {
     public const int Days = 14;
-    public const int Most = 500;
+    public const int MaxNotices = 500;
 
     /// <summary>Leaves out reminders of work that is done, and restricted cases that the viewer may not open.</summary>
     public async Task<IReadOnlyList<NoticeView>> RecentAsync(Viewer viewer, Language language)
@@ -22,7 +22,7 @@ public sealed class NoticeQueries(MorningStore store, MailWriter writer, CaseSto
         var rows = await store.IncludedAsync(
             fromKey: MorningMails.KeyOf(viewer.Person, today.AddDays(-Days)),
             beforeKey: MorningMails.KeyOf(viewer.Person, today.AddDays(1)),
-            Most
+            MaxNotices
         );
         var all = rows.Select(row => writer.NewsOf(row, today))
             .OfType<CaseNews>()

@@ -53,9 +53,9 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
     internal async Task<HitGroup> FindAsync(IEnumerable<CaseFilter> filters, int limit, ViewContext context)
     {
         CaseListRow[] found = [];
-        foreach (var filter in filters.TakeWhile(_ => found.Length <= HitGroup.Most))
+        foreach (var filter in filters.TakeWhile(_ => found.Length <= HitGroup.MaxHits))
         {
-            var limited = filter with { Size = HitGroup.Most + 1 };
+            var limited = filter with { Size = HitGroup.MaxHits + 1 };
             var page = await cases.ListWithoutStepsAsync(context.Viewer.ForReads(), limited);
             found = [.. found.UnionBy(page.Items, row => row.Id)];
         }

@@ -32,7 +32,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
                 .Where(paper => series.AreIn(PaperNumbers.InFull(paper.Row.Number, paper.Row.Series)))
                 .OrderByDescending(paper => paper.Row.PaperDate)
                 .ThenBy(paper => paper.Row.Issuer)
-                .Take(HitGroup.Most + 1)
+                .Take(HitGroup.MaxHits + 1)
                 .Select(paper => HitOf(paper, context)),
         ];
     }

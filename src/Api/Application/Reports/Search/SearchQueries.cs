@@ -32,7 +32,7 @@ public sealed class SearchQueries(
         if (search.Text.Case is { } number)
         {
             var filter = new CaseFilter { Search = new() { Numbers = cases.NumbersOf(number) } };
-            var numbered = await cases.FindAsync([filter], HitGroup.Most, context);
+            var numbered = await cases.FindAsync([filter], HitGroup.MaxHits, context);
             return new($"{number.Prefix} {number.Rest}".Trim(), null, null, numbered.Count > 0 ? [numbered] : []);
         }
 
@@ -109,7 +109,7 @@ public sealed class SearchQueries(
             {
                 Places =
                 [
-                    .. named.Where(id => reading.IsIn(search.Context.Organisations.NameOf(id))).Take(HitGroup.Most + 1),
+                    .. named.Where(id => reading.IsIn(search.Context.Organisations.NameOf(id))).Take(HitGroup.MaxHits + 1),
                 ],
             };
         var filters = CaseFiltersOf(reading, members, procedures.Select(found => found.Procedure), search);
@@ -159,7 +159,7 @@ public sealed class SearchQueries(
         var scope = context.Viewer.ForReads();
         var places = reading.PathsIn(context);
         // SQLite reads synchronously on the calling thread
-        var found = await Task.Run(() => names.FindAsync(scope, reading.What, places, HitGroup.Most + 1));
+        var found = await Task.Run(() => names.FindAsync(scope, reading.What, places, HitGroup.MaxHits + 1));
         var ending = $" {Folded.Of(reading.What)}";
         return
         [
@@ -252,7 +252,7 @@ public sealed class SearchQueries(
         public int ShownOf(HitKind kind)
         {
             if (kind == Request.Only)
-                return HitGroup.Most;
+                return HitGroup.MaxHits;
             return kind == HitKind.Member ? ShownMembers : ShownPerGroup;
         }
 

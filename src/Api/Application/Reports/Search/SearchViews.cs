@@ -24,11 +24,11 @@ public sealed record SearchHit(string Title, string Address, params string?[] Li
     public bool IsAct { get; init; }
 }
 
-/// <param name="Count">how many were found; more than <see cref="Most"/> are not counted</param>
+/// <param name="Count">how many were found; more than <see cref="MaxHits"/> are not counted</param>
 /// <param name="Hits">the first of them</param>
 public sealed record HitGroup(HitKind Kind, int Count, IReadOnlyList<SearchHit> Hits)
 {
-    public const int Most = 50;
+    public const int MaxHits = 50;
 
     /// <summary>In a group of cases: all that were found, also those that are not shown.</summary>
     internal CaseId[] Cases { get; init; } = [];

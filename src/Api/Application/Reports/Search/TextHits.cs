@@ -28,7 +28,7 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         var listed = found.Groups.SelectMany(group => group.Cases);
         var hits = await HitsAsync(query, listed, context);
         // papers are not searched for a name, because their fixed wording matches the syllables of most names
-        if (!found.HasMemberOrProcedure && hits.Length <= HitGroup.Most)
+        if (!found.HasMemberOrProcedure && hits.Length <= HitGroup.MaxHits)
         {
             listed = listed.Concat(hits.Select(hit => hit.Case.Id));
             hits = [.. hits, .. await HitsAsync(query with { Kind = TextKind.Paper }, listed, context)];
@@ -47,8 +47,8 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         var seen = await cases.VisibilityAsync(context.Viewer.ForReads() with { HidesRestricted = true }, candidates);
         var words = SearchWords.Split(query.Words);
         var hits = new List<Hit>();
-        var blocks = candidates.Intersect(seen.Visible).Chunk(HitGroup.Most + 1);
-        foreach (var block in blocks.TakeWhile(_ => hits.Count <= HitGroup.Most))
+        var blocks = candidates.Intersect(seen.Visible).Chunk(HitGroup.MaxHits + 1);
+        foreach (var block in blocks.TakeWhile(_ => hits.Count <= HitGroup.MaxHits))
         {
             var withTexts = await texts.ReadAsync(block, withPapers: query.Kind == TextKind.Paper);
             hits.AddRange(withTexts.Select(@case => BestIn(@case, words)).OfType<Hit>());

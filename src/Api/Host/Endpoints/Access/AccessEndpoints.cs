@@ -100,7 +100,7 @@ internal static class AccessEndpoints
         if (changed.IsRefused)
             return caller.Refuse(changed.Refusal);
         http.Response.Headers.CacheControl = "no-store";
-        var token = await tokens.ReissueAsync(http, viewer, changed.Value);
+        var token = await tokens.ReissueAsync(viewer, changed.Value);
         return TypedResults.Ok(
             new AuthenticatorAnswer(app.Key.Base32, app.RecoveryCodes, token.AccessToken, token.ExpiresIn)
         );

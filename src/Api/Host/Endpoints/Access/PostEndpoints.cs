@@ -30,15 +30,13 @@ internal static class PostEndpoints
     );
 
     /// <param name="Password">shown only once</param>
-    /// <param name="Fault">always null: emails are sent in the background, and the outbox shows their status</param>
     public sealed record HandedOutView(
         int Person,
         string Name,
         string? UserName,
         string? Password,
         string Role,
-        OrganisationReference Organisation,
-        string? Fault
+        OrganisationReference Organisation
     );
 
     /// <param name="LastDay">the last date on which the passwords are valid</param>
@@ -106,8 +104,7 @@ internal static class PostEndpoints
                         handedOut.UserName,
                         handedOut.Password,
                         handedOut.Role,
-                        context.Organisation(handedOut.Organisation),
-                        Fault: null
+                        context.Organisation(handedOut.Organisation)
                     )),
                 ],
                 result.LastDay,

@@ -231,7 +231,7 @@ internal static class UserEndpoints
         if (result.Refusal is { } refusal)
             return caller.Refuse(refusal);
         caller.Http.Response.Headers.CacheControl = "no-store";
-        var token = await tokens.ReissueAsync(caller.Http, caller.Viewer, result.Account!);
+        var token = await tokens.ReissueAsync(caller.Viewer, result.Account!);
         return TypedResults.Ok(new SessionAnswer(token.AccessToken, token.ExpiresIn));
     }
 

@@ -85,7 +85,7 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
     private static string ShortNameOf(string id)
     {
         var name = WithoutParameters(id).Split('.')[^1];
-        return id.StartsWith("T:", StringComparison.Ordinal) ? SchemaNames.Of(name) : InJson(name);
+        return id.StartsWith("T:", StringComparison.Ordinal) ? name : InJson(name);
     }
 
     /// <summary>A comment names a property as C# does. Other code stays as it is.</summary>

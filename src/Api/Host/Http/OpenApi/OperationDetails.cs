@@ -112,7 +112,7 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
             .ToArray();
         if (types.Length < 2)
             return;
-        var choices = types.Select(type => new OpenApiSchemaReference(SchemaNames.Of(type.Name), context.Document));
+        var choices = types.Select(type => new OpenApiSchemaReference(type.Name, context.Document));
         response.Content["application/json"].Schema = new OpenApiSchema { AnyOf = [.. choices] };
     }
 }

@@ -28,7 +28,7 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
     /// <summary>Names the schema of a type, and remembers the type behind the name.</summary>
     public string? NameOf(JsonTypeInfo type)
     {
-        var name = SchemaNames.Of(type);
+        var name = OpenApiOptions.CreateDefaultSchemaReferenceId(type);
         if (name is not null && type.Properties.Count > 0)
             types[name] = type;
         return name;

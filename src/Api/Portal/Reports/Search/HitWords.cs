@@ -8,7 +8,7 @@ internal static class HitWords
     public static string Id(this HitKind kind) => kind.ToString().ToLowerInvariant();
 
     public static string CountOf(HitGroup group) =>
-        group.Count > HitGroup.Most ? $"{HitGroup.Most}+" : $"{group.Count}";
+        group.Count > HitGroup.MaxHits ? $"{HitGroup.MaxHits}+" : $"{group.Count}";
 
     public static (Text Name, string Icon) Of(HitKind kind) =>
         kind switch

@@ -19,7 +19,7 @@ public static class AccountClaims
     /// <summary>The id of the session on the server.</summary>
     public const string Session = "sid";
 
-    public static IEnumerable<Claim> Of(string account, string name, string stamp, bool oneTime, string? session)
+    public static IEnumerable<Claim> Of(string account, string name, string stamp, bool oneTime, string session)
     {
         yield return new Claim(Account, account);
         yield return new Claim(Name, name);
@@ -27,7 +27,6 @@ public static class AccountClaims
             yield return new Claim(Stamp, stamp);
         if (oneTime)
             yield return new Claim(OneTime, "true");
-        if (session is not null)
-            yield return new Claim(Session, session);
+        yield return new Claim(Session, session);
     }
 }

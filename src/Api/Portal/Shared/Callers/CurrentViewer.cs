@@ -29,12 +29,12 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
 
     public async Task<Viewer?> OfAsync(ClaimsPrincipal user)
     {
-        if (user.FindFirstValue(AccountClaims.Account) is not { } id)
+        if (user.FindFirstValue(AccountClaims.Account) is not { } id || user.FindFirstValue(AccountClaims.Session) is not { } session)
             return null;
         if (cache is { } cached && cached.Account == id)
             return cached.Viewer;
         var stamp = user.FindFirstValue(AccountClaims.Stamp) ?? "";
-        var viewer = await logins.ViewerAsync(id, stamp, user.FindFirstValue(AccountClaims.Session));
+        var viewer = await logins.ViewerAsync(id, stamp, session);
         if (viewer is not null)
             viewer = viewer with
             {

@@ -93,9 +93,9 @@ public static class FormEdits
                     row[name] = existing = rows ? new JsonArray() : new JsonObject();
                 return existing;
             case (JsonArray list, int index):
-                while (list.Count <= Math.Min(index, FormReader.MostRows))
+                while (list.Count <= Math.Min(index, FormReader.MaxRows))
                     list.Add(new JsonObject());
-                return list[Math.Min(index, FormReader.MostRows)]!;
+                return list[Math.Min(index, FormReader.MaxRows)]!;
             default:
                 return new JsonObject();
         }

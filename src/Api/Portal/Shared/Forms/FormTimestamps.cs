@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>Writes into every antiforgery token when its page was opened. So no form needs a field of its own for that.</summary>
 internal sealed class FormTimestamps(TimeProvider time) : IAntiforgeryAdditionalDataProvider
 {
-    /// <summary>When the page of the posted form was opened. Null: no token was checked, or it is from an earlier release.</summary>
+    /// <summary>When the page of the posted form was opened. Null: no token was checked.</summary>
     public static Instant? Of(HttpContext http) => http.Items[typeof(FormTimestamps)] as Instant?;
 
     public string GetAdditionalData(HttpContext context) =>

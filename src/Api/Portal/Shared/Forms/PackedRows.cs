@@ -38,7 +38,7 @@ internal static class PackedRows
             for (int read; json.Length < MaxUnpacked && (read = deflate.Read(buffer)) > 0; )
                 json.Write(buffer, 0, read);
             using var document = JsonDocument.Parse(json.ToArray(), new() { AllowDuplicateProperties = false });
-            var rows = document.RootElement.EnumerateArray().Take(FormReader.MostRows + 1);
+            var rows = document.RootElement.EnumerateArray().Take(FormReader.MaxRows + 1);
             return new([.. rows.Select(row => JsonObject.Create(row.Clone()) ?? [])]);
         }
         catch (Exception damaged)

@@ -99,7 +99,7 @@ public static class PostedForm
             return rows;
         }
         // read one row more than the limit, so that the form is refused with a message
-        for (var i = 0; i < Math.Min(count, FormReader.MostRows + 1); i++)
+        for (var i = 0; i < Math.Min(count, FormReader.MaxRows + 1); i++)
             rows.Add(ReadRow(columns, form, FieldPath.Row(path, i)));
         return rows;
     }

@@ -24,7 +24,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
 
     /// <summary>Returns the page that contains a row.</summary>
     public static RowWindow Around(string list, int row) =>
-        new(list, [.. Enumerable.Range(Math.Clamp(row, 0, FormReader.MostRows) / Size * Size, Size)]);
+        new(list, [.. Enumerable.Range(Math.Clamp(row, 0, FormReader.MaxRows) / Size * Size, Size)]);
 
     /// <summary>What to show after a button of a form. Enter in the search box presses the form's first button.</summary>
     public static RowWindow After(IFormCollection form, IEnumerable<FieldView> fields, JsonElement data)

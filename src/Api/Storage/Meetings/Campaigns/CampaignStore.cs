@@ -168,7 +168,7 @@ public sealed class CampaignStore(IDatabase database)
     private static readonly Statement[] ReadWaiting =
     [
         .. Enumerable
-            .Range(1, Campaign.MostMilestones)
+            .Range(1, Campaign.MaxMilestones)
             .Select(n => new Statement(
                 $"select due_{n}, organisation, count(*) from sub_cases where parent = $1:case and step = $2:text and state in ('open', 'done') and reached_{n} is null and due_{n} is not null group by due_{n}, organisation order by due_{n}, organisation"
             )),

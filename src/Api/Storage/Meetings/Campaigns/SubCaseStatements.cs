@@ -15,7 +15,7 @@ namespace Procedures.Api.Storage.Meetings.Campaigns;
 /// </summary>
 internal static class SubCaseStatements
 {
-    private static readonly int[] Milestones = [.. Enumerable.Range(1, Campaign.MostMilestones)];
+    private static readonly int[] Milestones = [.. Enumerable.Range(1, Campaign.MaxMilestones)];
 
     /// <summary>The columns of all milestones.</summary>
     public static readonly string Days = string.Join(", ", Milestones.Select(n => $"due_{n}, reached_{n}"));
@@ -43,7 +43,7 @@ internal static class SubCaseStatements
     private const string PrefixedKey =
         "case when opens = 0 or counted = '' then counted else cast(opens as varchar(10)) || ':' || counted end as counted";
 
-    private static readonly string Numbers = NumbersTo(MilestoneOffset + Campaign.MostMilestones * 2 + 1);
+    private static readonly string Numbers = NumbersTo(MilestoneOffset + Campaign.MaxMilestones * 2 + 1);
 
     // a list of values, because PostgreSQL plans each branch of a union by itself
     private static string NumbersTo(int last)
@@ -140,7 +140,7 @@ internal static class SubCaseStatements
     public static readonly ImmutableArray<Statement> OfMilestone =
     [
         .. Enumerable
-            .Range(0, Campaign.MostMilestones)
+            .Range(0, Campaign.MaxMilestones)
             .Select(milestone => new Statement(
                 $"""
                 select grassroots, counted, count(*) from (select grassroots, {PrefixedKey} from (select s.grassroots, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where {OfAll} and s.unit_path >= $3 and s.unit_path < $4 and {Has(
@@ -189,7 +189,7 @@ internal static class SubCaseStatements
     public static readonly Statement Put = new(
         $"""
         insert into sub_cases (parent, step, "row", case_id, organisation, person, unit_path, grassroots, state, result, done_on, late, next_due, added, undone_by, structure, shown, {Days})
-        values ({string.Join(", ", Enumerable.Range(1, 17 + Campaign.MostMilestones * 2).Select(n => $"${n}"))})
+        values ({string.Join(", ", Enumerable.Range(1, 17 + Campaign.MaxMilestones * 2).Select(n => $"${n}"))})
         on conflict (parent, step, "row") do update set case_id = excluded.case_id, organisation = excluded.organisation, unit_path = excluded.unit_path, grassroots = excluded.grassroots,
         state = case when sub_cases.state = 'removed' then 'removed' else excluded.state end, result = excluded.result, done_on = excluded.done_on, late = excluded.late, next_due = excluded.next_due,
         undone_by = excluded.undone_by, structure = excluded.structure, shown = excluded.shown,
@@ -213,7 +213,7 @@ internal static class SubCaseStatements
             Str,
             Int,
             Str,
-            .. Enumerable.Repeat(Day, Campaign.MostMilestones * 2),
+            .. Enumerable.Repeat(Day, Campaign.MaxMilestones * 2),
         ]
     )
     {
@@ -227,7 +227,7 @@ internal static class SubCaseStatements
     private static readonly ImmutableArray<Statement> Begin =
     [
         .. Enumerable
-            .Range(0, Campaign.MostMilestones + 1)
+            .Range(0, Campaign.MaxMilestones + 1)
             .Select(milestones =>
             {
                 string[] days =
@@ -382,7 +382,7 @@ internal static class SubCaseStatements
     public static ImmutableArray<MilestoneDay> DaysOf(Row row, int first) =>
         [
             .. Enumerable
-                .Range(0, Campaign.MostMilestones)
+                .Range(0, Campaign.MaxMilestones)
                 .Select(n => new MilestoneDay(row.DayOrNull(first + n * 2), row.DayOrNull(first + n * 2 + 1))),
         ];
 
@@ -405,7 +405,7 @@ internal static class SubCaseStatements
             row.UndoneBy,
             row.Structure,
             row.Shown,
-            .. DatesOf(row, Campaign.MostMilestones),
+            .. DatesOf(row, Campaign.MaxMilestones),
         ]);
 
     /// <summary>The row of a case that has just been opened.</summary>

@@ -59,7 +59,7 @@ public sealed class SubCaseStore(IDatabase database)
     private static readonly ImmutableArray<Statement> ReadPlan =
     [
         .. Enumerable
-            .Range(1, Campaign.MostMilestones)
+            .Range(1, Campaign.MaxMilestones)
             .Select(n => new Statement(
                 $"""
                 select {string.Join(
@@ -303,7 +303,7 @@ public sealed class SubCaseStore(IDatabase database)
     private static ListedSubCase Read(StoredCampaign campaign, Row row)
     {
         const int first = 16;
-        const int number = first + Campaign.MostMilestones * 2;
+        const int number = first + Campaign.MaxMilestones * 2;
         return new(
             new SubCaseRow
             {

@@ -19,11 +19,11 @@ public sealed class Tally(DateOnly today, int? opens = null)
     public int Late { get; private set; }
 
     /// <summary>By milestone.</summary>
-    public int[] Reached { get; } = new int[Campaign.MostMilestones];
-    public int[] LateAt { get; } = new int[Campaign.MostMilestones];
+    public int[] Reached { get; } = new int[Campaign.MaxMilestones];
+    public int[] LateAt { get; } = new int[Campaign.MaxMilestones];
 
     /// <summary>The late ones that have still not reached the milestone.</summary>
-    public int[] Missed { get; } = new int[Campaign.MostMilestones];
+    public int[] Missed { get; } = new int[Campaign.MaxMilestones];
     public SortedDictionary<string, int> Results { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The results, split by the groups in which they are capped.</summary>

@@ -39,7 +39,7 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache refe
 
         var ofCommittee = $".{committee}.";
         var alone = votes.Where(item => item.SheetGroup == null);
-        var onSheets = votes.Where(item => (item.SheetGroup + ".").Contains(ofCommittee)).Take(AgendaItem.Most);
+        var onSheets = votes.Where(item => (item.SheetGroup + ".").Contains(ofCommittee)).Take(AgendaItem.MaxPerAgenda);
         return
         [
             .. await alone.Select(item => item.CaseId).ToListAsync(),

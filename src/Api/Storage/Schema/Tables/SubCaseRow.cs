@@ -74,7 +74,7 @@ public sealed record SubCaseRow
                     row.Row,
                 });
             builder.Ignore(row => row.Milestones);
-            for (var number = 1; number <= Campaign.MostMilestones; number++)
+            for (var number = 1; number <= Campaign.MaxMilestones; number++)
             {
                 builder.Property<DateOnly?>($"Due_{number}");
                 builder.Property<DateOnly?>($"Reached_{number}");

@@ -27,10 +27,10 @@ internal sealed class RepeatFieldKind : FieldKind
         var list = sent.Json;
         if (list.ValueKind != JsonValueKind.Array || !list.EnumerateArray().All(IsRow))
             return sent.Refuse("cần một danh sách các dòng.", "must be a list of rows.");
-        if (list.GetArrayLength() > FormReader.MostRows)
+        if (list.GetArrayLength() > FormReader.MaxRows)
             return sent.Refuse(
-                $"nhiều quá {FormReader.MostRows} dòng.",
-                $"the maximum is {Numbers.Of(FormReader.MostRows).En} rows."
+                $"nhiều quá {FormReader.MaxRows} dòng.",
+                $"the maximum is {Numbers.Of(FormReader.MaxRows).En} rows."
             );
         var rows = list.EnumerateArray()
             .Select((row, i) => FieldConversion.Group(sent.Field.Fields, row, $"{sent.Path}[{i}].", sent.Errors))

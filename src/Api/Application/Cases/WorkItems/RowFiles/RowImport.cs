@@ -40,7 +40,7 @@ public static class RowImport
         FieldView[] columns = [.. repeat.Fields!.Where(column => !column.ReadOnly || column == repeat.KeyColumn)];
         FieldView[] names = [.. NameColumns(repeat)];
         string[] labels = [.. columns.Concat(names).Select(column => column.Label)];
-        var (table, refusal) = await LabelledTable.ReadAsync(file, labels, FormReader.MostRows, Draft.MaxBytes);
+        var (table, refusal) = await LabelledTable.ReadAsync(file, labels, FormReader.MaxRows, Draft.MaxBytes);
         if (table is null)
             return refusal!;
 
@@ -152,10 +152,10 @@ public static class RowImport
         rows.RemoveAll(row => row is not JsonObject { Count: > 0 });
         foreach (var row in fileRows)
             rows.Add(row);
-        return rows.Count > FormReader.MostRows
+        return rows.Count > FormReader.MaxRows
             ? new(
-                $"Danh sách sẽ có hơn {FormReader.MostRows} dòng.",
-                $"The list would have more than {FormReader.MostRows} rows."
+                $"Danh sách sẽ có hơn {FormReader.MaxRows} dòng.",
+                $"The list would have more than {FormReader.MaxRows} rows."
             )
             : null;
     }

@@ -16,7 +16,7 @@ public static class RowTexts
     {
         var shared = all.Where(typed => !typed.Key.Contains(Separator, StringComparison.Ordinal));
         // every row gets a copy, so stop at one over the limit, which is enough to cause the refusal
-        return AddOwn(row, all, shared.Take(FormLimits.MostPassages + 1).ToDictionary());
+        return AddOwn(row, all, shared.Take(FormLimits.MaxPassagesAndBlanks + 1).ToDictionary());
     }
 
     /// <summary>Returns a line's own words, and the hours and the place of its meeting.</summary>

@@ -146,7 +146,7 @@ public sealed class NationalReturns(
             $"Nhận văn bản số {draft.First.Paper.Number} từ hệ thống Điều hành tác nghiệp. Chữ ký số của: {names}.{acceptance}";
         var commands = draft.Cases.SelectMany(ready =>
             remarks
-                .At(ready.Case.State, ready.Step.Id, viewer, Spelling.Cut(remark, Remarks.Longest))
+                .At(ready.Case.State, ready.Step.Id, viewer, Spelling.Cut(remark, Remarks.MaxLength))
                 .Append((ready.Work.Case, ready.Command))
         );
         var batch = new ManyCommands(

@@ -71,5 +71,5 @@ internal static class BulkEndpoints
         );
     }
 
-    private static bool IsAllowedCount(int? count) => count is > 0 and <= PickedItems.Most;
+    private static bool IsAllowedCount(int? count) => count is > 0 and <= PickedItems.MaxCount;
 }

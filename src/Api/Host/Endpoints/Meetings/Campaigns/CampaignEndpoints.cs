@@ -25,7 +25,6 @@ internal static class CampaignEndpoints
         campaigns
             .MapGet("{id}/cases", SubCases)
             .Describe("ListSubCases", "List the cases behind a number on the board");
-        campaigns.MapGet("{id}/excel", Excel).Describe("ExportBoard", "Export the board to Excel");
         campaigns
             .MapPost(
                 "{id}/stop",
@@ -210,26 +209,6 @@ internal static class CampaignEndpoints
             is { } page
             ? TypedResults.Ok(page)
             : caller.Refuse(Refusals.NotFound);
-
-    /// <summary>The same as <c>POST /api/lists/campaign/excel</c>.</summary>
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(
-        string id,
-        string? purpose,
-        Caller caller,
-        ListExporter lists
-    ) =>
-        ListEndpoints.ExportAsync(
-            BoardExport.Campaign,
-            new([
-                KeyValuePair.Create(BoardExport.Campaign, (string?)id),
-                .. caller.Http.Request.Query.Select(pair =>
-                    KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString())
-                ),
-            ]),
-            purpose,
-            caller,
-            lists
-        );
 
     private static async Task<Results<NoContent, ProblemHttpResult>> MoveMilestone(
         string id,

@@ -11,10 +11,6 @@ namespace Procedures.Api.Host.Endpoints.Operation.Setup;
 /// <summary>Initial setup over HTTP, for administrators.</summary>
 internal static class SetupEndpoints
 {
-    /// <param name="FromNextPeriod">skip any period that has already started</param>
-    /// <param name="Pilots">the IDs of the pilot organisations</param>
-    public sealed record FirstDayRequest(DateOnly? Day, bool FromNextPeriod = false, IReadOnlyList<int>? Pilots = null);
-
     public sealed record PaperBooksRequest(IReadOnlyDictionary<string, int> Last);
 
     public sealed record TrialRequest(string? Address);
@@ -43,10 +39,6 @@ internal static class SetupEndpoints
             })
             .Describe("PutSetupOff", "Postpone setup");
         setup.MapPost("trial-mail", SendTestEmail).Describe("SendTrialMail", "Send a test email");
-        setup
-            .MapGet("first-days/{procedure}", PreviewFirstDay)
-            .Describe("GetFirstDay", "Get the date when a procedure starts opening cases automatically");
-        setup.MapPost("first-days/{procedure}", SetFirstDay).Describe("SetFirstDay", "Set a procedure's start date");
         setup
             .MapGet("switches", async (Caller caller, SwitchCommands commands) =>
                 TypedResults.Ok(await commands.ListAsync(caller.Language))
@@ -103,38 +95,4 @@ internal static class SetupEndpoints
             is { } refusal
             ? caller.Refuse(refusal)
             : TypedResults.Ok(await commands.ListAsync(caller.Language));
-
-    /// <summary>Counts the cases that would be opened for a start date, without saving anything.</summary>
-    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> PreviewFirstDay(
-        string procedure,
-        DateOnly? day,
-        bool? fromNextPeriod,
-        int[]? pilots,
-        Caller caller,
-        FirstDayQueries queries
-    )
-    {
-        var isChosen = fromNextPeriod is not null || pilots is { Length: > 0 };
-        var choice = isChosen ? new FirstDayChoice(fromNextPeriod ?? false, pilots ?? []) : null;
-        return caller.OkOrNotFound(await queries.PreviewAsync(procedure, day, caller.Language, choice));
-    }
-
-    /// <summary>
-    /// Without <c>day</c>, the procedure stops opening cases. No cases are opened where the procedure's group is turned
-    /// off.
-    /// </summary>
-    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> SetFirstDay(
-        string procedure,
-        FirstDayRequest request,
-        Caller caller,
-        RolloutCommands commands,
-        FirstDayQueries queries
-    )
-    {
-        var choice = new FirstDayChoice(request.FromNextPeriod, request.Pilots ?? []);
-        return
-            await commands.SetFirstDayAsync(ActingUser.Of(caller.Viewer), procedure, request.Day, choice) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.Ok((await queries.PreviewAsync(procedure, request.Day, caller.Language))!);
-    }
 }

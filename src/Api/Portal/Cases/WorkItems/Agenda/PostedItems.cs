@@ -79,7 +79,7 @@ internal static class PostedItems
     {
         var key = vote.Item.Id.ToString();
         var shownAt = Enumerable
-            .Range(0, AgendaItem.Most)
+            .Range(0, AgendaItem.MaxPerAgenda)
             .Select(row => FieldPath.Row(SittingFields.Items, row))
             .FirstOrDefault(path => form[KeyAt(path)] == key);
         var entry = shownAt is null

@@ -437,7 +437,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             .ToArray();
         if (Sheet.Sheet is { } finishedSheet && unrecorded.Length == 0)
             await Drafts.DropAsync(Viewer, finishedSheet);
-        var isShort = Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.Most;
+        var isShort = Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.MaxCount;
         var next = isShort
             ? Address(Sheet.Rows.Select(row => row.Key), unrecorded.Length > 0 ? string.Join('.', unrecorded) : null)
             : Addresses.With(

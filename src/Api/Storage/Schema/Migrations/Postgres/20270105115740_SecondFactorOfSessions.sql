@@ -12,3 +12,14 @@ WHERE kind = 3 OR (kind IN (0, 2) AND user_name IN (SELECT user_name FROM accoun
 
 -- A session of the identity provider (kind 1) cannot be prolonged.
 DELETE FROM sessions WHERE kind = 1 AND own_device;
+
+-- Quartz has stored class names that are gone. It creates its own tables, and the host schedules its jobs again at each start.
+DO $$ BEGIN
+    IF to_regclass('qrtz_job_details') IS NOT NULL THEN
+        TRUNCATE qrtz_job_details, qrtz_fired_triggers CASCADE;
+    END IF;
+END $$;
+
+-- asks for the step UnsentNotices
+INSERT INTO settings (name, value) SELECT 'unsent-notices', ''
+WHERE EXISTS (SELECT 1 FROM outbox WHERE state = 'queued' AND kind IN ('morning', 'brief'));

@@ -5,7 +5,7 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 
-namespace Procedures.Api.Storage.Operation.Backup;
+namespace Procedures.Api.Storage.Upgrades;
 
 /// <summary>
 /// Recomputes what the database stores in normalised spelling: search columns, the sort order of people, the keys of open cases. This runs

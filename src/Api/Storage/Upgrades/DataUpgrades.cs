@@ -1,0 +1,38 @@
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Access.Secrecy;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Upgrades;
+
+/// <summary>
+/// The one-time changes to stored data that SQL alone cannot make. They run after the migrations and before the first request.
+/// </summary>
+internal sealed class DataUpgrades(IDatabase database, SettingStore settings)
+{
+    private static readonly Statement DropSetting = new("delete from settings where name = $1:text");
+
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        foreach (var log in (ChainedLog[])[AuditLog.Chain, AccessLog.Chain])
+            await RunIfAskedAsync($"unchained.{log.Table}", log.HashAllRowsAsync, cancel);
+        await RunIfAskedAsync("unsent-notices", UnsentNotices.LinkAsync, cancel);
+        await new StoredSpelling(database, settings).RenewAsync(cancel);
+    }
+
+    /// <summary>A migration asks for a step by writing its setting, which the step's own commit removes.</summary>
+    private async Task RunIfAskedAsync(string setting, Func<ITransaction, Task> step, CancellationToken cancel)
+    {
+        if (await settings.GetAsync(setting, cancel) is null)
+            return;
+        await database.RunAsync(
+            async transaction =>
+            {
+                await step(transaction);
+                await transaction.CommitAsync([DropSetting.With(setting)]);
+                return true;
+            },
+            alone: true,
+            cancel
+        );
+    }
+}
