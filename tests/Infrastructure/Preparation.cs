@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
@@ -23,7 +23,7 @@ internal sealed class Preparation(IServiceProvider services)
     private DateOnly Today => Get<CaseClock>().Today;
 
     public Viewer Viewer(PersonId person) =>
-        Api.Application.Access.Viewing.Viewer.Of("", person, "", Tree.NameOf(person) ?? "", Tree, Today);
+        Api.Application.Shared.Viewing.Viewer.Of("", person, "", Tree.NameOf(person) ?? "", Tree, Today);
 
     public PersonId Holder(string role, OrganisationId at) => Tree.Holders(role, at, Today)[0].Person;
 

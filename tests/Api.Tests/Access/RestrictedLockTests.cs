@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Operation.Health;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Application.Rules;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Occasions;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reminders.Timers;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Auditing;
+using Procedures.Api.Application.Shared.Auditing;
 
 namespace Procedures.Api.Application.Access;
 

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Guarding;

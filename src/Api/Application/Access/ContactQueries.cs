@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Access.Viewing;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access.Users;
 

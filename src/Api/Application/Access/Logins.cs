@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Auditing;
+using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Storage.Access.Users;
 
 namespace Procedures.Api.Application.Access;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
 using Procedures.Organisations;

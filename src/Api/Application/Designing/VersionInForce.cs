@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Application.Access.Auditing;
+using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;

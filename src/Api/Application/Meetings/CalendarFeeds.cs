@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Meetings;

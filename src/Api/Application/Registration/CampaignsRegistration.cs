@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Meetings.Campaigns;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Registration;

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Register.Records;
 using Procedures.Api.Application.Reports;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Figures.Locks;

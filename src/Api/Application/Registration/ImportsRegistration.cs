@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Register.Imports;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register.Imports;
 

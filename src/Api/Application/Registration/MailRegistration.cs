@@ -3,7 +3,7 @@ using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
 using Procedures.Api.Application.Reminders.Notifications;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Registration;

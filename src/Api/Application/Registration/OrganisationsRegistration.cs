@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Register.Records.Earlier;
 using Procedures.Api.Application.Register.Seats;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
 

@@ -3,7 +3,7 @@ using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Papers.Printing;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Registration;

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Meetings.Ratings;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
 

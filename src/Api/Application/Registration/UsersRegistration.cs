@@ -2,7 +2,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Access.TwoPeople;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reminders.Mail;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Reminders.Mail;

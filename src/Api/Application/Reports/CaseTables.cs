@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Reports;

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Caching.Memory;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.Running;

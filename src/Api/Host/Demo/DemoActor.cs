@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
@@ -28,7 +28,7 @@ internal sealed class DemoActor(
     public Viewer Viewer(PersonId person)
     {
         var directory = referenceData.Current.Directory;
-        return Application.Access.Viewing.Viewer.Of(
+        return Application.Shared.Viewing.Viewer.Of(
             "",
             person,
             "",

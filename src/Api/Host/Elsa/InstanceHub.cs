@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.SignalR;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Shared.Callers;

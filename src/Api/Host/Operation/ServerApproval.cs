@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Access.Approvals;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Host.Operation;
 

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Auditing;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Auditing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;

@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Components;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Portal.Shared.Forms;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Access.Viewing;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Database;

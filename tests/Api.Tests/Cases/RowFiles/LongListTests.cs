@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Reports.Exports;

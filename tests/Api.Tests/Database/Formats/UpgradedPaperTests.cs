@@ -1,5 +1,5 @@
 using System.Net;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Tests.Register.Records;

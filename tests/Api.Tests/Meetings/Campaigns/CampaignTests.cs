@@ -1,5 +1,5 @@
 using System.Globalization;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Notifications;

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using Microsoft.Extensions.Primitives;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Meetings.Campaigns;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Portal.Cases.WorkItems.Inbox;
 using Procedures.Api.Portal.Meetings.Campaigns;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Portal.Cases.WorkItems.Inbox;
 using Procedures.Api.Storage.Cases.WorkItems;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.Guards;
 using Procedures.Api.Storage.Cases.Running;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Corrections;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;
 

@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using NetArchTest.Rules;
 using Procedures.Api.Application;
-using Procedures.Api.Application.Access.Auditing;
+using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Operation.Setup;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage.Cases.History;

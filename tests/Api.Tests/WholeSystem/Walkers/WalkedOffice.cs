@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Reminders.Timers;

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Application.Register;

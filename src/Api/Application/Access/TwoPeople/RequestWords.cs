@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Auditing;
+using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Reminders.Mail;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;

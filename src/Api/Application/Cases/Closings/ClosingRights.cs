@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Cases.Closings;

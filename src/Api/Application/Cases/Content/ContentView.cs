@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;

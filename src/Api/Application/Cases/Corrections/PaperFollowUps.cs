@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Papers.Signing;
 using Procedures.Running;

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Running;
 using Procedures.Steps;

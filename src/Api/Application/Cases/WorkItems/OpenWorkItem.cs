@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.Projecting;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Meetings.Ratings;
 

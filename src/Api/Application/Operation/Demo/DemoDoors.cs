@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;

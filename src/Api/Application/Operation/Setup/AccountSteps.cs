@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Organisations;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Auditing;
+using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;

@@ -1,6 +1,6 @@
 using System.Text;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Choosing;
 
 namespace Procedures.Api.Application.Operation.Setup;

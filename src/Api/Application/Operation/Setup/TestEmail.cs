@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;

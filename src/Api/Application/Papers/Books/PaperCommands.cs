@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;

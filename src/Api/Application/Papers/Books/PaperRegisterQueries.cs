@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Access.Auditing;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Auditing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Cases;

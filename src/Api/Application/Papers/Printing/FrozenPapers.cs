@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers.Printing.Blanks;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases.Running;

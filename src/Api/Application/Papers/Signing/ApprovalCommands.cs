@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Choosing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;

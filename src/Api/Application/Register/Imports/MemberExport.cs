@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Access.Viewing;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Rules;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Cases.Running;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Leading;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Reminders.Mail;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Reports.Search;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Rules.Regulations.Matching;
 using Procedures.Api.Application.Rules.Regulations.Texts;
 using Procedures.Api.Storage.Rules;

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Reports;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.DataProtection;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 

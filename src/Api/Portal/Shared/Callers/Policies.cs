@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Authorization;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Closings;
 using Procedures.Api.Application.Rules;
 

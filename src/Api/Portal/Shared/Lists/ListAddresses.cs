@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Portal.Shared.Lists;

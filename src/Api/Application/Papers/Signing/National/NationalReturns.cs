@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Isolation;
 using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Api.OfficeFiles.Signatures;

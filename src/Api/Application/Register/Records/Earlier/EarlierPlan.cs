@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;

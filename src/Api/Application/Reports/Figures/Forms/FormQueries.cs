@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Rules;

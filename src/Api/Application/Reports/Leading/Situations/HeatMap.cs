@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 using Procedures.Api.Storage.Reports.Leading;
 

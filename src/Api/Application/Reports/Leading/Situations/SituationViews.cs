@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading.Situations;

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Reports.Leading;
 

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;

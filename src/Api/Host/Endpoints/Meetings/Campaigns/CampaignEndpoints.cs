@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Meetings.Campaigns;
-using Procedures.Api.Application.Reports.Exports;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Endpoints.Reports.Exports;
 using Procedures.Api.Host.Http;

@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations.Matching;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>Tells apart the people of one list who have the same name.</summary>
 public sealed class Namesakes(PersonStore register, ViewContexts views)

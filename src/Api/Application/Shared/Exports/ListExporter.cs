@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access.Auditing;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Auditing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Access;
@@ -9,7 +9,7 @@ using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
 using Procedures.Running;
 
-namespace Procedures.Api.Application.Reports.Exports;
+namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>
 /// Exports every list in the same way. Its owner, its filters, the date and who exported it are written above the rows and in the audit

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>
 /// A case's name is stored in Vietnamese: "Chi bộ thôn 1, tháng 1/2026". This puts its organisation and its period into English.

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Shared;
 
-namespace Procedures.Api.Application.Reports.Exports;
+namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>
 /// Reads all pages of a list by following its cursors. The next page is read while the current one is written, so at most two are in

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Steps;
 
-namespace Procedures.Api.Application.Reports.Exports;
+namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>
 /// The filters of a list, by the parameter names in its page's URL. The search text is "q".

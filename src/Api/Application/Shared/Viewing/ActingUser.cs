@@ -1,4 +1,4 @@
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>The user who acts: an administrator, a person acting for themselves, or the server's command line (no person).</summary>
 public sealed record ActingUser(PersonId? Person, string Name, bool Administrator)

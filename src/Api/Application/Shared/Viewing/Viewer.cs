@@ -5,7 +5,7 @@ using Procedures.Guarding;
 using Procedures.Organisations;
 using Procedures.Running;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>
 /// A post that a viewer holds on the case clock's day. <c>Path</c> is the common prefix of the paths of the organisation and all below it:

@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>A second person's consent. It is passed along with the action that it allows.</summary>
 /// <param name="Change">what the second person has read</param>

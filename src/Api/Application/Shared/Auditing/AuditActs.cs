@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace Procedures.Api.Application.Access.Auditing;
+namespace Procedures.Api.Application.Shared.Auditing;
 
 /// <summary>Finds the acts in the static fields of this project, so the audit log depends on none of the subjects that write to it.</summary>
 internal static class AuditActs

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
 
-namespace Procedures.Api.Application.Reports.Exports;
+namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>Texts that several lists share.</summary>
 internal static class ListWords

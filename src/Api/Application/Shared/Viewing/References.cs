@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>An organisation as pages and the API name it. <c>Type</c> is its type on the case clock's day.</summary>
 public sealed record OrganisationReference(int Id, string Name, string Type)

@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Users;
 
-namespace Procedures.Api.Application.Access.Auditing;
+namespace Procedures.Api.Application.Shared.Auditing;
 
 /// <summary>A kind of entry in the audit log. Declare it in a static field, and keep it for old rows when nothing writes it any more.</summary>
 public sealed record AuditAct(string Code, Func<AuditLogRow, AuditWords, Text> Sentence) : IAuditAct

@@ -1,10 +1,10 @@
-using Procedures.Api.Application.Access.Auditing;
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Auditing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 
-namespace Procedures.Api.Application.Reports.Exports;
+namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>
 /// Counts the distinct members whose data each person reads in a day, on pages or through the API. Every <see cref="PerEntry"/> members add

@@ -1,7 +1,7 @@
 using Procedures.Deadlines;
 using Procedures.Definitions;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>The words for a time limit that pages and emails share.</summary>
 internal static class LimitWords

@@ -1,7 +1,7 @@
 using Procedures.Organisations;
 using Procedures.Running;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>Chooses the post in which the viewer acts.</summary>
 public static class Actors

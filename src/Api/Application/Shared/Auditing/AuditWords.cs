@@ -1,9 +1,9 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 
-namespace Procedures.Api.Application.Access.Auditing;
+namespace Procedures.Api.Application.Shared.Auditing;
 
 /// <summary>The values of an entry, ready for its sentence.</summary>
 public sealed class AuditWords(AuditLogRow row, ViewContext context, ReferenceData referenceData)

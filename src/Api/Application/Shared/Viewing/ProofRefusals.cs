@@ -1,6 +1,6 @@
 using Procedures.Running;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>The answers to a session that is valid only for ordinary work.</summary>
 public static class ProofRefusals

@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 
-namespace Procedures.Api.Application.Reports.Exports;
+namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>What one person has exported from the register in one day.</summary>
 /// <param name="People">the total over all of that person's lists</param>

@@ -8,7 +8,7 @@ using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>What a view needs besides the case: the viewer, the language, the time and the cached reference data.</summary>
 /// <param name="UserNames">sign-in names of the persons that the view names</param>

@@ -1,4 +1,4 @@
-namespace Procedures.Api.Application.Access.Auditing;
+namespace Procedures.Api.Application.Shared.Auditing;
 
 /// <summary>The acts of the audit log that change the register.</summary>
 internal static class RegisterAudit

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Access.Viewing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 
-namespace Procedures.Api.Application.Reports.Exports;
+namespace Procedures.Api.Application.Shared.Exports;
 
 /// <summary>
 /// A list that people export as a workbook. It has all rows of its page, with the same filters and order. Each list decides who may export

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
 
-namespace Procedures.Api.Application.Access.Viewing;
+namespace Procedures.Api.Application.Shared.Viewing;
 
 /// <summary>
 /// Builds the context of views from the cached directory, calendar and rules, the case clock, and the sign-in names of the people shown.
