@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
@@ -156,7 +156,11 @@ internal sealed class DemoActor(
             var mayStayEmpty =
                 step is { IsConfirmed: false } or Meeting { TakesVotes: true }
                 || field.Type is FieldType.Text or FieldType.LongText;
-            var isNeeded = field.Required || field.Example is not null || (isDetour && field.RequiredWhen is not null);
+            var isNeeded =
+                field.Required
+                || field.Example is not null
+                || field.Id == MeetingFields.AllInFavour
+                || (isDetour && field.RequiredWhen is not null);
             if (field.ReadOnly || (mayStayEmpty && !isNeeded))
                 data.Remove(field.Id);
             if (field.Id == step.Deadline?.BreachReason && offer.Late is not null)
