@@ -8,14 +8,14 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>The backup, restore and verify commands: under load, after data loss, and without a database.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class BackupTests(PostgresServer postgres) : IDisposable
 {
     private const int People = 4;
 
     private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
-    public static IEnumerable<TheoryDataRow<string>> Formats => StoredDatabases.Sample(StoredDatabases.ReleasedFormats);
+    public static IEnumerable<TheoryDataRow<string>> Formats => StoredDatabases.Sample("stress");
 
     public void Dispose() => folder.Dispose();
 
@@ -26,7 +26,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             new Database("Database:Sqlite", folder.File("again/procedures.db"))
         );
 
-    [Fact, Trait("needs", "postgres"), Trait("part", "storage")]
+    [Fact, Trait("needs", "postgres"), Trait("group", "stress")]
     public async Task A_PostgreSQL_database_that_was_lost_comes_back_in_a_new_one_and_in_a_SQLite_file() =>
         await LoseAndRestoreAsync(
             await PostgresAsync(),
@@ -35,7 +35,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         );
 
     /// <summary>The full disk is a small file system that only the backup's process sees. It holds the temporary folder too.</summary>
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task A_database_on_a_full_disk_is_backed_up_to_another_disk()
     {
         const string Key = "--Backup:Key=made-up-key-for-a-full-disk-0123456789";
@@ -111,7 +111,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     }
 
     /// <summary>The host was killed: its last steps stand in the log beside the file.</summary>
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task A_SQLite_file_that_was_put_aside_after_a_power_cut_is_restored_with_its_last_steps()
     {
         var office = new Database("Database:Sqlite", folder.File("procedures.db"));

@@ -19,8 +19,7 @@ namespace Procedures.Api.Tests.Database.Formats;
 /// <summary>A database of an earlier release opens intact, and its cases can continue.</summary>
 public sealed class EarlierFormatTests(PostgresServer postgres)
 {
-    public static IEnumerable<TheoryDataRow<string>> Formats => StoredDatabases.ReleasedFirst;
-    public static TheoryData<string> ReleasedFormats => StoredDatabases.ReleasedFormats;
+    public static TheoryData<string> Formats => StoredDatabases.Formats;
     public static IEnumerable<TheoryDataRow<string>> SampledFormats => StoredDatabases.SampledFormats;
 
     [Theory, MemberData(nameof(Formats))]
@@ -41,7 +40,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await ShouldOpenAsync(HostOn.Postgres(database), format);
     }
 
-    [Theory, MemberData(nameof(ReleasedFormats)), Trait("part", "storage")]
+    [Theory, MemberData(nameof(Formats)), Trait("group", "stress")]
     public async Task Papers_of_an_earlier_format_are_frozen_as_issued_despite_later_changes(string format)
     {
         using var folder = new TemporaryFolder();
@@ -86,14 +85,14 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         using var folder = new TemporaryFolder();
         StoredDatabases.Unpack("format-19", StoredDatabases.Sqlite, folder.File("procedures.db"));
         await using (IStore old = new SqliteStore(folder.File("procedures.db")))
-            await old.WriteAsync([
-                new Statement("update outbox set state = 'queued' where kind = 'morning'").With(),
-            ]);
+            await old.WriteAsync([new Statement("update outbox set state = 'queued' where kind = 'morning'").With()]);
 
         await using var host = HostOn.Sqlite(folder.File("procedures.db"));
         await host.InitializeAsync();
 
-        (await host.CountAsync("select count(*) from outbox where kind = 'notice' and included_in is not null")).ShouldBe(4);
+        (
+            await host.CountAsync("select count(*) from outbox where kind = 'notice' and included_in is not null")
+        ).ShouldBe(4);
         await ShouldVerifyAsync(host);
     }
 
@@ -118,8 +117,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
                 .Current.FirstDays["recognition"]
                 .Day.ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
             await PapersAreFrozenAsync(host, papers);
-            if (PrintedWords.AreKept(format))
-                await host.ShouldPrintAsAsync(format);
+            await host.ShouldPrintAsAsync(format);
             await QuestionsAreAnsweredAsync(host);
             await ClosingsAreUndoneAsync(host);
             await WorkGoesOnAsync(host);

@@ -19,8 +19,6 @@ internal static partial class PrintedWords
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static bool AreKept(string fixture) => File.Exists(PathOf(fixture));
-
     /// <summary>The words of each paper, by the number of its case and its id.</summary>
     public static Dictionary<string, string> Of(string fixture)
     {

@@ -16,7 +16,7 @@ internal sealed class HostOn(string setting, string database) : AHost
     public static HostOn Postgres(string connection) => new("Database:Postgres", connection);
 }
 
-/// <summary>The databases of earlier formats, as they lie in tests/Fixtures.</summary>
+/// <summary>The databases of the releases, as they lie in tests/Fixtures.</summary>
 internal static class StoredDatabases
 {
     public const string Sqlite = "sqlite.db.gz",
@@ -24,30 +24,22 @@ internal static class StoredDatabases
 
     public static string Folder { get; } = Path.Combine(Repository.Root, "tests", "Fixtures");
 
-    /// <summary>The formats of the numbered releases, and the newest one.</summary>
-    private static string[] Released => ["format-1", "format-4", "format-13", "format-19", "format-21", Newest];
+    /// <summary>One for each release, the oldest first.</summary>
+    private static readonly string[] Names =
+    [
+        .. Directory
+            .GetDirectories(Folder, "format-*")
+            .Select(folder => Path.GetFileName(folder))
+            .OrderBy(name => int.Parse(name["format-".Length..])),
+    ];
 
-    private static string Newest => $"format-{Formats.Count}";
+    public static TheoryData<string> Formats => [.. Names];
 
-    public static TheoryData<string> ReleasedFormats => [.. Released];
+    /// <summary>The oldest, which passes all migrations, and the newest are ordinary tests. The others are in the group.</summary>
+    public static IEnumerable<TheoryDataRow<string>> Sample(string group) =>
+        Formats.Select(row => row.Data == Names[0] || row.Data == Names[^1] ? row : row.WithTrait("group", group));
 
-    /// <summary>Every format. A plain run takes the released ones, and leaves the others to <c>--rest</c>.</summary>
-    public static IEnumerable<TheoryDataRow<string>> ReleasedFirst =>
-        Formats.Select(row => Released.Contains(row.Data) ? row : row.WithTrait("speed", "slow"));
-
-    /// <summary>Every run takes the oldest format, which passes all migrations, and the newest. The part "storage" takes the others.</summary>
-    public static IEnumerable<TheoryDataRow<string>> Sample(TheoryData<string> formats) =>
-        formats.Select(row => row.Data == "format-1" || row.Data == Newest ? row : row.WithTrait("part", "storage"));
-
-    public static IEnumerable<TheoryDataRow<string>> SampledFormats => Sample(Formats);
-
-    public static TheoryData<string> Formats =>
-        [
-            .. Directory
-                .GetDirectories(Folder, "format-*")
-                .Select(folder => Path.GetFileName(folder))
-                .Order(StringComparer.Ordinal),
-        ];
+    public static IEnumerable<TheoryDataRow<string>> SampledFormats => Sample("slow");
 
     public static void Unpack(string format, string name, string to)
     {

@@ -1,7 +1,7 @@
 using System.Net;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Tests;

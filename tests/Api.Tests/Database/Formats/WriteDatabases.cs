@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Tests;
 
@@ -9,7 +10,7 @@ public sealed class WriteDatabases(PostgresServer postgres)
     [Fact(Explicit = true), Trait("needs", "postgres")]
     public async Task Write_the_databases_of_this_format()
     {
-        var format = $"format-{StoredDatabases.Formats.Count + 1}";
+        var format = $"format-{DataFormat.Current}";
         var target = Path.Combine(StoredDatabases.Folder, format);
         Dictionary<string, string> papers = [];
         using var folder = new TemporaryFolder();
