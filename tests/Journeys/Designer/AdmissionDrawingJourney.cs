@@ -4,13 +4,13 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 [StartsFirst]
 public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFixture<DemoApp>
 {
     private const string OrganisationOfficer = "tochuc.trungtam";
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task A_cell_election_is_drawn_simulated_published_and_held_by_an_official()
     {
         var url = await sharedDemo.UrlAsync();
@@ -45,7 +45,11 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
         await Assertions.Expect(page.Locator(".stage-now .note")).ToContainTextAsync("Đã bầu chi ủy");
     }
 
-    [Fact, Trait("part", "drawing")]
+    [Fact, Trait("group", "browser")]
+    public async Task Every_kind_of_step_is_drawn_and_published() =>
+        await DrawAndPublishAsync(await sharedDemo.UrlAsync(), Blueprint.OfEveryKind());
+
+    [Fact, Trait("group", "browser")]
     public async Task The_whole_admission_is_drawn_with_the_mouse_published_and_somebody_is_admitted_by_it()
     {
         await using var app = await DemoApp.StartAsync();

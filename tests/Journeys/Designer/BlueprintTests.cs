@@ -4,6 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;
 
+[Trait("group", "slow")]
 public sealed class BlueprintTests
 {
     private static readonly Blueprint Admission = Blueprint.Of("admission");

@@ -6,14 +6,14 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>The procedures of cadre work can be drawn from an empty page, without a line of JSON.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 public sealed class CadreDrawingJourney(Browser browser, DemoApp sharedDemo) : IClassFixture<DemoApp>
 {
     /// <summary>The variable DRAW names other folders of <c>workflows</c>, separated by commas.</summary>
     public static TheoryData<string> ProcedureIds =>
         [.. (Environment.GetEnvironmentVariable("DRAW") ?? "working-regulations,appointment").Split(',')];
 
-    [Theory, MemberData(nameof(ProcedureIds)), Trait("part", "designer")]
+    [Theory, MemberData(nameof(ProcedureIds)), Trait("group", "browser")]
     public async Task A_redrawn_workflow_exports_the_same_as_the_shipped_file(string procedure)
     {
         var shipped = Blueprint.Of(procedure);

@@ -4,11 +4,11 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>An administrator changes a shipped procedure.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnDrafts>]
 public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
 {
-    [Theory, InlineData(true), InlineData(false, Traits = ["part", "designer"])]
+    [Theory, InlineData(true), InlineData(false, Traits = ["group", "browser"])]
     public async Task An_approval_is_inserted_and_published_in_20_clicks(bool updatesScenarios)
     {
         await using var app = await DemoApp.StartAsync();

@@ -5,13 +5,13 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnDrafts>]
 public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
 {
     [Theory]
     [InlineData(1280)]
-    [InlineData(360, Traits = ["part", "designer"])]
+    [InlineData(360, Traits = ["group", "browser"])]
     public async Task The_pages_of_the_designer_are_accessible(int width)
     {
         var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync(), width);
@@ -90,7 +90,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await Assertions.Expect(official.Page.Locator(".side")).Not.ToContainTextAsync("Quy trình");
     }
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task A_workflow_of_200_steps_can_be_edited_and_the_time_per_edit_is_logged()
     {
         var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());

@@ -4,7 +4,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>A large procedure is read and changed on its diagram.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnWorkflows>]
 public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
 {

@@ -3,7 +3,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnDrafts>]
 public sealed class DraftJourney(Browser browser, DemoApp app)
 {

@@ -4,14 +4,14 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>A newcomer with an English browser follows the tutorial "Design and publish a procedure".</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     private const string Name = "Request for a hall";
 
     private readonly Tutorial tutorial = new("draw-a-procedure");
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task Following_the_tutorial_publishes_a_procedure_and_starts_a_case()
     {
         var page = await browser.NewPageAsync(await app.UrlAsync(), locale: "en-GB");

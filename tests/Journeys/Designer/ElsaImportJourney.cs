@@ -4,7 +4,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnWorkflows>]
 public sealed class ElsaImportJourney(Browser browser, DemoApp app)
 {

@@ -8,8 +8,8 @@ namespace Procedures.Journeys.Designer;
 /// <summary>
 /// New users take a procedure from an empty canvas to its first finished case, using the labels on screen.
 /// </summary>
-[Trait("needs", "browser")]
-[Trait("part", "designer")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     private const string Name = "Kiến nghị, đề xuất lên cấp trên",

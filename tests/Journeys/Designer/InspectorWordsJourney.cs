@@ -3,7 +3,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>The inspector of a shipped procedure and of its steps shows names, and neither ids nor JSON.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnDrafts>]
 public sealed class InspectorWordsJourney(Browser browser, DemoApp sharedDemo)
 {
@@ -11,7 +11,7 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp sharedDemo)
     public async Task The_inspector_shows_only_Vietnamese_for_every_fifth_step_of_a_large_workflow() =>
         await ShouldShowOnlyVietnameseAsync(await sharedDemo.UrlAsync(), ["member-discipline"], every: 5);
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task The_inspector_shows_only_Vietnamese_for_every_shipped_step()
     {
         await using var app = await DemoApp.StartAsync();

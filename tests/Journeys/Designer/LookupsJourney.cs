@@ -7,7 +7,7 @@ namespace Procedures.Journeys.Designer;
 /// Tests the inspector's post holders, example dates and comments. The demo starts on Monday 5 January 2026, and
 /// Saturday 10 January is a working day.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnDrafts>]
 public sealed class LookupsJourney(Browser browser, DemoApp app)
 {

@@ -4,8 +4,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>An administrator draws a request for money with parallel checks, and a case ends with the amount on its decision.</summary>
-[Trait("needs", "browser")]
-[Trait("part", "designer")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed class MoneyJourney(Browser browser)
 {
     private const string Name = "Chi thăm hỏi";

@@ -4,7 +4,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>An administrator views and simulates the admission, and edits a form and its paper in one draft.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixture<DemoApp>
 {
     [Fact]

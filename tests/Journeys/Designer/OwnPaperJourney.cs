@@ -4,8 +4,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>An administrator writes a decision at its step, sees it in the simulator, and an official issues it.</summary>
-[Trait("needs", "browser")]
-[Trait("part", "designer")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed class OwnPaperJourney(Browser browser)
 {
     private const string Name = "Hỗ trợ chi bộ";

@@ -7,7 +7,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>Exports a diagram as an image, and a procedure's description as a Word or PDF file.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnWorkflows>]
 public sealed class PictureJourney(Browser browser, DemoApp app)
 {

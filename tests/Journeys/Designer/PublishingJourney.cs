@@ -10,12 +10,12 @@ namespace Procedures.Journeys.Designer;
 /// Publishes a version and moves running cases to it. The demo starts on Monday 5 January 2026, and Saturday 10 January
 /// is a working day.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class PublishingJourney(Browser browser)
 {
     private const string Statements = "sponsor-statements";
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task Publishing_a_shorter_deadline_updates_the_due_dates_emails_and_history_of_moved_cases()
     {
         await using var app = await DemoApp.StartAsync();

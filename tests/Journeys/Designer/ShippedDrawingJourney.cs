@@ -4,7 +4,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>A shipped workflow opens without errors, shows only Vietnamese, and renders in another BPMN tool.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnWorkflows>]
 public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
 {
@@ -12,7 +12,7 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
     public async Task A_large_workflow_is_legible_and_exports_valid_BPMN() =>
         await ReadAndExportAsync(await sharedDemo.UrlAsync(), ["member-discipline"]);
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task Every_workflow_is_legible_and_passes_its_scenarios_after_a_BPMN_round_trip()
     {
         await using var app = await DemoApp.StartAsync();

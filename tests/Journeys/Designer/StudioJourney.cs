@@ -7,7 +7,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>Tests the unmodified Elsa Studio. Run these tests when you upgrade it.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     /// <summary>A workflow whose end is not connected yet.</summary>
@@ -22,7 +22,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
           "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "request", "port": "In" } } ] } }
         """;
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task A_step_drawn_in_Elsa_Studio_is_published_and_completed_in_a_case()
     {
         await using var app = await DemoApp.StartAsync();
@@ -81,7 +81,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         studio.Errors.ShouldBeEmpty();
     }
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task A_procedure_saved_in_Elsa_Studio_loses_nothing_and_is_opened_by_the_designer()
     {
         var studio = await StudioDriver.CreateAsync(browser, await app.UrlAsync());
@@ -110,7 +110,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         studio.Errors.ShouldBeEmpty();
     }
 
-    [Fact, Trait("part", "designer")]
+    [Fact, Trait("group", "browser")]
     public async Task The_demo_opens_Elsa_Studio_at_the_start_of_the_admission_and_in_English()
     {
         const string Renamed = "readmission-check";

@@ -6,7 +6,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>Two administrators open the same procedure. Only one can edit it at a time.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class TwoPeopleJourney(Browser browser)
 {
     private const string Officer = "tochuc.xa01";
