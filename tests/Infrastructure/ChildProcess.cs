@@ -44,7 +44,6 @@ public sealed class ChildProcess : IAsyncDisposable
         IReadOnlyDictionary<string, string?>? environment = null
     )
     {
-        Costs.Count(arguments.Prepend(program).Contains("dotnet") ? Costs.Programs : Costs.Peers);
         var start = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardInput = true,

@@ -1,6 +1,6 @@
 namespace Procedures.Tests;
 
-/// <summary>The small programs that only root can install. ./test names those that are missing, and CI has them all.</summary>
+/// <summary>The small programs that only root can install. ./test installs them where it may, and CI has them all.</summary>
 public static class MachineTools
 {
     public static void SkipWithout(params string[] tools)

@@ -13,7 +13,7 @@ internal static class TestServices
 {
     private static readonly ConcurrentDictionary<(string Folder, string? Province), ShippedFiles> Shipped = [];
 
-    /// <summary>Shares the repository's parsed rules and templates with the other hosts, and counts the days that pass.</summary>
+    /// <summary>Shares the repository's parsed rules and templates with the other hosts.</summary>
     public static IServiceCollection AddTestServices(
         this IServiceCollection services,
         IReadOnlyDictionary<string, string?> settings
@@ -29,7 +29,7 @@ internal static class TestServices
             services.AddSingleton(provider => new MailLinks(provider.GetRequiredService<IConfiguration>(), () =>
                 provider.GetService<IListeningAddress>()?.First
             ));
-        return services.AddSingleton<IScheduledWork>(new DayCounter(Costs.CurrentTestClass()));
+        return services;
     }
 
     /// <summary>
@@ -55,21 +55,5 @@ internal static class TestServices
         );
         foreach (var service in background.ToArray())
             services.Remove(service);
-    }
-
-    private sealed class DayCounter(string payer) : IScheduledWork
-    {
-        private DateOnly? last;
-
-        public Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default) =>
-            Task.FromResult<Instant?>(null);
-
-        public Task RunDueAsync(Instant now, CancellationToken cancel = default)
-        {
-            if (now.Day > last)
-                Costs.Count(Costs.Days, payer);
-            last = now.Day;
-            return Task.CompletedTask;
-        }
     }
 }

@@ -7,10 +7,11 @@ namespace Procedures.Journeys;
 
 /// <summary>Tests the API's reference page, the manual's script and a generated client.</summary>
 [Collection<WithOwnWorkflows>]
+[Trait("group", "slow")]
 public sealed partial class ApiJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    [Trait("needs", "browser")]
+    [Trait("needs", "chromium")]
     public async Task The_reference_page_sends_requests_with_no_console_error_and_no_external_site()
     {
         var url = await app.UrlAsync();

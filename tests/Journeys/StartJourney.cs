@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class StartJourney(Browser browser)
 {
     [Fact]
@@ -15,7 +15,7 @@ public sealed class StartJourney(Browser browser)
         await page.ShouldFitItsWidthAsync();
     }
 
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task A_demo_shows_its_progress_while_it_is_created_and_then_opens_by_itself()
     {
         using var folder = new TemporaryFolder();

@@ -75,7 +75,11 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     public async Task A_token_signed_with_another_key_is_refused() =>
         (
             await StatusAsync(
-                new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), host.Clock).Issue("17", "x", "session")
+                new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), host.Clock).Issue(
+                    "17",
+                    "x",
+                    "session"
+                )
             )
         ).ShouldBe(HttpStatusCode.Unauthorized);
 

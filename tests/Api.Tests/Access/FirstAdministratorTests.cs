@@ -118,7 +118,7 @@ public abstract class FirstAdministratorTests
     }
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteFirstAdministratorTests : FirstAdministratorTests, IDisposable
 {
     private readonly TemporaryFolder folder = new();
@@ -130,7 +130,7 @@ public sealed class SqliteFirstAdministratorTests : FirstAdministratorTests, IDi
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresFirstAdministratorTests(PostgresServer server) : FirstAdministratorTests
 {
     private protected override async Task<Dictionary<string, string?>> DatabaseAsync() =>

@@ -13,7 +13,8 @@ public sealed class OwnPasswordTests(AccountsHost host) : IClassFixture<Accounts
     [Fact]
     public async Task A_long_password_counts_to_its_last_letter_ends_other_sessions_and_does_not_expire()
     {
-        var password = string.Concat(Enumerable.Repeat("Sáng sớm tưới vườn cải, ", 9))[..(Passwords.MaxLength - 1)] + "x";
+        var password =
+            string.Concat(Enumerable.Repeat("Sáng sớm tưới vườn cải, ", 9))[..(Passwords.MaxLength - 1)] + "x";
         var program = await host.ApiClientAsync(user);
         var elsewhere = await host.ApiClientAsync(user);
 

@@ -8,7 +8,7 @@ using static Procedures.Api.Tests.Register.Records.TheRecords;
 namespace Procedures.Api.Tests.Access;
 
 [Collection<WithReachableHost>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PasswordRecoveryTests(ReachableHost host)
 {
     [Theory]

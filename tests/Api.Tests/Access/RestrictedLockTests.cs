@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Notifications;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Designing;
@@ -19,7 +19,7 @@ namespace Procedures.Api.Tests.Access;
 /// The keeper of a restricted case loses their password. Nobody can use account recovery on their own to read the case.
 /// </summary>
 [Collection<WithReachableHost>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
 {
     private const string Keeper = AccessAttempts.Insider;

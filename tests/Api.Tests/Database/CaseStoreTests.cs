@@ -10,7 +10,6 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Projecting;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
-using Procedures.Api.Storage.Upgrades;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Operation.Backup;
@@ -18,6 +17,7 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
+using Procedures.Api.Storage.Upgrades;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Tests.Database.StoreUnderTest;
@@ -1234,7 +1234,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 public sealed class SqliteCaseStoreTests(SqliteUnderTest store) : CaseStoreTests(store), IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresCaseStoreTests(PostgresUnderTest store)
     : CaseStoreTests(store),
         IClassFixture<PostgresUnderTest>;

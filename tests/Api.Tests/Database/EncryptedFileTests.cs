@@ -4,7 +4,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Database;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class EncryptedFileTests : IDisposable
 {
     private const string Key = "một khóa đủ dài để thử 0123456789";

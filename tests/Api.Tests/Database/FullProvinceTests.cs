@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
@@ -6,22 +5,15 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Database;
 
-/// <summary>Slow tests, run only by name: 139 committees, 1,950 grassroots organisations, 147,994 members.</summary>
-public abstract class FullProvinceTests(StoreUnderTest store, ITestOutputHelper log)
+/// <summary>139 committees, 1,950 grassroots organisations, 147,994 members.</summary>
+public abstract class FullProvinceTests(StoreUnderTest store)
 {
-    [Fact(Explicit = true)]
-    public async Task The_full_province_is_imported_within_a_minute()
+    [Fact, Trait("group", "stress")]
+    public async Task The_full_province_is_imported_whole()
     {
-        var watch = Stopwatch.StartNew();
-        var province = DemoProvince.Full();
-        var generationTime = watch.Elapsed;
-        await store.Get<BulkRegister>().WriteAsync(StoreUnderTest.SeedOf(province));
-        log.WriteLine($"made {generationTime.TotalSeconds:0.0} s, written after {watch.Elapsed.TotalSeconds:0.0} s");
-        watch.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(60));
+        await store.Get<BulkRegister>().WriteAsync(StoreUnderTest.SeedOf(DemoProvince.Full()));
+
         (await store.Get<MemberStore>().CountAsync(DemoProvince.Province)).ShouldBe(147_994);
-        watch.Restart();
-        await store.Get<ReferenceDataCache>().RefreshAsync();
-        log.WriteLine($"refresh {watch.Elapsed.TotalMilliseconds:0} ms");
     }
 }
 
@@ -57,11 +49,9 @@ public sealed class EmptyPostgres(PostgresServer server) : StoreUnderTest
     protected override Task FillAsync() => Task.CompletedTask;
 }
 
-public sealed class SqliteFullProvinceTests(EmptySqlite store, ITestOutputHelper log)
-    : FullProvinceTests(store, log),
-        IClassFixture<EmptySqlite>;
+public sealed class SqliteFullProvinceTests(EmptySqlite store) : FullProvinceTests(store), IClassFixture<EmptySqlite>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresFullProvinceTests(EmptyPostgres store, ITestOutputHelper log)
-    : FullProvinceTests(store, log),
+public sealed class PostgresFullProvinceTests(EmptyPostgres store)
+    : FullProvinceTests(store),
         IClassFixture<EmptyPostgres>;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;

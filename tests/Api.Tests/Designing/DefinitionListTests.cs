@@ -8,7 +8,7 @@ using Procedures.Api.Tests.WholeSystem.Manual;
 namespace Procedures.Api.Tests.Designing;
 
 [Collection<WithOwnProcedures>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class DefinitionListTests(AHost host)
 {
     private static StringContent Body(string json) => new(json, Encoding.UTF8, "application/json");

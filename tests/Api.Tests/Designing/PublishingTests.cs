@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;

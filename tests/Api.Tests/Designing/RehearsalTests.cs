@@ -96,7 +96,7 @@ public sealed class RehearsalTests(AHost host)
             .ProblemAsync(404, "not-found");
     }
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public async Task No_shipped_procedure_has_a_dead_end_in_the_demo()
     {
         await using var untouched = new AHost();

@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.Designing;
 
 /// <summary>A draft breaks scenarios. The preview says how, and an update fits them to the draft.</summary>
 [Collection<WithOwnCases>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class ScenarioReviewTests(AHost host)
 {
     private const string Scenario = """

@@ -10,7 +10,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class CheckCommandTests : IDisposable
 {
     private const string Workflow = "room-request/workflow.json",
@@ -121,7 +121,7 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("part", "ways")]
+    [Trait("group", "procedures")]
     public void The_shipped_folder_passes()
     {
         var (code, lines) = Check(Repository.Workflows);

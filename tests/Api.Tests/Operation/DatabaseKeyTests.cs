@@ -26,7 +26,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>With Database:Key, a copy of the database shows no denouncer and no key, and the office loses nothing.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
 {
     private const string First = "the first key of this test's database";
@@ -43,7 +43,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
     [Fact]
     public Task A_key_is_introduced_and_changed_on_SQLite() => IntroduceAndChangeAsync(Sqlite("office.db"));
 
-    [Fact, Trait("needs", "postgres"), Trait("part", "storage")]
+    [Fact, Trait("needs", "postgres"), Trait("group", "stress")]
     public async Task A_key_is_introduced_and_changed_on_PostgreSQL() =>
         await IntroduceAndChangeAsync(new("Database:Postgres", await postgres.NewDatabaseAsync()));
 

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Operation.Health;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;

@@ -2,7 +2,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed class FlushedBackupTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>The program away from its source, as people get it. Each is built first, which takes minutes.</summary>
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed class InstalledTests : IDisposable
 {
     private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();

@@ -5,7 +5,7 @@ namespace Procedures.Api.Tests.Operation;
 /// <summary>
 /// What the package and its scripts do to the server, in a throw-away root. A small script stands in for the program, so nothing is compiled.
 /// </summary>
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed class InstallerTests : IAsyncLifetime
 {
     private const string Service = "procedures.service";

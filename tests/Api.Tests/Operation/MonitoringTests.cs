@@ -9,7 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>Health checks, metrics and traces, as an operator sees them.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 [Collection<WithShippedProcedures>]
 public sealed class MonitoringTests(AHost host)
 {
@@ -48,7 +48,7 @@ public sealed class MonitoringTests(AHost host)
     public async Task Metrics_are_not_served_unless_configured() =>
         (await host.Anonymous.GetAsync("/metrics")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
 
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task A_collector_is_sent_metrics_and_traces_without_addresses_and_names()
     {
         await using var collector = ACollector.Start();

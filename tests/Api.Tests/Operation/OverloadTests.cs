@@ -15,7 +15,7 @@ public sealed class AHostWithOnePlace : AHost
 }
 
 /// <summary>A host that has too much to do says so, loses nothing and recovers.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class OverloadTests(AHostWithOnePlace host) : IClassFixture<AHostWithOnePlace>
 {
     [Fact]

@@ -5,7 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>Installing, upgrading, going back and removing, with the real packages in a throw-away root.</summary>
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed partial class PackageTests : IAsyncLifetime
 {
     private const string Release = "8f68985e";

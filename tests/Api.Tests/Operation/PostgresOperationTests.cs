@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Operation;
 
 /// <summary>PostgreSQL as offices have it: slow, in another encoding, with few connections, behind PgBouncer.</summary>
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresOperationTests(PostgresServer postgres)
 {
     private const string ShortTimeout = ";Command Timeout=3";
@@ -142,7 +142,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     }
 
     [Theory]
-    [Trait("part", "operation")]
+    [Trait("group", "server")]
     [InlineData("session", "")]
     [InlineData("transaction", ";Max Auto Prepare=0")]
     public async Task Behind_PgBouncer_the_host_migrates_runs_its_jobs_and_is_backed_up(string mode, string more)

@@ -27,7 +27,7 @@ public sealed class RefusedVersionTests : IDisposable
     }
 
     /// <param name="severity">as NuGet numbers it; null for a feed that does not answer</param>
-    [Theory, Trait("part", "operation")]
+    [Theory, Trait("group", "server")]
     [InlineData(3, "error NU1904"), InlineData(2, "error NU1903")]
     [InlineData(1, "warning NU1902.*restored"), InlineData(null, "warning NU1900.*restored")]
     public async Task A_high_or_critical_advisory_fails_the_build(int? severity, string expected)

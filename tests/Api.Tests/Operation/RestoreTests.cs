@@ -15,7 +15,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>A restore undoes work, but it repeats no number and revives no access.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class RestoreTests(PostgresServer postgres) : IDisposable
 {
     private const string Series = "KH/CB";

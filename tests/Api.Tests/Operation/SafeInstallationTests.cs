@@ -8,6 +8,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>The commands with which the installer and the operator make a server safe.</summary>
+[Trait("group", "slow")]
 public sealed class SafeInstallationTests : IDisposable
 {
     private const string Site = "quytrinh.example";

@@ -4,7 +4,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>The real package is safe with its defaults: newly installed, upgraded, restored and gone back.</summary>
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed class SafePackageTests : IAsyncLifetime
 {
     private const string Release = "d6e1fcc0";

@@ -6,7 +6,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>What "doctor" says of the sender's domain. It asks a dnsmasq that knows only the records below.</summary>
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed class SenderDomainTests(SenderDomainTests.Office office) : IClassFixture<SenderDomainTests.Office>
 {
     // a comma parts the pieces of one record

@@ -13,7 +13,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>Nothing in a copy for tests opens the real installation, and an installation can replace keys that have left it.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
 {
     private const string Keys = """

@@ -7,7 +7,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>When the host cannot start, it names the setting to fix and exits with 1 before it listens.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StartTests : IDisposable
 {
     private readonly TemporaryFolder folder = new();
@@ -67,7 +67,7 @@ public sealed class StartTests : IDisposable
         );
     }
 
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task A_second_host_on_one_SQLite_file_is_refused_until_the_first_is_killed()
     {
         var settings = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") };
@@ -126,7 +126,7 @@ public sealed class StartTests : IDisposable
         problem.GetProperty("errors").GetProperty("subject.birthDate")[0].GetString()!.ShouldContain("10/03/2030");
     }
 
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task A_demo_keeps_real_time_with_the_clock_set_to_now()
     {
         var before = TimeProvider.System.GetUtcNow();

@@ -4,7 +4,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>The real package and its units, in a minimal Debian that boots with systemd.</summary>
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed class SystemdTests : IAsyncLifetime
 {
     private const string Settings = "/etc/procedures/appsettings.json";

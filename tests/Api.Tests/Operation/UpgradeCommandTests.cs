@@ -9,7 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>What the installer asks of the program.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
 {
     private const string Key = "the key of this test's database";

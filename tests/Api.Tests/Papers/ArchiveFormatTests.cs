@@ -36,7 +36,7 @@ public sealed class ArchiveFormatTests
         string ValueOf(string name) => metadata.Descendants().Single(element => element.Name.LocalName == name).Value;
     }
 
-    [Fact, Trait("part", "papers")]
+    [Fact, Trait("group", "procedures")]
     public async Task VeraPDF_finds_no_fault_in_a_paper_of_each_template()
     {
         var files = ShippedTemplateTests.Printed.Value.ToDictionary(
@@ -52,7 +52,7 @@ public sealed class ArchiveFormatTests
         (await FaultsInAsync(files)).ShouldBeEmpty();
     }
 
-    [Fact, Trait("part", "papers")]
+    [Fact, Trait("group", "procedures")]
     public async Task VeraPDF_finds_no_fault_in_codes_bookmarks_notices_and_rare_letters()
     {
         const string Letters = "Ksor H'Mô\u0306m \uF0D8 ✓ ① 🌸 \uF001 \u0306";
@@ -73,7 +73,7 @@ public sealed class ArchiveFormatTests
         (await FaultsInAsync(files)).ShouldBeEmpty();
     }
 
-    [Fact, Trait("part", "papers")]
+    [Fact, Trait("group", "procedures")]
     public async Task VeraPDF_finds_the_fault_of_a_file_without_its_colour_profile()
     {
         var file = FileOf("Chữ", "Văn bản");

@@ -9,7 +9,6 @@ public sealed class BlankTests
 {
     private static readonly CasePaper Minutes = new(
         "meeting-1",
-        "1-1",
         Entry: 1,
         ScenarioPapers
             .All.SelectMany(definition => definition.Papers)

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Procedures.Api.Tests.Papers;
 
 /// <summary>Papers of a congress, printed from the scenarios that come with its workflow.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class CongressPaperTests
 {
     private static readonly Lazy<IReadOnlyList<ScenarioPapers.ScenarioPaper>> Afterwards = new(() =>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Papers;
 /// <summary>The cases of a campaign share the decision that lists them.</summary>
 public sealed class CorrectedListTests
 {
-    [Fact, Trait("part", "papers")]
+    [Fact, Trait("group", "procedures")]
     public async Task A_list_that_is_corrected_in_one_case_says_so_in_the_others()
     {
         await using var host = await TheRatingOf2026.StartAsync();

@@ -159,7 +159,7 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
         file.MainDocumentPart.FooterParts.Select(part => part.Footer!.InnerText).ShouldBe([Notice, ""]);
     }
 
-    [Fact, Trait("part", "papers")]
+    [Fact, Trait("group", "procedures")]
     public async Task LibreOffice_prints_the_notice_on_every_page_of_the_paper_and_not_on_its_correction()
     {
         using var folder = new TemporaryFolder();

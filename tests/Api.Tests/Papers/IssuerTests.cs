@@ -29,7 +29,7 @@ public sealed class IssuerTests
         papers.SelectMany(FaultsIn).Distinct().ShouldBeEmpty();
     }
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public void The_papers_of_every_scenario_agree_with_their_issuers()
     {
         var papers = ShippedTemplateTests.Printed.Value.SelectMany(ofTemplate => ofTemplate);

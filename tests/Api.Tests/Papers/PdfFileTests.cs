@@ -5,7 +5,7 @@ using Procedures.Api.OfficeFiles.Word;
 namespace Procedures.Api.Tests.Papers;
 
 /// <summary>Printed papers as PDF files, read back with Poppler.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PdfFileTests
 {
     private const string Signature =

@@ -58,7 +58,7 @@ public sealed class ShippedTemplateTests
         faults.Distinct().ShouldBeEmpty();
     }
 
-    [Theory, MemberData(nameof(Templates)), Trait("part", "ways")]
+    [Theory, MemberData(nameof(Templates)), Trait("group", "procedures")]
     public void A_clerk_finds_no_fault_in_the_papers_of_a_template(string template)
     {
         var papers = Printed.Value[template].ToList();
@@ -96,7 +96,7 @@ public sealed class ShippedTemplateTests
     public void The_proofreader_detects_each_kind_of_fault(string html, string fault) =>
         FaultsIn(html).ShouldHaveSingleItem().ShouldStartWith(fault);
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public async Task No_page_begins_with_a_signature()
     {
         var longest = Printed

@@ -15,7 +15,7 @@ using static Procedures.Api.Tests.Register.Records.TheRecords;
 namespace Procedures.Api.Tests.Papers;
 
 /// <summary>A user previews a step's paper before submitting it, and edits its free passages.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncLifetime
 {
     private const string Standard = "Lời sẵn có của mẫu.";

@@ -14,7 +14,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Papers;
 
 /// <summary>Templates that cannot be compiled, would print without escaping, or would never end.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 [Collection<WithShippedProcedures>]
 public sealed class TemplateLimitTests(AHost host)
 {

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;

@@ -9,7 +9,7 @@ using Procedures.Api.Tests.Shared.Portal;
 namespace Procedures.Api.Tests.Reports;
 
 [Collection<WithLivedInDemo>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class DemoReportTests(LivedInHost host)
 {
     [Fact]

@@ -111,9 +111,9 @@ public abstract class NewShareTests(AHost host)
     }
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class NewShareOnSqliteTests(AHost host) : NewShareTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class NewShareOnPostgresTests(APostgresHost host) : NewShareTests(host), IClassFixture<APostgresHost>;

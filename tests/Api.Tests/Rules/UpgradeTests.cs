@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Rules;
 /// <summary>
 /// An office with overrides is upgraded. The release changes some of the overridden values, and some others.
 /// </summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class UpgradeTests : IAsyncDisposable
 {
     private readonly TemporaryFolder folder = new();

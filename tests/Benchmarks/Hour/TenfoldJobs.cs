@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Occasions;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reminders.Timers;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.Backup;

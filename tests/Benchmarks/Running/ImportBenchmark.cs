@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register.Imports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;

@@ -4,7 +4,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Field;
 
 /// <summary>Tests what a stranger could find on a lost phone.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnCases>]
 public sealed class LostPhoneJourney(Browser browser, DemoApp app)
 {
@@ -93,7 +93,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         (await server.ValueAsync(item, "photo")).GetRawText().ShouldNotBeOneOf("null", "[]");
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task Unsent_work_is_neither_shown_to_nor_sent_as_the_next_person()
     {
         using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o24");
@@ -115,7 +115,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         (await server.ValueAsync(item, "note")).GetString().ShouldBe(Ordinary);
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task The_phone_of_a_closed_account_is_cleared_at_its_next_contact()
     {
         using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o27");
@@ -134,7 +134,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         await Eventually.TrueAsync(async () => await phone.StorageAsync() is "");
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task With_offline_storage_switched_off_work_waits_only_in_its_open_page()
     {
         await using var demo = await AppHost.StartAsync(

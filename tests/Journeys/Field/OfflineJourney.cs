@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Field;
 
 /// <summary>A secretary works where there is no signal.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelper log)
 {
@@ -76,7 +76,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         bytes.ShouldBeLessThanOrEqualTo(MostBytesOfStepPage);
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task An_offline_meeting_keeps_the_date_on_which_it_was_typed()
     {
         await using var demo = await DemoApp.StartAsync();
@@ -103,7 +103,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         (await server.ValueAsync(meeting, "meetingDate")).GetString().ShouldBe("2026-02-03");
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task A_conflicting_draft_is_shown_for_comparison_and_does_not_block_other_steps()
     {
         const string secretary = "bithu.o25";
@@ -140,7 +140,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         (await server.IsDoneAsync(disputed)).ShouldBeFalse();
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task A_sheet_is_filled_in_without_a_signal_and_a_row_that_was_done_meanwhile_is_shown()
     {
         await using var demo = await AppHost.StartAsync(
@@ -173,7 +173,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await Expect(phone.Page.Locator(".conflicts a")).ToHaveAttributeAsync("href", $"/work-items/{completedTask}");
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task A_draft_that_an_earlier_release_left_in_the_browser_is_sent()
     {
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
@@ -196,7 +196,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         (await page.EvaluateAsync<int>("localStorage.length")).ShouldBe(0);
     }
 
-    [Fact, Trait("part", "field")]
+    [Fact, Trait("group", "browser")]
     public async Task The_printed_form_has_the_order_of_the_page_and_its_code_leads_to_the_step()
     {
         using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o24");

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Field;
 
 /// <summary>What differs on a phone: a slow link, storage that may be cleared, and the app on an iPhone's home screen.</summary>
-[Trait("needs", "browser"), Trait("part", "field")]
+[Trait("needs", "chromium"), Trait("group", "browser")]
 [Collection<WithShortInboxes>]
 public sealed class PhoneBrowserJourney(Browser browser, DemoApp app)
 {

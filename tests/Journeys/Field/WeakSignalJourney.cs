@@ -8,7 +8,7 @@ namespace Procedures.Journeys.Field;
 /// <summary>
 /// Submits steps under seeded random faults: a lost or stalled signal, dropped responses and browser restarts.
 /// </summary>
-[Trait("needs", "browser"), Trait("part", "field")]
+[Trait("needs", "chromium"), Trait("group", "browser")]
 public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
 {
     private const string Secretary = "bithu.o23";

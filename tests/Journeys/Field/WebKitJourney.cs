@@ -2,7 +2,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Field;
 
-[Trait("needs", "browser"), Trait("part", "field")]
+[Trait("needs", "chromium"), Trait("group", "browser")]
 [Collection<WithShortInboxes>]
 public sealed class WebKitJourney(DemoApp app)
 {

@@ -83,7 +83,6 @@ public sealed class Browser : IAsyncDisposable
                 ViewportSize = new() { Width = width, Height = 740 },
             }
         );
-        Costs.Count(Costs.Peers);
         await PrepareAsync(context);
         return context;
     }
@@ -91,12 +90,7 @@ public sealed class Browser : IAsyncDisposable
     private static async Task PrepareAsync(IBrowserContext context)
     {
         context.SetDefaultTimeout(TimeoutMilliseconds);
-        var testClass = Costs.CurrentTestClass();
-        context.Pages.ToList().ForEach(CountLoads);
-        context.Page += (_, page) => CountLoads(page);
         await context.AddInitScriptAsync(PageWaits.MarkSentForms);
-
-        void CountLoads(IPage page) => page.DOMContentLoaded += (_, _) => Costs.Count(Costs.Pages, testClass);
     }
 
     /// <summary>Closes what a test has opened.</summary>

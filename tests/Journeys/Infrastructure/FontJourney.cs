@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys;
 
 /// <summary>Journeys measure what they see, so their fonts must be the same on every machine.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class FontJourney(Browser browser)
 {
     [Theory]

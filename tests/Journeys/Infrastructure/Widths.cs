@@ -9,14 +9,14 @@ public static class Widths
     /// <summary>Just wide enough for the side menu, which leaves tables the least room.</summary>
     public const int Tablet = 820;
 
-    /// <summary>A journey runs at phone width. The test part "desk" also runs it at desktop width.</summary>
+    /// <summary>A journey runs at phone width. The group "browser" also runs it at desktop width.</summary>
     public static IEnumerable<TheoryDataRow<int>> ForJourney =>
-        [new(Phone), new TheoryDataRow<int>(Desk).WithTrait("part", "desk")];
+        [new(Phone), new TheoryDataRow<int>(Desk).WithTrait("group", "browser")];
 
-    /// <summary>The same for a long journey, whose phone run belongs to the test part "journeys".</summary>
+    /// <summary>A long journey runs at both widths, and only with the group "browser".</summary>
     public static IEnumerable<TheoryDataRow<int>> ForLongJourney =>
         [
-            new TheoryDataRow<int>(Phone).WithTrait("part", "journeys"),
-            new TheoryDataRow<int>(Desk).WithTrait("part", "desk"),
+            new TheoryDataRow<int>(Phone).WithTrait("group", "browser"),
+            new TheoryDataRow<int>(Desk).WithTrait("group", "browser"),
         ];
 }

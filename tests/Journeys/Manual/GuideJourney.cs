@@ -10,8 +10,8 @@ namespace Procedures.Journeys.Manual;
 /// Follows each guide in the demo. Every label that a guide prints in bold must be on one of the visited pages.
 /// With SCREENSHOTS=1, it takes the guides' pictures, in src/Api/Host/wwwroot/guide.
 /// </summary>
-[Trait("needs", "browser")]
-[Trait("part", "journeys")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed partial class GuideJourney(Browser browser)
 {
     private const int MaxPictureHeight = 800;

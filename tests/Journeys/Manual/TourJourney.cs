@@ -4,8 +4,8 @@ using Procedures.Api.Application.Operation.Demo;
 namespace Procedures.Journeys.Manual;
 
 /// <summary>Opens the pages of docs/tour.md that <see cref="WelcomeJourney"/> does not visit.</summary>
-[Trait("needs", "browser")]
-[Trait("part", "journeys")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed class TourJourney(Browser browser)
 {
     [Fact]

@@ -4,8 +4,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Manual;
 
 /// <summary>A newcomer with an English browser follows the first tutorial without typing a user name.</summary>
-[Trait("needs", "browser")]
-[Trait("speed", "quick")]
+[Trait("needs", "chromium")]
 public sealed class WelcomeJourney(Browser browser)
 {
     private const int MaxSteps = 20;

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Tests absences and substitutes, and how an administrator creates accounts and assigns posts.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class AbsenceJourney(Browser browser)
 {
     private const string Substitute = "phobithu.thon1";

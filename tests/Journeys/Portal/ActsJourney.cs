@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Tests case actions other than completing a step, and checks their pages at both widths.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     private async Task<Official> SecretaryAsync(int width) =>

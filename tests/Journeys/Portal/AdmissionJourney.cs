@@ -2,8 +2,8 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-[Trait("needs", "browser")]
-[Trait("part", "journeys")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed class AdmissionJourney(Browser browser)
 {
     [Fact]

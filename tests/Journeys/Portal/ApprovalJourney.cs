@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class ApprovalJourney(Browser browser)
 {
     [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Nobody works for a long time. Then the province's officer closes the backlog on a phone, and undoes that.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
 {
     private const string Officer = "chuyenvien.tinh";
@@ -23,7 +23,7 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("part", "journeys")]
+    [Trait("group", "browser")]
     public async Task The_backlog_of_fourteen_months_is_closed_and_the_undo_brings_back_the_same_inboxes()
     {
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" };

@@ -6,7 +6,7 @@ namespace Procedures.Journeys.Portal;
 /// <summary>
 /// The province launches a campaign and reminds overdue units. A cell sees its own case on the board.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class CampaignJourney(Browser browser)
 {
     [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]

@@ -6,7 +6,7 @@ namespace Procedures.Journeys.Portal;
 /// <summary>
 /// A cell secretary's February: send the invitation, transfer a member, record the meeting and inform the absentees.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
 {
     private const string BridgeProposal = "Làm cầu qua suối Ia Mơ",

@@ -7,7 +7,7 @@ namespace Procedures.Journeys.Portal;
 /// A commune's organisation officer answers proposals, confirms a transfer, exports a campaign's overdue cells and
 /// opens one. Since July 2026 the commune is the cells' grassroots committee.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
 {
     private const string Officer = "tochuc.xa01",

@@ -3,8 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>In the evening after a congress its secretary types the counts from the signed papers.</summary>
-[Trait("needs", "browser")]
-[Trait("speed", "quick")]
+[Trait("needs", "chromium")]
 [Collection<WithShortInboxes>]
 public sealed class CongressJourney(Browser browser, DemoApp app)
 {

@@ -6,7 +6,7 @@ namespace Procedures.Journeys.Portal;
 /// Checks pages at both widths for accessibility, sideways scrolling and console errors. <see cref="ActsJourney"/>
 /// covers those that need more preparation.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     /// <summary>All pages are made of the same frame, lists and fields, so a fault in these shows on one of each kind.</summary>

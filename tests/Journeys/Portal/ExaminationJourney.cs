@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Sixty people apply for one place. A re-marking changes who gets it.</summary>
-[Trait("needs", "browser"), Trait("part", "journeys")]
+[Trait("needs", "chromium"), Trait("group", "browser")]
 public sealed class ExaminationJourney(Browser browser)
 {
     private const string Officer = "chuyenvien.tinh";

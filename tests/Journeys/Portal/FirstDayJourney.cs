@@ -10,13 +10,13 @@ namespace Procedures.Journeys.Portal;
 /// An office sets up an empty installation, without demo mode, and takes its first admission as far as the certified
 /// CV. The test logs the minutes and clicks.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 {
     private const string PasswordPrefix = "mot cau de nho cua toi ",
         Applicant = "Người xin vào Đảng 001";
 
-    [Fact, Trait("part", "journeys")]
+    [Fact, Trait("group", "browser")]
     public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning()
     {
         var stopwatch = Stopwatch.StartNew();

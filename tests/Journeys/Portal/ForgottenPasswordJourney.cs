@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>A cell secretary resets their password on a phone, without an administrator.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper output)
 {
     private const int MostTaps = 8;

@@ -3,12 +3,12 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Completes the statistical forms of a past half-year.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class FormsJourney(Browser browser, DemoApp app)
 {
     [Theory]
-    [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["part", "desk"])]
+    [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["group", "browser"])]
     [InlineData(360, "Đảng bộ Công ty Chè Mẫu 01")]
     public async Task An_officer_enters_missing_figures_with_their_source_and_locks_them(int width, string unit)
     {

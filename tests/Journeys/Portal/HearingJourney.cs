@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Records a hearing, on a desktop with JavaScript and on a phone without it.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnCases>]
 public sealed class HearingJourney(Browser browser, DemoApp app)
 {

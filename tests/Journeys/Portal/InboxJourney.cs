@@ -6,8 +6,8 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Works through a long inbox, on a desktop with JavaScript and on a phone without it.</summary>
-[Trait("needs", "browser")]
-[Trait("part", "journeys")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed class InboxJourney(Browser browser)
 {
     [Fact]

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class LeaderJourney(Browser browser)
 {
     [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
@@ -37,7 +37,7 @@ public sealed class LeaderJourney(Browser browser)
         await Assertions.Expect(page.Locator(".late-work")).ToContainTextAsync("09/01/2026. Chờ xác minh");
     }
 
-    [Fact, Trait("part", "journeys")]
+    [Fact, Trait("group", "browser")]
     public async Task The_pages_of_a_leader_suit_both_widths_and_a_unit_prints_on_one_sheet()
     {
         await using var demo = await StartAsync();

@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Portal;
 /// <summary>
 /// A cell secretary records the monthly meeting on a phone. The tap limits keep it within three minutes.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelper log)
 {

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>The mistakes of an office's first month, each put right on the screen. Every page suits both widths.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 public sealed class MistakesJourney(Browser browser)
 {
     private const string Officer = "tochuc.xa01",
@@ -17,7 +17,7 @@ public sealed class MistakesJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Fact, Trait("part", "journeys")]
+    [Fact, Trait("group", "browser")]
     public async Task A_wrong_absence_merger_death_record_and_duplicate_member_can_each_be_corrected()
     {
         await using var demo = await DemoApp.StartAsync();

@@ -3,8 +3,8 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>The block of docs/operators/operation.md in a real nginx, with HTTPS on a port that is not the usual one.</summary>
-[Trait("needs", "browser")]
-[Trait("part", "operation")]
+[Trait("needs", "chromium")]
+[Trait("group", "server")]
 public sealed class NginxJourney(Browser browser)
 {
     [Fact]

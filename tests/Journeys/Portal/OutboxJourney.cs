@@ -6,9 +6,9 @@ using Procedures.Definitions;
 
 namespace Procedures.Journeys.Portal;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 [Trait("needs", "postgres")]
-[Trait("part", "journeys")]
+[Trait("group", "browser")]
 public sealed class OutboxJourney(Browser browser)
 {
     private const string QuotaSpent = "554 5.2.0 Submission.Exception:SubmissionQuotaExceededException.TheDayIsUsedUp";

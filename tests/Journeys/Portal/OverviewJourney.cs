@@ -4,8 +4,8 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>A commune's organisation officer reviews overdue tasks and sets the year's targets.</summary>
-[Trait("needs", "browser")]
-[Trait("part", "journeys")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed class OverviewJourney(Browser browser)
 {
     private const string Leader = "tochuc.xa01";

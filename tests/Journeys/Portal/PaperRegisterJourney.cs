@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Tests gaps and conflicts in the numbers of the paper register.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnCases>]
 public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
 {

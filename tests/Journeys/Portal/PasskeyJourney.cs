@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Chromium's virtual authenticator plays the phone's screen lock.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class PasskeyJourney(Browser browser)
 {
     [Fact]

@@ -3,7 +3,8 @@ namespace Procedures.Journeys.Portal;
 /// <summary>
 /// With PostgreSQL a page starts rendering before its queries finish. SQLite responds at once, and hides such faults.
 /// </summary>
-[Trait("needs", "browser"), Trait("needs", "postgres")]
+[Trait("needs", "chromium"), Trait("needs", "postgres")]
+[Trait("group", "slow")]
 public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.Demo demo)
     : IClassFixture<PostgresPagesJourney.Demo>
 {

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Signing in with the office's account, at a real identity provider.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class ProviderJourney(Browser browser)
 {
     [Fact]

@@ -6,8 +6,7 @@ namespace Procedures.Journeys.Portal;
 /// A cell enters points and votes for everybody on shared sheets, and a second person confirms them. The decision is
 /// made on one list, within the quota.
 /// </summary>
-[Trait("needs", "browser")]
-[Trait("speed", "quick")]
+[Trait("needs", "chromium")]
 public sealed class RatingSheetJourney(Browser browser)
 {
     private static readonly string[] Names = ["Vũ Thị An", "Vũ Thị Bình", "Vũ Thị Chi", "Vũ Thị Dung", "Vũ Thị Giang"];

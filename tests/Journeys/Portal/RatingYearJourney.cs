@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Rates the main cell's 20 full and 2 probationary members, from the points to a complaint.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 public sealed class RatingYearJourney(Browser browser)
 {
     private const int Members = 22,
@@ -27,7 +27,7 @@ public sealed class RatingYearJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Fact, Trait("part", "journeys")]
+    [Fact, Trait("group", "browser")]
     public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade()
     {
         await using var app = await AppHost.StartAsync(

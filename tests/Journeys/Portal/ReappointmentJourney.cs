@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>An office enters a running term. The clock opens its reappointment, which ends with a signed decision.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium")]
 public sealed class ReappointmentJourney(Browser browser)
 {
     private const string Officer = "tochuc.xa01";
@@ -15,7 +15,7 @@ public sealed class ReappointmentJourney(Browser browser)
 
     private ILocator Main => Page.Locator("main");
 
-    [Fact, Trait("part", "journeys")]
+    [Fact, Trait("group", "browser")]
     public async Task The_clock_opens_a_reappointment_that_ends_with_a_signed_decision()
     {
         using var tool = new SigningTool();

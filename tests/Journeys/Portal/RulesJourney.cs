@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Changes a vote threshold from a date far enough ahead not to affect other journeys.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class RulesJourney(Browser browser, DemoApp app)
 {

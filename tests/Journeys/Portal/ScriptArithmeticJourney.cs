@@ -15,7 +15,7 @@ namespace Procedures.Journeys.Portal;
 /// sheet.js and site.js count votes and quotas while somebody types, and the engine counts them again when the form is
 /// sent. Both get the same examples here, and they must agree.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class ScriptArithmeticJourney(Browser browser)
 {
     private const int Members = 20;

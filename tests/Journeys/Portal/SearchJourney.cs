@@ -3,7 +3,7 @@ using Procedures.Api.Host.Demo;
 
 namespace Procedures.Journeys.Portal;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class SearchJourney(Browser browser, DemoApp app)
 {

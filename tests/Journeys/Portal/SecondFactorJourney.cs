@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>An administrator sets up an authenticator app. oathtool plays the phone.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class SecondFactorJourney(Browser browser)
 {
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();

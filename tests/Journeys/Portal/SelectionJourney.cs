@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Two members are equal in a ranking and in a poll. Each time the page asks who is chosen, and why.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnCases>]
 public sealed class SelectionJourney(Browser browser, DemoApp app)
 {

@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Portal;
 /// <summary>
 /// Completes several cases on one shared sheet, on a desktop with JavaScript and on a phone without it.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnCases>]
 public sealed class SheetJourney(Browser browser, DemoApp app)
 {

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class SignInJourney(Browser browser, DemoApp app)
 {

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>A paper is downloaded as a Word file, and a photo of the signed copy is uploaded from a phone.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnCases>]
 public sealed class SignedPaperJourney(Browser browser, DemoApp app)
 {

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Twelve decisions of three procedures are submitted, approved, numbered, printed and signed.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class SigningJourney(Browser browser)
 {
     private const string Clerk = "vanthu.xa01";

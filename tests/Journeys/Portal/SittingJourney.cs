@@ -5,7 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Journeys.Portal;
 
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
 {
     private const string Clerk = "vanthu.xa01",

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Tests the behaviour of step forms that the HTTP tests cannot see without a browser.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithOwnCases>]
 public sealed class StepFormJourney(Browser browser, DemoApp app)
 {
@@ -106,7 +106,7 @@ public sealed class StepFormJourney(Browser browser, DemoApp app)
         return official;
     }
 
-    [Fact, Trait("part", "journeys")]
+    [Fact, Trait("group", "browser")]
     public async Task A_cell_holds_its_congress_from_the_date_to_the_ratification()
     {
         await using var demo = await DemoApp.StartAsync();

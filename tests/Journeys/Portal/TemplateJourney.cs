@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>An administrator edits a paper's template in place and inserts a field.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class TemplateJourney(Browser browser, DemoApp app)
 {

@@ -5,8 +5,8 @@ namespace Procedures.Journeys.Portal;
 /// <summary>
 /// The threshold rises from two thirds to three quarters on 12 January 2026. From then on, 14 votes of 20 are too few.
 /// </summary>
-[Trait("needs", "browser")]
-[Trait("part", "journeys")]
+[Trait("needs", "chromium")]
+[Trait("group", "browser")]
 public sealed class ThresholdChangeJourney(Browser browser)
 {
     [Fact]

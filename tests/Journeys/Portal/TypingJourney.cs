@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Typed text survives expired sessions and lost connections, and is hidden from the next user.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed partial class TypingJourney(Browser browser, DemoApp app)
 {

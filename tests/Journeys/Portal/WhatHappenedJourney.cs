@@ -7,7 +7,7 @@ namespace Procedures.Journeys.Portal;
 /// <summary>
 /// Starts cases from the list of situations ("What happened?"). Each click and each filled field counts as a tap.
 /// </summary>
-[Trait("needs", "browser")]
+[Trait("needs", "chromium"), Trait("group", "slow")]
 [Collection<WithShortInboxes>]
 public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutputHelper log)
 {

@@ -4,8 +4,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Weight;
 
 /// <summary>Measures the work of a cell secretary at 360 px. See "The weight of the pages" in docs/developers/testing.md.</summary>
-[Trait("needs", "browser")]
-[Trait("part", "weight")]
+[Trait("needs", "chromium")]
+[Trait("group", "procedures")]
 public sealed class WeightJourney(Browser browser)
 {
     private const string OfficerOfCommune = "tochuc.trungtam";

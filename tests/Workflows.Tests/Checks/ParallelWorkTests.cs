@@ -6,7 +6,7 @@ using Procedures.Workflows.Tests.Simulation;
 
 namespace Procedures.Workflows.Tests.Checks;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class ParallelWorkTests
 {
     [Theory]
@@ -15,7 +15,7 @@ public sealed class ParallelWorkTests
     public void The_checks_answer_on_any_draft_and_one_that_passes_never_opens_a_step_twice(int block) =>
         Sweep(block * 200, drafts: 200);
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public void Many_more_drafts_are_checked_and_walked() => Sweep(firstSeed: 400, drafts: 1_000);
 
     private static void Sweep(int firstSeed, int drafts)

@@ -26,7 +26,7 @@ public sealed partial class SentenceTests
         ];
 
     [Theory, MemberData(nameof(Drawings))]
-    [InlineData("workflows/member-discipline/workflow.json", Traits = ["part", "ways"])]
+    [InlineData("workflows/member-discipline/workflow.json", Traits = ["group", "procedures"])]
     public void A_missing_property_is_reported_by_its_label_in_the_designer(string file)
     {
         var document = WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, "..", file)));

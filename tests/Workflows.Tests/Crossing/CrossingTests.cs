@@ -7,7 +7,7 @@ using Procedures.Workflows.Tests.Scenarios;
 namespace Procedures.Workflows.Tests.Crossing;
 
 /// <summary>No dead end: the four main procedures in every kind of cell, by every opener, at every level, under every generation of rules.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class CrossingTests(ITestOutputHelper output)
 {
     private static readonly DateOnly DayOfDemo = new(2026, 1, 5);
@@ -21,7 +21,7 @@ public sealed class CrossingTests(ITestOutputHelper output)
     public void A_sample_of_the_combinations_ends_or_is_rightly_refused_at_the_start(string procedure, int size) =>
         Cross(procedure, size);
 
-    [Theory, Trait("part", "crossing")]
+    [Theory, Trait("group", "procedures")]
     [InlineData("admission")]
     [InlineData("branch-congress")]
     [InlineData("member-rating")]

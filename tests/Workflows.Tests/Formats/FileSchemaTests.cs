@@ -10,7 +10,7 @@ using Procedures.Workflows.Tests.Scenarios;
 namespace Procedures.Workflows.Tests.Formats;
 
 /// <summary>The schemas in the folder "workflows" say what the readers read.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed partial class FileSchemaTests
 {
     private static readonly string OfProcedures = SchemaWriter.Write("Procedure", ProcedureFormat.File);
@@ -52,7 +52,7 @@ public sealed partial class FileSchemaTests
     [Theory]
     [InlineData("patterns")]
     [InlineData("cell-meeting")]
-    [InlineData(null, Traits = ["part", "ways"])]
+    [InlineData(null, Traits = ["group", "procedures"])]
     public void Shipped_procedures_are_valid(string? folder)
     {
         var files = ProcedureFiles.Where(file => folder is null || FolderOf(file) == folder).ToArray();

@@ -11,7 +11,7 @@ public sealed class AYearOfActsTests
         year.Uncounted().Take(5).ShouldBeEmpty();
     }
 
-    [Fact, Trait("part", "province")]
+    [Fact, Trait("group", "stress")]
     public void After_a_year_of_100000_acts_everybody_has_been_counted_by_exactly_one_cell_on_each_day()
     {
         var year = new AYearOfActs(seed: 2027, communes: 135, cells: 33, members: 147_994, acts: 100_000).Passes();

@@ -11,7 +11,7 @@ using static Procedures.Workflows.Tests.Publishing.RandomEdits;
 namespace Procedures.Workflows.Tests.Publishing;
 
 /// <summary>The laws of the comparison and the merge, over seeded edits of every shipped procedure.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class MergePropertyTests
 {
     internal static readonly ChangeContext Context = new(

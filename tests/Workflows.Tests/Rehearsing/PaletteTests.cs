@@ -69,7 +69,7 @@ public sealed class PaletteTests
     [Fact]
     public void Random_procedures_that_publish_come_to_an_end() => Sweep(seeds: 80);
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public void Many_random_procedures_that_publish_come_to_an_end() => Sweep(seeds: 1_500);
 
     private static void Sweep(int seeds)

@@ -8,7 +8,7 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Moves running cases across random edits, and compares each with a case that began on the new version and got the same answers.</summary>
 public sealed class MigrationPropertyTests
 {
-    [Theory, InlineData(100), InlineData(1000, Traits = ["part", "ways"])]
+    [Theory, InlineData(100, Traits = ["group", "slow"]), InlineData(1000, Traits = ["group", "procedures"])]
     public void A_moved_case_skips_no_step_and_takes_the_branches_of_a_new_case(int seeds)
     {
         var moved = Enumerable.Range(0, seeds).Count(MovesAndEndsRightly);

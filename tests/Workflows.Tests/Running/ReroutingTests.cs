@@ -124,7 +124,7 @@ public sealed class ReroutingTests
         AssigneesOf(@case).ShouldBe("101 substitute");
         var role = @case.Item("a").Assignees[0].Role;
         role.ShouldBe("for:cell-secretary");
-        Roles.Shipped.NameOfHolder(role).ShouldBe("Bí thư chi bộ");
+        Roles.Shipped.LabelOfHolder(role).Vi.ShouldBe("Bí thư chi bộ");
         Roles.Shipped.Heads(Roles.CellSecretary, role).ShouldBeTrue();
         Roles.Shipped.Heads(Roles.InspectionHead, role).ShouldBeFalse();
     }

@@ -12,7 +12,7 @@ public sealed class TokenTests
         14439435775082307251
     );
 
-    [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
+    [Theory, InlineData(60), InlineData(300, Traits = ["group", "procedures"])]
     public void After_any_completions_the_same_steps_wait_as_in_a_plain_model_and_no_token_is_lost(int graphs) =>
         Prop.ForAll(Tape(), Tape(), (graph, decisions) =>
                 AgreesWithModel(new ForkedGraph(new Tape(graph)), new Tape(decisions))
@@ -20,7 +20,7 @@ public sealed class TokenTests
             .Check(Seeded.WithMaxTest(graphs).WithEndSize(80));
 
     /// <summary>Every state that the engine reaches is one that the soundness check explores.</summary>
-    [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
+    [Theory, InlineData(60), InlineData(300, Traits = ["group", "procedures"])]
     public void After_any_completions_the_case_is_in_a_state_that_the_soundness_check_predicts(int graphs) =>
         Prop.ForAll(Tape(), Tape(), (graph, decisions) =>
                 StaysInCheckedStates(new ForkedGraph(new Tape(graph)), new Tape(decisions))

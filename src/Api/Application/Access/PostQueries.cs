@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Register.Imports;
 using Procedures.Api.Storage.Reports.Figures;

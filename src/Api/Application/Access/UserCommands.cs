@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Auditing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Cases.History;

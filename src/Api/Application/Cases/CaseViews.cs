@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Definitions;

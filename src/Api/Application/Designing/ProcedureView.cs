@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Designing;
 

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;

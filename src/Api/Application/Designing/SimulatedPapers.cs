@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Deadlines;
 using Procedures.Definitions;

@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Auditing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Reminders.Mail;

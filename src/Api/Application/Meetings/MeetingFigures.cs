@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Rules;

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;

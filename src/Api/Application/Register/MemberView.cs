@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Meetings.Campaigns;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
 

@@ -1,10 +1,10 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Cases.Corrections;
 using Procedures.Api.Application.Cases.Questions;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Registration;
 

@@ -1,11 +1,11 @@
 using Procedures.Api.Application.Register.Records;
 using Procedures.Api.Application.Reports;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
+using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
 

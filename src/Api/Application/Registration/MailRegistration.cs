@@ -3,8 +3,8 @@ using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
 using Procedures.Api.Application.Reminders.Notifications;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
 

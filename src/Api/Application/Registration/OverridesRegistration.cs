@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Rules.Regulations;
+using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
 

@@ -1,10 +1,10 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Guards;
 using Procedures.Api.Application.Cases.Occasions;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Cases.WorkItems.FromPaper;
 using Procedures.Api.Application.Meetings.Sittings;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Registration;
 

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Reports;
 using Procedures.Running;

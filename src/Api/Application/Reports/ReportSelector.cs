@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Caching.Memory;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports;

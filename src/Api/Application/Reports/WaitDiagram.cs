@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Reports;

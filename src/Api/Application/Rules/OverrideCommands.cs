@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Auditing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Meetings.Sittings;
 using Procedures.Api.Application.Operation.Setup;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Shared.Callers;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;

@@ -1,8 +1,8 @@
 using System.Text.Encodings.Web;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Callers;
 using Procedures.Api.Portal.Shared.Http;

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Components;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Running;
 

@@ -1,9 +1,9 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Figures.Locks;

@@ -4,7 +4,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Access.Secrecy;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class EndedPostTests(PostgresServer postgres)
 {
     private sealed class HostOn(string database) : AHost

@@ -1,14 +1,14 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Upgrades;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Operation.Backup;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Upgrades;
 using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Tests;
@@ -20,7 +20,7 @@ public sealed class SqliteLogTests(AHost shared) : LogTests(shared);
 
 [Trait("needs", "postgres")]
 [Collection<WithOwnBooksOnPostgres>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresLogTests(APostgresHost shared, PostgresServer server) : LogTests(shared)
 {
     protected override AHost NewHost() => new APostgresHost(server);

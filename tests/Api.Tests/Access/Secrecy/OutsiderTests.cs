@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Access.Secrecy;
 /// both, whatever they read, search for or post.
 /// </summary>
 [StartsFirst]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class OutsiderTests(ITestOutputHelper output)
 {
     /// <summary>Routes that change a case permanently, in an order in which each can succeed.</summary>
@@ -35,7 +35,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         "/sign-out-everywhere",
     ];
 
-    [Fact, Trait("part", "secrecy")]
+    [Fact, Trait("group", "stress")]
     public async Task Every_page_and_every_route_answers_an_outsider_as_if_the_secret_step_had_never_come_up()
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase: false);
@@ -58,7 +58,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(comparison, calls);
     }
 
-    [Fact, Trait("part", "secrecy")]
+    [Fact, Trait("group", "stress")]
     public async Task Compared_routes_answer_outsiders_and_an_administrator_the_same_with_and_without_a_restricted_case()
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase: true);
@@ -66,7 +66,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(comparison, calls);
     }
 
-    [Theory, InlineData(true), InlineData(false), Trait("part", "secrecy")]
+    [Theory, InlineData(true), InlineData(false), Trait("group", "stress")]
     public async Task An_unconfirmed_account_gets_the_same_responses_with_and_without_access_to_a_restricted_case(
         bool wholeCase
     )
@@ -86,7 +86,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         comparison.Differences.ShouldBeEmpty(string.Join("\n", comparison.Differences.Take(60)));
     }
 
-    [Fact, Trait("part", "secrecy")]
+    [Fact, Trait("group", "stress")]
     public async Task Compared_routes_answer_an_outsider_the_same_with_and_without_a_plan_and_an_appointment()
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase: true, personnel: true);
@@ -96,7 +96,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(comparison, calls);
     }
 
-    [Fact, Trait("part", "secrecy")]
+    [Fact, Trait("group", "stress")]
     public async Task No_available_action_reveals_a_restricted_case_to_an_administrator()
     {
         await using var offices = await OfficePair.OpenAsync(wholeCase: true);

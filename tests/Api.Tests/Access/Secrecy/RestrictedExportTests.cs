@@ -5,7 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Access.Secrecy;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class RestrictedExportTests
 {
     [Fact]

@@ -19,7 +19,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Access.Secrecy;
 
 /// <summary>With Database:Key, no row ties a person to a restricted case, a sanction or an ethnic origin, and the office loses nothing.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetime
 {
     private const string First = "the first key of this test's database";
@@ -87,7 +87,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         await ShouldLeaveNoTieInTestCopyAsync();
     }
 
-    [Fact, Trait("needs", "postgres"), Trait("part", "storage")]
+    [Fact, Trait("needs", "postgres"), Trait("group", "stress")]
     public async Task No_row_reveals_a_sanction_on_PostgreSQL_after_a_restore_an_upgrade_and_a_new_key()
     {
         await WorkAsync();

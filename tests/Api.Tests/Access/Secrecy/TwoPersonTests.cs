@@ -11,14 +11,14 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Access.Secrecy;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteTwoPersonTests : TwoPersonTests
 {
     protected override AHost Host { get; } = new();
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresTwoPersonTests(PostgresServer server) : TwoPersonTests
 {
     protected override AHost Host { get; } = new APostgresHost(server);

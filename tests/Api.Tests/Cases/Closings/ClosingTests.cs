@@ -245,7 +245,7 @@ public abstract class ClosingTests(AHost host)
     }
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteClosingTests(SqliteClosingTests.Host host)
     : ClosingTests(host),
         IClassFixture<SqliteClosingTests.Host>

@@ -4,7 +4,7 @@ using static Procedures.Api.Tests.Register.Records.TheRecords;
 namespace Procedures.Api.Tests.Cases.Closings;
 
 /// <summary>Closing in bulk while the days pass.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StaleCaseTests(StaleCaseTests.Host host) : IClassFixture<StaleCaseTests.Host>
 {
     public sealed class Host : AHost;

@@ -64,7 +64,7 @@ public sealed class WaitingOffice : IAsyncLifetime
 }
 
 /// <summary>Harmless disturbances change nothing. Each test is a column of the table, and runs on a copy of the office.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class DisturbanceTests(WaitingOffice waiting, PostgresServer postgres) : IClassFixture<WaitingOffice>
 {
     public static TheoryData<string> OnSqlite =>

@@ -11,7 +11,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Cases.RowFiles;
 
 /// <summary>The lists of an examination go through the pages, without script.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     private const string Header =
@@ -30,7 +30,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
     private static byte[] Csv(string header, params IEnumerable<string> rows) =>
         Encoding.UTF8.GetBytes(string.Join("\r\n", rows.Prepend(header)));
 
-    [Fact, Trait("part", "province")]
+    [Fact, Trait("group", "stress")]
     public async Task Two_thousand_candidates_with_duplicates_and_decimal_commas_are_ranked()
     {
         var numbers = Enumerable.Range(1, 2000).ToArray();

@@ -5,7 +5,7 @@ using Procedures.Api.Tests.Shared.Portal;
 namespace Procedures.Api.Tests.Cases.Starting;
 
 /// <summary>What the start list offers is accepted, for every post at every type of organisation.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
 {
     private readonly HashSet<(string Procedure, string? Subject)> usedSubjects = [];

@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Designing.Flowcharts;
 
 /// <summary>A procedure as a Word file and a PDF file.</summary>
 [Collection<WithOwnProcedures>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class DescriptionTests(AHost host)
 {
     private Task<HttpClient> SecretaryAsync() => host.AsAsync(host.UserWith("cell-secretary"));
@@ -76,7 +76,7 @@ public sealed class DescriptionTests(AHost host)
     [Fact]
     public Task A_large_procedure_exports_complete_Word_and_PDF_files() => CheckFilesAsync("member-discipline");
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public async Task Every_procedure_exports_complete_Word_and_PDF_files()
     {
         foreach (var folder in new DirectoryInfo(Repository.Workflows).GetDirectories())

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Designing.Flowcharts.Diagrams;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Portal.Shared.Icons;
 using Procedures.Api.Tests.Shared.Endpoints;

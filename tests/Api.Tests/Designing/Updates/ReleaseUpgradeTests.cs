@@ -20,7 +20,7 @@ using static Procedures.Api.Tests.Designing.Updates.AnOfficeWithChanges;
 namespace Procedures.Api.Tests.Designing.Updates;
 
 /// <summary>An office of the release 1c06bbe1 upgrades. It keeps its own work and gets every correction.</summary>
-[Trait("speed", "slow"), StartsFirst]
+[Trait("group", "slow"), StartsFirst]
 public sealed class ReleaseUpgradeTests(PostgresServer postgres)
 {
     private const string Updates = "/api/designer/updates";
@@ -182,7 +182,11 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         var published = await administrator.GetAsync($"{Procedure}/publications/latest").JsonAsync();
         published.Items("failed").Length.ShouldBe(onPublishing ? 3 : 0);
         var listed = (await administrator.GetAsync(Updates).JsonAsync()).Items("cases");
-        listed.Single(row => row.Text("procedure") == "admission").GetProperty("count").GetInt32().ShouldBe(onPublishing ? 3 : 4);
+        listed
+            .Single(row => row.Text("procedure") == "admission")
+            .GetProperty("count")
+            .GetInt32()
+            .ShouldBe(onPublishing ? 3 : 4);
         // the update has changed a restricted step
         request = await MoveCasesAsync("admission").ShouldAwaitApprovalAsync(host);
         (await AwaitingApprovalAsync("cases")).ShouldBe(["admission"]);

@@ -1,8 +1,8 @@
 using System.Globalization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Notifications;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
@@ -853,7 +853,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteCampaignTests(SharedScenes scenes, TemporaryFolder folder)
     : CampaignTests(scenes),
         IClassFixture<TemporaryFolder>
@@ -865,7 +865,7 @@ public sealed class SqliteCampaignTests(SharedScenes scenes, TemporaryFolder fol
 }
 
 [Trait("needs", "postgres")]
-[Trait("part", "storage")]
+[Trait("group", "stress")]
 public sealed class PostgresCampaignTests(SharedScenes scenes, PostgresServer server) : CampaignTests(scenes)
 {
     private string? database;

@@ -16,7 +16,7 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.Meetings.Campaigns;
 
 /// <summary>Congress rules that involve several cells, tested with the shipped procedures.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private static Task<TimersHost> StartAsync() => TimersHost.StartAsync("2027-03-01T08:00", congresses: true);

@@ -14,7 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.Meetings.Campaigns;
 
 /// <summary>A shipped consultation on a running host: who is asked, what comes back, and who is silent.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class ConsultationCampaignTests
 {
     private const string AnswerProcedure = "consultation~ask";

@@ -25,7 +25,7 @@ public abstract class KilledLaunchTests
     /// <summary>The number of the case insert at which some batches are committed and others are not.</summary>
     private protected abstract int Middle { get; }
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task A_program_killed_again_and_again_while_it_launches_opens_each_case_once()
     {
         await using var last = await KilledAsync(
@@ -41,7 +41,7 @@ public abstract class KilledLaunchTests
         await last.VerifyAsync("after the last launch");
     }
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task A_killed_rating_launch_resumes_opens_one_case_per_member_and_cannot_be_repeated()
     {
         await using var last = await KilledAsync(RatingProcedures.Campaign, steps: 3);
@@ -68,7 +68,7 @@ public abstract class KilledLaunchTests
             .ShouldEndWith(" đã mở ngày 05/01/2026; đồng chí bổ sung đơn vị trong đợt đó.");
     }
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task A_launch_that_ends_the_host_each_time_is_set_aside_until_the_administrator_releases_it()
     {
         var database = await DieAtLaunchAsync(RatingProcedures.Campaign, steps: 3);

@@ -11,7 +11,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Meetings.Campaigns;
 
 /// <summary>A year of congresses at the true size of a province, with a short procedure for each cell.</summary>
-[Trait("part", "province")]
+[Trait("group", "stress")]
 public sealed class ProvinceBoardTests(AWholeProvince host) : IClassFixture<AWholeProvince>
 {
     private const string EveryCell =

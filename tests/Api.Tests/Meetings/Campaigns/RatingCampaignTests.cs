@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Meetings.Ratings;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
@@ -173,7 +173,7 @@ public sealed class SqliteRatingCampaignTests(SharedScenes scenes) : RatingCampa
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresRatingCampaignTests(SharedScenes scenes, PostgresServer server)
     : RatingCampaignTests(scenes)
 {

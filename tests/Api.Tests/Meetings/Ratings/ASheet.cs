@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.WorkItems;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Cases.WorkItems.Inbox;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Tests.Reminders.Timers;

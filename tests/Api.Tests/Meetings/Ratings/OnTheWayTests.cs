@@ -15,7 +15,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Meetings.Ratings;
 
 /// <summary>Members die, move or are disciplined during a rating, and some ratings must wait for others.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class OnTheWayTests
 {
     [Fact]

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
@@ -334,7 +334,7 @@ public abstract class QuotaListTests : IAsyncDisposable
     }
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteQuotaListTests : QuotaListTests
 {
     private protected override Task<string?> DatabaseAsync() => Task.FromResult<string?>(null);
@@ -344,7 +344,7 @@ public sealed class SqliteQuotaListTests : QuotaListTests
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresQuotaListTests(PostgresServer server) : QuotaListTests
 {
     private string? database;

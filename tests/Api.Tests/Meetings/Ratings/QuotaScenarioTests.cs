@@ -7,7 +7,7 @@ namespace Procedures.Api.Tests.Meetings.Ratings;
 /// A fifth of the members rated good or better may be excellent. The quota applies to each group of similar posts,
 /// across all cells of the deciding committee.
 /// </summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class QuotaScenarioTests
 {
     [Fact]

@@ -12,7 +12,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Meetings.Ratings;
 
 /// <summary>A cell rates all its members in one meeting, after its committee.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SittingScenarioTests
 {
     [Fact]

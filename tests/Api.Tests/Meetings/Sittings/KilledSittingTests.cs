@@ -8,7 +8,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Meetings.Sittings;
 
 /// <summary>The host is killed while it writes the third of four items.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class KilledSittingTests(PostgresServer server)
 {
     [Fact]

@@ -12,7 +12,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Meetings.Sittings;
 
 /// <summary>Scenarios of a sitting. Each is also run case by case, and the records must be equal.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(office)
 {
     [Fact]

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.Guards;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Tests.Register.Records;
@@ -15,7 +15,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Meetings.Sittings;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) : AtACommittee(office)
 {
     private static readonly VoteProcedure Secret = new("secret") { More = "\"forms\": [\"secret-ballot\"]," };
@@ -475,7 +475,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         }
     }
 
-    [Fact, Trait("part", "province")]
+    [Fact, Trait("group", "stress")]
     public async Task Two_hundred_items_take_fewer_database_commands_together_than_one_by_one()
     {
         await BeginAsync();

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Operation.Demo;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public class DemoProvinceTests
 {
     private static readonly Lazy<DemoProvince> SmallOnce = new(DemoProvince.Small);

@@ -17,7 +17,7 @@ namespace Procedures.Api.Tests.Operation.Demo;
 /// Reads the lived-in demo in English. It opens every page that needs no id, and follows links to some pages of each other route.
 /// Names, papers and what people typed may stay Vietnamese.
 /// </summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 [Collection<WithLivedInDemo>]
 public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper output)
 {

@@ -22,7 +22,7 @@ public sealed class LaterDemoHost : AHost
 
 /// <summary>The demo's past under the regulations of 2026, when the commune is the grassroots committee of its cells.</summary>
 [StartsFirst]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LaterDemoTests(LaterDemoHost host) : IClassFixture<LaterDemoHost>
 {
     [Fact]

@@ -45,7 +45,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
         visitor.Values("[name=member]", "value").Contains($"{MemberOfGrassrootsCell}").ShouldBe(isOffered);
     }
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task A_host_that_is_killed_while_seeding_the_demo_resumes_where_it_stopped()
     {
         using var folder = new TemporaryFolder();

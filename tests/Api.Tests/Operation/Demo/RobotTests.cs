@@ -5,7 +5,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation.Demo;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class RobotTests(AHost host) : IClassFixture<AHost>
 {
     [Fact]
@@ -22,7 +22,7 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
         admitted.Text("outcome").ShouldBe("admitted", string.Join(" → ", robot.StepsTaken));
     }
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public async Task A_robot_that_knows_only_the_api_admits_an_applicant_and_a_year_later_recognises_the_member()
     {
         var robot = new Robot(host);

@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Operation.Demo;
 
 /// <summary>The demo's entry links and its bar. WelcomeJourney tests them in a browser.</summary>
 [Collection<WithLivedInDemo>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StartPageTests(LivedInHost host)
 {
     [Fact]

@@ -15,7 +15,8 @@ namespace Procedures.Api.Tests.Operation.Failover;
 /// One party after the other is frozen, killed or cut off, and comes back.
 /// FAILOVER_ROUNDS and FAILOVER_SEED change the run.
 /// </summary>
-[Trait("part", "failover"), Trait("needs", "postgres")]
+[Trait("group", "server"), Trait("needs", "postgres")]
+[Collection<OnIdleMachine>]
 public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const string Reminding = "test-reminding";
@@ -342,3 +343,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
             ? value
             : null;
 }
+
+/// <summary>A failover has time limits, so no other test runs beside it.</summary>
+[CollectionDefinition(DisableParallelization = true)]
+public sealed class OnIdleMachine;

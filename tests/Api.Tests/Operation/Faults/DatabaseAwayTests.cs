@@ -5,7 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation.Faults;
 
 /// <summary>During a database outage, requests wait or get a clear error. A retry takes effect once.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class DatabaseAwayTests
 {
     private const int People = 8;
@@ -31,14 +31,14 @@ public sealed class DatabaseAwayTests
         });
     }
 
-    [Fact, Trait("needs", "postgres"), Trait("part", "faults")]
+    [Fact, Trait("needs", "postgres"), Trait("group", "stress")]
     public async Task A_PostgreSQL_that_is_stopped_and_started_is_worked_with_again()
     {
         await using var server = new PostgresServer { IsDurable = true };
         await RunAsync(FaultHost.Postgres(await server.NewDatabaseAsync()), server.WhileStoppedAsync);
     }
 
-    [Fact, Trait("needs", "postgres"), Trait("part", "faults")]
+    [Fact, Trait("needs", "postgres"), Trait("group", "stress")]
     public async Task A_failover_to_a_synchronous_standby_loses_no_acknowledged_step()
     {
         await using var primary = new PostgresServer { IsDurable = true };

@@ -12,7 +12,7 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
     /// <summary>Longer than any lease that a dead host may hold.</summary>
     private static readonly TimeSpan Later = TimeSpan.FromMinutes(3);
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task On_SQLite_what_the_disk_holds_at_any_command_is_before_or_after_the_step()
     {
         using var folder = new TemporaryFolder();
@@ -56,7 +56,7 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
         await host.VerifyAsync("in the end");
     }
 
-    [Fact, Trait("needs", "postgres"), Trait("part", "faults")]
+    [Fact, Trait("needs", "postgres"), Trait("group", "stress")]
     public async Task On_PostgreSQL_a_host_that_is_gone_at_any_command_leaves_the_case_before_or_after_the_step()
     {
         var database = FaultHost.Postgres(await server.NewDatabaseAsync());

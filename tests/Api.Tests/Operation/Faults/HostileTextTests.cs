@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Operation.Faults;
 /// <summary>
 /// SQL and markup typed into an admission and a recognition come back as text from the API and the pages.
 /// </summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : IClassFixture<AHost>
 {
     private const string Hostile =

@@ -8,11 +8,11 @@ namespace Procedures.Api.Tests.Operation.Faults;
 public sealed class KilledHostTests(ITestOutputHelper output)
 {
     /// <summary>A decision writes the most in one commit: a paper, a change of the register and a notice.</summary>
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public Task A_program_killed_at_the_commit_has_done_nothing_and_one_killed_right_after_it_has_done_it_once() =>
         KillAsync(act => act.Step == "decision");
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public Task A_kill_around_the_commit_of_any_other_step_kind_leaves_it_undone_or_done_once() =>
         KillAsync(act => act.Step != "decision");
 

@@ -6,7 +6,7 @@ using static Procedures.Api.Tests.Operation.Faults.PostgresSessions;
 namespace Procedures.Api.Tests.Operation.Faults;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LostLockTests(PostgresServer postgres) : IAsyncLifetime
 {
     private static readonly Statement InsertNote = new("insert into notes values ($1:text)");

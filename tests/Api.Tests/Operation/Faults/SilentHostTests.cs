@@ -16,12 +16,12 @@ public sealed class SilentHostTests(PostgresServer postgres)
     private int applicants;
 
     [Fact]
-    [Trait("part", "faults")]
+    [Trait("group", "stress")]
     public async Task A_host_that_freezes_with_the_lock_of_Quartz_stops_no_timers_and_works_again_when_it_wakes() =>
         await FreezeAndWakeAsync(await postgres.NewDatabaseAsync());
 
     [Fact]
-    [Trait("part", "operation")]
+    [Trait("group", "server")]
     public async Task A_host_that_freezes_behind_PgBouncer_stops_no_timers_and_recovers()
     {
         var database = await postgres.NewDatabaseAsync();
@@ -33,7 +33,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
     }
 
     [Fact]
-    [Trait("part", "faults")]
+    [Trait("group", "stress")]
     public async Task A_host_starts_although_its_first_wait_for_the_lock_of_Quartz_runs_out()
     {
         var database = await postgres.NewDatabaseAsync();
@@ -51,7 +51,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
     }
 
     [Fact]
-    [Trait("part", "faults")]
+    [Trait("group", "stress")]
     public async Task A_trigger_that_Quartz_has_given_up_fires_again()
     {
         var database = await postgres.NewDatabaseAsync();
@@ -68,7 +68,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
     }
 
     [Fact]
-    [Trait("part", "faults")]
+    [Trait("group", "stress")]
     public async Task A_host_stops_when_asked_while_its_database_is_silent()
     {
         await using var line = new SilentLine(await postgres.NewDatabaseAsync());
@@ -82,7 +82,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
     }
 
     [Fact]
-    [Trait("part", "faults")]
+    [Trait("group", "stress")]
     public async Task A_sender_that_wakes_up_leaves_the_rest_of_its_batch_to_the_host_that_has_claimed_it()
     {
         const int mails = 20;

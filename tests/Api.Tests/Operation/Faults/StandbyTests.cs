@@ -10,7 +10,7 @@ using static Procedures.Api.Tests.Operation.Faults.PostgresSessions;
 namespace Procedures.Api.Tests.Operation.Faults;
 
 /// <summary>PostgreSQL reports success for a commit that has stopped waiting for the standby. The host must not.</summary>
-[Trait("needs", "postgres"), Trait("part", "faults")]
+[Trait("needs", "postgres"), Trait("group", "stress")]
 public sealed class StandbyTests : IAsyncLifetime
 {
     private const string Stalled = "(?s)NOW +replication.*is waiting for a standby that is not responding";

@@ -3,7 +3,7 @@ using Procedures.Api.Tests.Shared.Endpoints;
 namespace Procedures.Api.Tests.Operation.Faults;
 
 /// <summary>The clock moved over Tết in one go, with work waiting.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class TetTests(AHost host) : IClassFixture<AHost>
 {
     private readonly Officials officials = new(host.Anonymous);

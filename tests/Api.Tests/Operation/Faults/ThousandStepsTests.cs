@@ -9,7 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation.Faults;
 
 /// <summary>The program is killed twice in the middle of a thousand steps of sixteen clients, who send again what was not answered.</summary>
-[Trait("part", "faults")]
+[Trait("group", "stress")]
 public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper output)
 {
     private const int Cases = 200,

@@ -9,8 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation.Setup;
 
 /// <summary>How an office that has never seen the program is led through its first day.</summary>
-[Collection<WithSampleOffice>]
-public sealed class BeginTests(AnOffice shared)
+public sealed class BeginTests
 {
     private sealed class EmptyOffice(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice
     {

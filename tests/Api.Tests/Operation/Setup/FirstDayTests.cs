@@ -1,14 +1,14 @@
 using Procedures.Api.Application.Cases.Occasions;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Reminders.Timers;
 
 namespace Procedures.Api.Tests.Operation.Setup;
 
 /// <summary>From which day on procedures open cases by themselves.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class FirstDayTests
 {
     private const string Recognition = "recognition";
@@ -98,9 +98,14 @@ public sealed class FirstDayTests
     )
     {
         var cache = host.Get<ReferenceDataCache>();
-        var firstDay = new FirstDay(day) { FromNextPeriod = fromNextPeriod, Pilots = [.. pilots.Select(SampleRegister.At)] };
+        var firstDay = new FirstDay(day)
+        {
+            FromNextPeriod = fromNextPeriod,
+            Pilots = [.. pilots.Select(SampleRegister.At)],
+        };
         var stored = firstDay.Beside(cache.Current.FirstDays.GetValueOrDefault(procedure));
-        await host.Get<IDatabase>().WriteAsync([.. FirstDayStore.Setting(procedure, stored), ReferenceDataCache.Invalidating()]);
+        await host.Get<IDatabase>()
+            .WriteAsync([.. FirstDayStore.Setting(procedure, stored), ReferenceDataCache.Invalidating()]);
         await cache.RefreshAsync();
     }
 

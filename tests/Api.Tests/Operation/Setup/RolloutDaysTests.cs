@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Operation.Setup;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
@@ -13,7 +13,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation.Setup;
 
 /// <summary>How the rollout settings affect automatic cases, reminders and suggestions.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class RolloutDaysTests(PostgresServer server)
 {
     private const string Suggested = "select place from suggestions";

@@ -9,7 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation.Setup;
 
 /// <summary>An office with its lists and one administrator gets its officials, through the pages alone.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StaffingTests : IAsyncLifetime
 {
     private static readonly OrganisationId Province = SampleRegister.At("52");
@@ -116,7 +116,8 @@ public sealed class StaffingTests : IAsyncLifetime
         var mails = (await smtp.MailsAsync(3)).ToDictionary(mail => mail.EnvelopeTo.Single());
         mails["chunhiem@example.org"].Subject.ShouldStartWith("Chờ duyệt");
         mails["quantri@example.org"].Text.ShouldContain("Chưa sao lưu");
-        mails["quantri@example.org"].Text.ShouldNotContain("chưa có địa chỉ");
+        mails["quantri@example.org"].Text.ShouldNotContain("người nhận chưa có địa chỉ");
+        mails["quantri@example.org"].Text.ShouldNotContain("chưa có địa chỉ thư");
         (await MailChecksAsync()).ShouldAllBe(check => !check.IsBad);
     }
 

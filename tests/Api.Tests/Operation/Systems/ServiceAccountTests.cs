@@ -15,13 +15,13 @@ using static Procedures.Api.Tests.Operation.Systems.ConnectedHost;
 
 namespace Procedures.Api.Tests.Operation.Systems;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteServiceAccountTests(ConnectedHost host)
     : ServiceAccountTests(host),
         IClassFixture<ConnectedHost>;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresServiceAccountTests(ConnectedPostgresHost host)
     : ServiceAccountTests(host),
         IClassFixture<ConnectedPostgresHost>;

@@ -57,7 +57,7 @@ public sealed class ListApprovalTests
     }
 
     [Fact]
-    [Trait("part", "papers")]
+    [Trait("group", "procedures")]
     public async Task A_list_comes_back_from_the_national_system_for_the_cases_that_its_draft_names()
     {
         await using var host = await TheRatingOf2026.StartAsync();

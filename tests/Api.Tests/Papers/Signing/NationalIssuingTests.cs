@@ -10,8 +10,8 @@ using static Procedures.Api.Tests.Papers.Signing.TheOffice;
 
 namespace Procedures.Api.Tests.Papers.Signing;
 
-/// <summary>The national system is played by a PDF writer and pdfsig. The part "papers" has LibreOffice as that writer.</summary>
-[Trait("speed", "slow")]
+/// <summary>The national system is played by a PDF writer and pdfsig. The group "procedures" has LibreOffice as that writer.</summary>
+[Trait("group", "slow")]
 public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     : IClassFixture<SignedFileTests.AHostWithRoots>,
         IAsyncLifetime
@@ -25,7 +25,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    [Trait("part", "papers")]
+    [Trait("group", "procedures")]
     public async Task A_draft_that_LibreOffice_prints_and_pdfsig_signs_comes_back_unless_changed_or_revoked()
     {
         var paper = await host.NoticeAsync();

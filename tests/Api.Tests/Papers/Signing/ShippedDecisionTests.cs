@@ -13,7 +13,7 @@ using static Procedures.Api.Tests.Papers.Signing.TheOffice;
 namespace Procedures.Api.Tests.Papers.Signing;
 
 /// <summary>Decisions of the shipped procedures go through approval. Only the commune has switched signing on.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class ShippedDecisionTests(AHost shared) : OnSharedOrOwnHost(shared), IClassFixture<AHost>
 {
     private const string CommuneClerk = "vanthu.xa01";

@@ -12,7 +12,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Papers.Signing;
 
 /// <summary>Algorithms, revocation, time stamps and long-term forms. These tests need no host.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SignatureCheckTests
 {
     private const string DocumentStamp = "ETSI.RFC3161";

@@ -12,7 +12,7 @@ using static Procedures.Api.Tests.Papers.Signing.TheOffice;
 namespace Procedures.Api.Tests.Papers.Signing;
 
 /// <summary>Files are signed with pdfsig, and its report is compared with our verdict.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SignedFileTests(SignedFileTests.AHostWithRoots host)
     : IClassFixture<SignedFileTests.AHostWithRoots>,
         IAsyncLifetime

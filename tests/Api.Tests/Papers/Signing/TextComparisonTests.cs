@@ -88,7 +88,7 @@ public sealed class TextComparisonTests
     }
 
     [Fact]
-    [Trait("part", "papers")]
+    [Trait("group", "procedures")]
     public async Task What_LibreOffice_prints_of_a_numbered_paper_equals_its_text()
     {
         var firstScenarios = Directory

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Access.Users;

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register.Imports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Register.Imports;

@@ -11,7 +11,7 @@ using static Procedures.Api.Tests.Register.Records.TheRecords;
 namespace Procedures.Api.Tests.Register.Records;
 
 /// <summary>Backdated register changes and their corrections, in a seeded random order.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class BackdatedActsTests : IAsyncLifetime
 {
     private const int Days = 120,
@@ -33,7 +33,7 @@ public sealed class BackdatedActsTests : IAsyncLifetime
     public Task Two_thousand_acts_leave_a_tree_and_every_member_in_a_cell_on_every_day() =>
         PlayAsync(seed: 31, acts: 2_000);
 
-    [Theory, InlineData(1), InlineData(2), Trait("part", "province")]
+    [Theory, InlineData(1), InlineData(2), Trait("group", "stress")]
     public Task Other_seeds_also_leave_a_tree_and_every_member_in_a_cell(int seed) => PlayAsync(seed, acts: 2_000);
 
     private async Task PlayAsync(int seed, int acts)

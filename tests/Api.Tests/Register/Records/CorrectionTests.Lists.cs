@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Corrections;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Tests.Papers;

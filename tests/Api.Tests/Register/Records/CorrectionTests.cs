@@ -188,7 +188,7 @@ public abstract partial class CorrectionTests(AHost host)
         ];
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteCorrectionTests(SqliteCorrectionTests.Host host)
     : CorrectionTests(host),
         IClassFixture<SqliteCorrectionTests.Host>
@@ -197,5 +197,5 @@ public sealed class SqliteCorrectionTests(SqliteCorrectionTests.Host host)
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresCorrectionTests(APostgresHost host) : CorrectionTests(host), IClassFixture<APostgresHost>;

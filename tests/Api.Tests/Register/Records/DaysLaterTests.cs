@@ -5,7 +5,7 @@ using static Procedures.Api.Tests.Register.Records.TheRecords;
 namespace Procedures.Api.Tests.Register.Records;
 
 /// <summary>Mistakes that are found when time has passed.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class DaysLaterTests(DaysLaterTests.Host host) : IClassFixture<DaysLaterTests.Host>
 {
     public sealed class Host : AHost;

@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Register.Records;
 [Collection<WithOwnProcedures>]
 public sealed class SqliteEarlierRecordTests(AHost host) : EarlierRecordTests(host);
 
-[Trait("needs", "postgres"), Trait("part", "storage")]
+[Trait("needs", "postgres"), Trait("group", "stress")]
 public sealed class PostgresEarlierRecordTests(APostgresHost host)
     : EarlierRecordTests(host),
         IClassFixture<APostgresHost>;

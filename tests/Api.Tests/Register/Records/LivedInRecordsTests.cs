@@ -13,10 +13,10 @@ namespace Procedures.Api.Tests.Register.Records;
 
 /// <summary>The demo with the cases of some months.</summary>
 [Collection<WithLivedInDemo>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LivedInRecordsTests(LivedInHost host)
 {
-    [Fact, Trait("part", "storage")]
+    [Fact, Trait("group", "stress")]
     public async Task No_paper_of_the_demo_changes_with_templates_names_and_rules_of_a_past_day()
     {
         await using var own = new LivedInHost();

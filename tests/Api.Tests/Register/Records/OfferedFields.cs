@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Corrections;
 using Procedures.Api.Application.Cases.Forms;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -18,10 +18,7 @@ internal static class PapersOfAnOffice
 
     /// <summary>The text of each paper, by its case and its name.</summary>
     /// <param name="stored">false: nothing is read from the store, and nothing is frozen</param>
-    public static async Task<Dictionary<string, string>> PrintAllAsync(
-        this AHost host,
-        bool stored
-    )
+    public static async Task<Dictionary<string, string>> PrintAllAsync(this AHost host, bool stored)
     {
         var reader = host.Get<ViewContexts>().ProvinceReader();
         var texts = new Dictionary<string, string>();

@@ -1,8 +1,8 @@
 using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.Backup;
 using Procedures.Api.Tests.Shared.Endpoints;

@@ -374,7 +374,7 @@ public abstract class UndoingTests(AHost host)
         ];
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteUndoingTests(SqliteUndoingTests.Host host)
     : UndoingTests(host),
         IClassFixture<SqliteUndoingTests.Host>
@@ -383,5 +383,5 @@ public sealed class SqliteUndoingTests(SqliteUndoingTests.Host host)
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresUndoingTests(APostgresHost host) : UndoingTests(host), IClassFixture<APostgresHost>;

@@ -13,10 +13,10 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Register.Seats;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteSeatTests(AHost host) : SeatTests(host), IClassFixture<AHost>;
 
-[Trait("needs", "postgres"), Trait("part", "storage")]
+[Trait("needs", "postgres"), Trait("group", "stress")]
 public sealed class PostgresSeatTests(APostgresHost host) : SeatTests(host), IClassFixture<APostgresHost>;
 
 /// <summary>An office enters the committees that are already sitting.</summary>

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
@@ -23,7 +23,7 @@ using Procedures.Votes;
 namespace Procedures.Api.Tests.Register.Seats;
 
 /// <summary>Whatever one officer does alone, a waiting vote counts the same people afterwards. The vote itself is the oracle.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
 {
     private const string Officer = TheRecords.Province;

@@ -5,7 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reminders.Mail;
 
 /// <summary>The host's own transport against the mail server of Debian.</summary>
-[Trait("part", "operation")]
+[Trait("group", "server")]
 public sealed class EximTests
 {
     [Theory]

@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Reminders.Mail;
 /// Misbehaving servers on a real socket. In a script, '>' sends a line, '&lt;' reads one, '.' reads an email, and '…'
 /// waits beyond the timeout.
 /// </summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class HostileServerTests
 {
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(2);

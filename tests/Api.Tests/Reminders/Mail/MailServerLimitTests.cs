@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Reminders.Mail;
 /// <summary>
 /// A real mail server that limits the rate, has a quota or rejects the sender. Its clock moves with the host's.
 /// </summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
 {
     private const string TooFast = "421 4.4.2 Too many messages in a minute";
@@ -30,7 +30,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         await server.DisposeAsync();
     }
 
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task Of_450_mails_to_a_server_that_takes_five_a_minute_each_arrives_once()
     {
         await StartAsync(mails: 450);
@@ -44,7 +44,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         (await MostAttemptsAsync()).ShouldBe(1, "a pause is no try");
     }
 
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task Of_450_mails_to_a_server_whose_daily_quota_ends_at_100_each_arrives_once()
     {
         await StartAsync(mails: 450);

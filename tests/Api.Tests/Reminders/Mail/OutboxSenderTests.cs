@@ -7,7 +7,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Reminders.Mail;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public class OutboxSenderTests(ITestOutputHelper log)
 {
     private const string Start = "2026-02-13T08:00";
@@ -215,7 +215,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public class TwoSendersTests(PostgresServer postgres)
 {
     [Fact]

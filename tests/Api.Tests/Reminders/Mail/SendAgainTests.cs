@@ -12,7 +12,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reminders.Mail;
 
 /// <summary>An administrator and the outbox of a demo with a mail server. Nobody moves its clock.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SendAgainTests(PostgresServer postgres)
 {
     private const string SendAgain = "/api/outbox/send-again";

@@ -6,7 +6,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reminders.Mail;
 
 /// <summary>The host's own transport, built from configuration, against a real server.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SmtpTests
 {
     [Fact]

@@ -10,7 +10,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Reminders.Timers;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public class ClockAdvanceTests
 {
     private static readonly DateOnly LastDayBeforeTet = new(2026, 2, 13);

@@ -100,7 +100,7 @@ public sealed class SqliteDailyOpeningTests : DailyOpeningTests
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresDailyOpeningTests(PostgresServer server) : DailyOpeningTests
 {
     private protected override async Task<TimersHost> StartAsync(string clock) =>

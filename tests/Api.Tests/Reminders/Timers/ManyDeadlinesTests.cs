@@ -11,7 +11,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reminders.Timers;
 
 /// <summary>Many deadlines in the same second. The rate is printed; benchmarks judge it.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public class ManyDeadlinesTests(ITestOutputHelper log)
 {
     private const int Count = 2_000;

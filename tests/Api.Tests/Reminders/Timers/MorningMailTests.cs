@@ -483,7 +483,7 @@ public abstract class MorningMailTests
     private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteMorningMailTests : MorningMailTests
 {
     private protected override Task<TimersHost> StartAsync(
@@ -493,7 +493,7 @@ public sealed class SqliteMorningMailTests : MorningMailTests
 }
 
 [Trait("needs", "postgres")]
-[Trait("part", "storage")]
+[Trait("group", "stress")]
 public sealed class PostgresMorningMailTests(PostgresServer server) : MorningMailTests
 {
     private protected override async Task<TimersHost> StartAsync(

@@ -38,7 +38,7 @@ public abstract class PeriodOpeningTests
     /// <summary>The next host finds what the dead one left.</summary>
     private protected virtual void UseCrashedDatabase() { }
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task After_a_crash_the_run_resumes_and_every_cell_gets_exactly_one_case()
     {
         var crash = PrepareCrash();
@@ -230,7 +230,7 @@ public sealed class SqlitePeriodOpeningTests : PeriodOpeningTests, IDisposable
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresPeriodOpeningTests(PostgresServer server) : PeriodOpeningTests
 {
     private string? database;

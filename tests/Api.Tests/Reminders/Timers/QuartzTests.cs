@@ -5,7 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reminders.Timers;
 
 /// <summary>The real scheduler on the real clock: nobody calls anything by hand.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public class QuartzTests
 {
     private static readonly int Probationers = TimersHost
@@ -65,7 +65,7 @@ public class QuartzTests
 }
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public class QuartzClusterTests(PostgresServer postgres)
 {
     [Fact]

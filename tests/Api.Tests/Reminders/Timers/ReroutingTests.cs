@@ -121,7 +121,7 @@ public abstract class ReroutingTests
         await ShouldVerifyAsync(host);
     }
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task After_a_crash_rerouting_resumes_and_each_case_gets_one_entry()
     {
         const int count = Rerouting.BatchSize + 100;
@@ -318,7 +318,7 @@ public sealed class SqliteReroutingTests : ReroutingTests, IDisposable
 }
 
 [Trait("needs", "postgres")]
-[Trait("part", "storage")]
+[Trait("group", "stress")]
 public sealed class PostgresReroutingTests(PostgresServer server) : ReroutingTests
 {
     private string? database;

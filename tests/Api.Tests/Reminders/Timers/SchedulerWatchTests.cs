@@ -7,7 +7,7 @@ using Quartz;
 namespace Procedures.Api.Tests.Reminders.Timers;
 
 /// <summary>The real scheduler on a running clock that the test can set.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SchedulerWatchTests(PostgresServer postgres)
 {
     [Fact]

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Registration;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Timers;
 using Procedures.Api.Storage;

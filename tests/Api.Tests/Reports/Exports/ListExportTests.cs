@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Reports.Exports;
 
 /// <summary>Exports lists as workbooks, over the API and from their pages.</summary>
 [Collection<WithOwnProcedures>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class ListExportTests(AHost host)
 {
     /// <summary>Only the keepers of the registers export members and papers. This host has no campaign.</summary>

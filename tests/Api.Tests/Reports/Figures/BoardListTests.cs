@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Figures;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Tests.Register.Imports;

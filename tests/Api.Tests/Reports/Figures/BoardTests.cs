@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reports.Figures;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Tests.Register.Imports;
 using Procedures.Figures;
 using Procedures.Organisations;

@@ -9,12 +9,12 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reports.Leading;
 
 [Collection<WithLivedInDemo>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteCalendarFeedTests(LivedInHost host) : CalendarFeedTests(host);
 
 [Trait("needs", "postgres")]
 [Collection<WithLivedInDemoOnPostgres>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresCalendarFeedTests(LivedInPostgresHost host) : CalendarFeedTests(host);
 
 public abstract class CalendarFeedTests(AHost host)

@@ -7,11 +7,11 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Reports.Leading;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteFollowUpResultTests(LivedInHost host) : FollowUpResultTests(host), IClassFixture<LivedInHost>;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresFollowUpResultTests(LivedInPostgresHost host)
     : FollowUpResultTests(host),
         IClassFixture<LivedInPostgresHost>;

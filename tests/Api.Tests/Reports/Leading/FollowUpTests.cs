@@ -8,11 +8,11 @@ using Procedures.Api.Tests.Shared.Portal;
 
 namespace Procedures.Api.Tests.Reports.Leading;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteFollowUpTests(LivedInHost host) : FollowUpTests(host), IClassFixture<LivedInHost>;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresFollowUpTests(LivedInPostgresHost host)
     : FollowUpTests(host),
         IClassFixture<LivedInPostgresHost>;

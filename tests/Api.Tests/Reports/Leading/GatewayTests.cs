@@ -10,7 +10,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reports.Leading;
 
 /// <summary>The cell's secretary has a phone but no email address. The first reminder is due on 30-1-2026.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     [Fact]

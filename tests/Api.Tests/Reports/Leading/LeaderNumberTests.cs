@@ -1,8 +1,8 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
@@ -15,7 +15,7 @@ using Procedures.Api.Tests.Shared.Portal;
 
 namespace Procedures.Api.Tests.Reports.Leading;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LeaderNumberTests : IAsyncLifetime
 {
     private const int Seed = 34;
@@ -41,7 +41,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
     }
 
     /// <summary>The year begins with the demo's past. It is checked in the first week of January, after a merger in June, and in October.</summary>
-    [Fact, Trait("part", "province")]
+    [Fact, Trait("group", "stress")]
     public async Task Every_number_that_a_leader_is_shown_in_a_year_equals_its_list()
     {
         await CheckAsync();

@@ -12,7 +12,7 @@ using Procedures.Api.Tests.Shared.Portal;
 
 namespace Procedures.Api.Tests.Reports.Leading;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHost>
 {
     [Theory]

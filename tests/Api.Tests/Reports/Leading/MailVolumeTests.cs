@@ -6,7 +6,7 @@ using Procedures.Api.Tests.Register.Records;
 
 namespace Procedures.Api.Tests.Reports.Leading;
 
-[Trait("part", "province")]
+[Trait("group", "stress")]
 public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHost>
 {
     [Fact]

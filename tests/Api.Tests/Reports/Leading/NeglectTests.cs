@@ -13,7 +13,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Reports.Leading;
 
 /// <summary>From the demo's first day on, nobody works. The briefs are compared with what the table of cases says.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class NeglectTests : IAsyncLifetime
 {
     private const string Secretary = "bithu.tinh";
@@ -53,7 +53,7 @@ public sealed class NeglectTests : IAsyncLifetime
         await ShouldNotPraiseAClosingAsync();
     }
 
-    [Fact, Trait("part", "province")]
+    [Fact, Trait("group", "stress")]
     public async Task Every_brief_of_a_neglected_year_says_what_is_wrong()
     {
         var briefs = await NeglectUntilAsync(new(2027, 2, 15));

@@ -10,7 +10,7 @@ using Procedures.Api.Tests.Shared.Portal;
 
 namespace Procedures.Api.Tests.Reports.Leading;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost>
 {
     private const string Leader = "bithu.tinh";

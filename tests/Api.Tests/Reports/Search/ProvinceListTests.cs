@@ -12,7 +12,7 @@ using Procedures.Api.Tests.Shared.Portal;
 namespace Procedures.Api.Tests.Reports.Search;
 
 /// <summary>What only shows with 135 communes and 5,346 cells.</summary>
-[Trait("part", "province")]
+[Trait("group", "stress")]
 public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWholeProvince>
 {
     [Fact]

@@ -9,10 +9,10 @@ using Procedures.Api.Tests.Shared.Portal;
 namespace Procedures.Api.Tests.Reports.Search;
 
 [Collection<WithLivedInDemo>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SqliteSearchTests(LivedInHost host) : SearchTests(host);
 
-[Trait("needs", "postgres"), Trait("part", "province")]
+[Trait("needs", "postgres"), Trait("group", "stress")]
 public sealed class PostgresSearchTests(LivedInPostgresHost host)
     : SearchTests(host),
         IClassFixture<LivedInPostgresHost>;

@@ -5,7 +5,7 @@ using static Procedures.Api.Tests.Rules.Regulations.MadeFiles;
 
 namespace Procedures.Api.Tests.Rules.Regulations;
 
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class ParserProcessTests
 {
     private static readonly TextJob Long = new(Word(Repeat(Paragraph(Sentences), 15_000)), IsPdf: false);

@@ -12,7 +12,7 @@ using static Procedures.Api.Tests.Rules.Regulations.SampleRegulation;
 namespace Procedures.Api.Tests.Rules.Regulations;
 
 /// <summary>One story, because it changes the rules of its lived-in office.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class RegulationCheckTests(LivedInHost host) : IClassFixture<LivedInHost>
 {
     private const string Administrator = "quantri";

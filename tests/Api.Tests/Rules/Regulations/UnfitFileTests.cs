@@ -14,7 +14,7 @@ using static Procedures.Api.Tests.Rules.Regulations.SampleRegulation;
 namespace Procedures.Api.Tests.Rules.Regulations;
 
 /// <summary>Regulations that are damaged or marked as secret: at their upload, and where an earlier release has stored them.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 [Collection<WithOwnProcedures>]
 public sealed class UnfitFileTests(AHost host)
 {
@@ -64,7 +64,7 @@ public sealed class UnfitFileTests(AHost host)
             (await client.DeleteAsync($"/api/regulations/{id}")).EnsureSuccessStatusCode();
     }
 
-    [Fact, Trait("part", "faults")]
+    [Fact, Trait("group", "stress")]
     public async Task The_program_survives_every_kind_of_damage_and_starts_again_with_such_files_in_its_database()
     {
         using var folder = TemporaryFolder.OnDisk();

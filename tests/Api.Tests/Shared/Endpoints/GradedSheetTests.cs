@@ -13,7 +13,7 @@ public sealed class ARatingHost : AHost
 }
 
 /// <summary>A cell rates its people at one sitting, on one sheet: points, ballots with several grades, and the list that decides with its quota.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class GradedSheetTests : IAsyncLifetime
 {
     // a sheet shows whatever waits in the cell: each test has a province of its own

@@ -7,7 +7,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Shared.Endpoints;
 
 /// <summary>Large or concurrent request bodies get a clear response and use limited memory.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed partial class LargeBodyTests
 {
     [Fact]
@@ -62,7 +62,7 @@ public sealed partial class LargeBodyTests
     }
 
     /// <summary>If read all at once, the forty bodies would exceed the heap limit and end the process.</summary>
-    [Fact, Trait("part", "operation")]
+    [Fact, Trait("group", "server")]
     public async Task Forty_bodies_of_a_megabyte_at_once_are_answered_within_little_memory()
     {
         await using var app = await AppProcess.StartAsync(

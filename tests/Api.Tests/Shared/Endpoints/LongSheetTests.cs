@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.Shared.Endpoints;
 
 /// <summary>Sheets with hundreds of rows: typed once for all, sent whole, and written together.</summary>
 [Collection<WithOwnCases>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LongSheetTests(AHost host)
 {
     private const int Fields = 15;

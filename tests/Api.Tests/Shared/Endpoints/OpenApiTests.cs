@@ -27,9 +27,15 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
     {
         var served = await ServedAsync();
         var committed = JsonNode.Parse(await File.ReadAllTextAsync(DocumentPath))!;
-        Promises(committed).Except(Promises(served)).ShouldBeEmpty("programs of a release rely on these");
+        var mode = Environment.GetEnvironmentVariable("OPENAPI");
+        if (mode != "drop")
+            Promises(committed)
+                .Except(Promises(served))
+                .ShouldBeEmpty(
+                    "Programs rely on these. If users gain, give the step in CHANGELOG.md, and renew with OPENAPI=drop."
+                );
 
-        if (Environment.GetEnvironmentVariable("OPENAPI") == "write")
+        if (mode is "write" or "drop")
             await File.WriteAllTextAsync(DocumentPath, served.ToJsonString(Indented) + "\n");
         else
             JsonNode

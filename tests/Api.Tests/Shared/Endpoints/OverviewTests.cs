@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Tests.Shared.Endpoints;
 
 /// <summary>After two months without work, a leader's overdue counts must match their lists.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class OverviewTests(AHost host) : IClassFixture<AHost>
 {
     private const string Officer = "tochuc.xa01";

@@ -7,7 +7,7 @@ using Procedures.Api.Tests.Designing;
 namespace Procedures.Api.Tests.Shared.Endpoints;
 
 /// <summary>Lists go on where they stopped, whatever was done meanwhile.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PagingTests(AHost host) : IClassFixture<AHost>
 {
     [Theory]

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Operation.Demo;

@@ -17,7 +17,7 @@ public sealed class ProductionHost : AHost
 }
 
 /// <summary>An error page says what happened and what to do, and keeps what was typed.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed partial class ErrorPageTests(ProductionHost host) : IClassFixture<ProductionHost>
 {
     /// <summary>Every page with a filter that is no text, and a word where its number belongs.</summary>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Shared.Portal;
 /// Follows the demo's links, and submits the forms of one page of each kind twice. It detects a form that acts again
 /// when it is resent.
 /// </summary>
-[Trait("part", "ways")]
+[Trait("group", "procedures")]
 public sealed partial class EveryFormTwiceTests(AHost host) : IClassFixture<AHost>
 {
     private static readonly string[] TablesOfActs = ["case_events", "administration_acts", "member_rows", "papers"];

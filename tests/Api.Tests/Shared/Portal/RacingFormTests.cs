@@ -7,7 +7,7 @@ namespace Procedures.Api.Tests.Shared.Portal;
 public sealed class SqliteRacingFormTests(AHost host) : RacingFormTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class PostgresRacingFormTests(APostgresHost host) : RacingFormTests(host), IClassFixture<APostgresHost>;
 
 public abstract class RacingFormTests(AHost host)

@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Shared.Portal;
 
 /// <summary>Every form that edits a record knows what it was opened on. No form is saved here.</summary>
 [Collection<WithLivedInDemo>]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed partial class StaleFormTests(LivedInHost host)
 {
     private const string Officer = TheRecords.Province;

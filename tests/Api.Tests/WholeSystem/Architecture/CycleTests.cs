@@ -24,7 +24,9 @@ public sealed class CycleTests
             let use = (From: FolderOf(type), To: FolderOf(used))
             where use is { From: not null, To: not null } && use.From != use.To
             select (use.From, use.To, Example: $"{use.From} → {use.To}: {type.Name} uses {used.Name}")
-        ).DistinctBy(use => (use.From, use.To)).ToList();
+        )
+            .DistinctBy(use => (use.From, use.To))
+            .ToList();
         uses.ShouldNotBeEmpty();
 
         // a use can be in a cycle only if another leads to it, and another leads on from it

@@ -3,12 +3,12 @@ using Procedures.Api.Application;
 using Procedures.Api.Application.Rules.Regulations;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Host.Timers;
 using Procedures.Api.OfficeFiles.Isolation;
 using Procedures.Api.OfficeFiles.Texts;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Operation.SetAside;
-using Procedures.Api.Host.Timers;
 using Quartz;
 
 namespace Procedures.Api.Tests.WholeSystem.Architecture;

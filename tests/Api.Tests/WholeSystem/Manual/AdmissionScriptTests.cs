@@ -4,7 +4,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.WholeSystem.Manual;
 
 /// <summary>Runs the admission script of docs/reference/api.md exactly as it is printed.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed partial class AdmissionScriptTests
 {
     [Fact]

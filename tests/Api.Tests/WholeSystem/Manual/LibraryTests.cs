@@ -3,7 +3,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.WholeSystem.Manual;
 
 /// <summary>Follows docs/developers/library.md in a folder outside the checkout.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class LibraryTests
 {
     [Fact]
@@ -25,7 +25,6 @@ public sealed class LibraryTests
         // the engine is built already, and other tests are using it
         var creation = commands[0].Replace("dotnet pack", $"dotnet pack --no-build -c {Repository.Configuration}");
 
-        Costs.Count(Costs.Programs);
         var printed = await Bash.RunAsync(
             $"""
             {creation}

@@ -6,7 +6,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.WholeSystem.Manual;
 
 /// <summary>Runs the sign-in script of docs/reference/api.md exactly as it is printed, against an office with the default settings.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed partial class SignInScriptTests
 {
     [Fact]

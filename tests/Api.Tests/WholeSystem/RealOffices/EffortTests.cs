@@ -4,7 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
 /// <summary>Counts what three tasks cost in the real office. See "The weight of the pages" in docs/developers/testing.md.</summary>
-[Trait("part", "weight")]
+[Trait("group", "procedures")]
 public sealed class EffortTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
     private readonly WalkLog log = new();

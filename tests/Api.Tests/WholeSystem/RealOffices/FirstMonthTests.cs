@@ -3,7 +3,7 @@ using Procedures.Api.Tests.WholeSystem.Walkers;
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
 /// <summary>What an office enters for its first month, and what a campaign says of the cells that lack it.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class FirstMonthTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
     private readonly OfficeTasks tasks = new(office, new());

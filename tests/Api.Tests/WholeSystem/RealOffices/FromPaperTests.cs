@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
 /// <summary>A dossier that began on paper is entered in one go.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class FromPaperTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>, IAsyncLifetime
 {
     private readonly OfficeTasks tasks = new(office, new());

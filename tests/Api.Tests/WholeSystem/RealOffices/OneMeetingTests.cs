@@ -9,7 +9,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
 /// <summary>A cell's meeting is entered once, with its own motions and the votes that wait for it.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class OneMeetingTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
     private const string Motion = "Tăng mức đóng góp";
@@ -153,7 +153,7 @@ public sealed class OneMeetingTests(WalkedRealOffice office) : IClassFixture<Wal
         returned.Errors.ShouldBeNull();
     }
 
-    [Fact, Trait("part", "secrecy")]
+    [Fact, Trait("group", "stress")]
     public async Task A_restricted_case_is_neither_on_the_meetings_form_nor_entered_from_paper()
     {
         await office.BeginAsync();

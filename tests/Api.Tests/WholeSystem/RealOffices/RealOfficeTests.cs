@@ -9,14 +9,14 @@ namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
 /// <summary>An office that began empty finishes its cases. See "The real office" in docs/developers/testing.md.</summary>
 [StartsFirst]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
     private readonly WalkLog log = new() { Way = "the real office" };
 
     public static IEnumerable<TheoryDataRow<string>> Shipped =>
         WayTests.Shipped.Select(row =>
-            WayTests.OfTheCustomer.Contains(row.Data) ? row : row.WithTrait("part", "office")
+            WayTests.OfTheCustomer.Contains(row.Data) ? row : row.WithTrait("group", "procedures")
         );
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
         gaps.Where(gap => gap.GetProperty("blocks").GetBoolean()).ShouldBeEmpty();
     }
 
-    [Fact, Trait("part", "office")]
+    [Fact, Trait("group", "procedures")]
     public async Task No_shipped_procedure_has_a_dead_end_in_the_real_office()
     {
         await office.BeginAsync();
@@ -48,7 +48,7 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
         await ShouldFinishAsync(PlannedCase.Of(procedure));
     }
 
-    [Theory, Trait("part", "office")]
+    [Theory, Trait("group", "procedures")]
     // below a committee that is between the cell and the commune
     [InlineData("admission", "Chi bộ giáo viên")]
     [InlineData("branch-congress", "Chi bộ giáo viên")]

@@ -16,7 +16,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 
 /// <summary>In the real office, each limit over several steps runs out while nobody works, and the emails are read.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
     private readonly WalkLog log = new() { Way = "a limit runs out" };
@@ -24,7 +24,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
     public static IEnumerable<TheoryDataRow<string>> WithSpans =>
         WayTests
             .Shipped.Where(row => HasSpans(row.Data))
-            .Select(row => row.Data == "admission" ? row : row.WithTrait("part", "office"));
+            .Select(row => row.Data == "admission" ? row : row.WithTrait("group", "procedures"));
 
     [Theory, MemberData(nameof(WithSpans))]
     public async Task A_limit_over_several_steps_runs_out_and_its_reminders_arrive(string procedure)

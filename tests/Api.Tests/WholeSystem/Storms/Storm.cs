@@ -139,7 +139,6 @@ internal sealed partial class Storm(Desk desk)
         if (move.Case is not null && about is null)
             return;
 
-        Costs.Count(Costs.StormActs);
         var dice = new Dice(move.Seed);
         desk.Delivery = dice.Between(1, 20) switch
         {

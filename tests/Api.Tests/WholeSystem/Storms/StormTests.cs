@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.WholeSystem.Storms;
 
 /// <summary>docs/developers/storm.md says how to run more seeds, and what to do with a failure.</summary>
 [StartsFirst]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StormTests(PostgresServer postgres)
 {
     private const int ShortStorm = 800;
@@ -97,7 +97,7 @@ public sealed class StormTests(PostgresServer postgres)
 
     /// <summary>Each core runs one seed at a time. The slow ones on PostgreSQL come first.</summary>
     [Fact]
-    [Trait("part", "storm")]
+    [Trait("group", "stress")]
     public async Task A_year_of_storm_finds_nothing()
     {
         var first = Setting("FIRST", 101);
@@ -118,7 +118,7 @@ public sealed class StormTests(PostgresServer postgres)
     }
 
     [Fact]
-    [Trait("part", "office")]
+    [Trait("group", "procedures")]
     public async Task A_storm_in_the_real_office_finds_nothing()
     {
         await using var office = await Office.OpenRealAsync();

@@ -6,7 +6,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.WholeSystem.VisitCosts;
 
 /// <summary>Makes the visits of the benchmark "hour", and counts what each costs. Unlike a time, a count is the same on every machine.</summary>
-[Trait("needs", "postgres"), Trait("speed", "slow")]
+[Trait("needs", "postgres"), Trait("group", "slow")]
 public sealed class VisitCostTests(PostgresServer server)
 {
     private const string Officer = "tochuc.xa01";

@@ -5,7 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.WholeSystem.Walkers;
 
 /// <summary>A record says only what somebody entered. See "The awkward walker" in docs/developers/testing.md.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     /// <summary>The walks of the main procedures and the meeting in which the awkward way certainly applies.</summary>
@@ -29,7 +29,7 @@ public sealed class AwkwardWayTests(WalkedOffice office) : IClassFixture<WalkedO
         from procedure in WayTests.Shipped
         from way in Enum.GetValues<AwkwardWay>()
         let row = new TheoryDataRow<string, AwkwardWay>(procedure.Data, way)
-        select Main.Contains((procedure.Data, way)) ? row : row.WithTrait("part", "awkward");
+        select Main.Contains((procedure.Data, way)) ? row : row.WithTrait("group", "procedures");
 
     [Theory, MemberData(nameof(Walks))]
     public async Task The_records_of_an_awkward_case_say_only_what_was_entered(string id, AwkwardWay way)

@@ -1,7 +1,7 @@
 namespace Procedures.Api.Tests.WholeSystem.Walkers;
 
 /// <summary>A step page asks only for what is missing, and works without script.</summary>
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     private readonly Walker walker = new(office, new WalkLog());

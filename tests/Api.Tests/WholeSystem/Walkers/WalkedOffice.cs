@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Reminders.Timers;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;

@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.WholeSystem.Walkers;
 /// Processes the shipped procedures through their pages. See "The walker" in docs/developers/testing.md.
 /// </summary>
 [StartsFirst]
-[Trait("speed", "slow")]
+[Trait("group", "slow")]
 public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     private const int MostFieldsOfPage = 14;
@@ -28,13 +28,11 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         [.. Environment.GetEnvironmentVariable("WAYS")?.Split(',') ?? ShippedProcedure.Ids];
 
     public static IEnumerable<TheoryDataRow<string>> MainWays =>
-        Shipped.Select(row =>
-            OfTheCustomer.Contains(row.Data) ? row : row.WithTrait("part", "ways").WithTrait("part", "weight")
-        );
+        Shipped.Select(row => OfTheCustomer.Contains(row.Data) ? row : row.WithTrait("group", "procedures"));
 
     public static TheoryData<string> CustomersProcedures => [.. OfTheCustomer];
 
-    [Theory, MemberData(nameof(CustomersProcedures)), Trait("part", "weight")]
+    [Theory, MemberData(nameof(CustomersProcedures)), Trait("group", "procedures")]
     public Task The_pages_of_the_customers_procedures_are_kept_for_the_browser(string id) =>
         The_main_way_leads_from_the_start_list_to_the_end(id);
 
@@ -92,7 +90,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
     }
 
     public static IEnumerable<TheoryDataRow<string>> WaysWithLongTexts =>
-        [new("cell-meeting"), .. CustomersProcedures.Select(row => row.WithTrait("part", "ways"))];
+        [new("cell-meeting"), .. CustomersProcedures.Select(row => row.WithTrait("group", "procedures"))];
 
     [Theory, MemberData(nameof(WaysWithLongTexts))]
     public async Task Typed_line_breaks_are_kept_on_every_page_and_paper_of_a_case(string id)
@@ -109,7 +107,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         log.Faults.ShouldBeEmpty();
     }
 
-    [Theory, MemberData(nameof(Shipped)), Trait("part", "outcomes")]
+    [Theory, MemberData(nameof(Shipped)), Trait("group", "procedures")]
     public async Task Every_outcome_of_every_step_can_be_taken(string id)
     {
         var procedure = new ShippedProcedure(id, office.Reference);
@@ -133,7 +131,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         );
     }
 
-    [Fact, Trait("part", "ways")]
+    [Fact, Trait("group", "procedures")]
     public async Task A_cell_reads_of_its_merger_and_the_committee_reads_the_opinions_and_the_numbers()
     {
         var procedure = new ShippedProcedure("cell-merge", office.Reference);

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Access.TwoPeople;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Updates;
 using Procedures.Api.Application.Register;
@@ -7,6 +6,7 @@ using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Register.Records.Earlier;
 using Procedures.Api.Application.Register.Seats;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access.Approvals;

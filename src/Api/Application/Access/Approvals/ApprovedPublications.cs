@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Updates;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Access.Approvals;
 

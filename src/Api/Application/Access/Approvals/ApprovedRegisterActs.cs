@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Register.Records.Earlier;
 using Procedures.Api.Application.Register.Seats;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Access.Approvals;
 

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Reminders.Mail;
+using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Reminders.Mail;
 

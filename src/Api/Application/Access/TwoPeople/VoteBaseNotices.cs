@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;

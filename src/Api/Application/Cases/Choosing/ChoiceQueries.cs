@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Cases.Closings;
 

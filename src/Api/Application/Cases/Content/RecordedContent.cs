@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

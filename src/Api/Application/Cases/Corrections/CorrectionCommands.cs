@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Occasions;
 using Procedures.Api.Application.Papers.Printing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Guards;

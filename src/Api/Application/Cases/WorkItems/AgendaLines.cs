@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Running;
 using Procedures.Steps;
 

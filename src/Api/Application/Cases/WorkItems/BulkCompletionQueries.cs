@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.Guards;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;

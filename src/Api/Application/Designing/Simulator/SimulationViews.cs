@@ -1,9 +1,9 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Reminders.Mail;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;

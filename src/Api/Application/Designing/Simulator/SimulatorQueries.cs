@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Reminders.Mail;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;

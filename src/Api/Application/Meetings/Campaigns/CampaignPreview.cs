@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema.Tables;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Occasions;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Rules;

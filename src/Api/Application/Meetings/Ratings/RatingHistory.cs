@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Meetings.Ratings;
 using Procedures.Definitions;
 using Procedures.Organisations;

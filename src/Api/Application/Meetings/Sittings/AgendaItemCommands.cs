@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.Guards;
 using Procedures.Api.Application.Papers.Printing.Blanks;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Definitions;
 using Procedures.Running;

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;

@@ -1,6 +1,6 @@
+using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.Application.Rules;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;

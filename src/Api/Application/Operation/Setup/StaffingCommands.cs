@@ -1,7 +1,7 @@
 using System.Text;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Choosing;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Operation.Setup;
 

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Choosing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Guarding;
 using Procedures.Organisations;

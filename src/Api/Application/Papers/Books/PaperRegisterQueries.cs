@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;

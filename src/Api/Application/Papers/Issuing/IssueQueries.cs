@@ -1,9 +1,9 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Choosing;
 using Procedures.Api.Application.Cases.WorkItems.Previews;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Papers.Signing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Running;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers.Signing;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Papers.Issuing;
 

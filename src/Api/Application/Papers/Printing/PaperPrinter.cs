@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Papers.Printing.Blanks;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Papers.Signing;
 using Procedures.Running;

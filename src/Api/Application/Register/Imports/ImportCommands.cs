@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Access.TwoPeople;
+using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Access;

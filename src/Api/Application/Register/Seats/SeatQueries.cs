@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Choosing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Register.Imports;

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Users;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Reminders.Mail;

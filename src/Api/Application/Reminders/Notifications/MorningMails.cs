@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Leading;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;

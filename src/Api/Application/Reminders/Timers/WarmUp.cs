@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Starting;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Reports.Leading.Situations;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Reports.Figures;
 

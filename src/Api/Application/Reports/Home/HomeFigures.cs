@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Reports.Leading;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Reports.Home;
 

@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Leading;
 using Procedures.Api.Application.Reports.Leading.Situations;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Reports.Home;

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Reports.Leading.Situations;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Reports.Leading;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;

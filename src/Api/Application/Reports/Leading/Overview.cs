@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reports.Leading;
 using Procedures.Figures;
 using Procedures.Organisations;

@@ -1,9 +1,9 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Leading.Duties;
 using Procedures.Api.Application.Reports.Leading.Situations;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Figures;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Choosing;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Reports.Search;
 

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Choosing;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Reports.Search;
@@ -109,7 +109,9 @@ public sealed class SearchQueries(
             {
                 Places =
                 [
-                    .. named.Where(id => reading.IsIn(search.Context.Organisations.NameOf(id))).Take(HitGroup.MaxHits + 1),
+                    .. named
+                        .Where(id => reading.IsIn(search.Context.Organisations.NameOf(id)))
+                        .Take(HitGroup.MaxHits + 1),
                 ],
             };
         var filters = CaseFiltersOf(reading, members, procedures.Select(found => found.Procedure), search);

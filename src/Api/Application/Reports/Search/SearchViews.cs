@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Reports.Search;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;

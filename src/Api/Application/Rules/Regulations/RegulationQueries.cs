@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Rules.Regulations.Matching;
 using Procedures.Api.Application.Rules.Regulations.Texts;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Rules.Regulations;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;

@@ -1,8 +1,8 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Reports;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 

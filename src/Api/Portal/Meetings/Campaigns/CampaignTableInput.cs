@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Meetings.Campaigns;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Cases.WorkItems.Inbox;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Storage.Cases.WorkItems;

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.Components;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Operation.Setup;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Shared.Forms;
 
 namespace Procedures.Api.Portal.Operation.Setup;

@@ -29,7 +29,10 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
 
     public async Task<Viewer?> OfAsync(ClaimsPrincipal user)
     {
-        if (user.FindFirstValue(AccountClaims.Account) is not { } id || user.FindFirstValue(AccountClaims.Session) is not { } session)
+        if (
+            user.FindFirstValue(AccountClaims.Account) is not { } id
+            || user.FindFirstValue(AccountClaims.Session) is not { } session
+        )
             return null;
         if (cache is { } cached && cached.Account == id)
             return cached.Viewer;

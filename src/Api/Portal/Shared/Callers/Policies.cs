@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Authorization;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Closings;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Portal.Shared.Callers;
 

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Running;
 

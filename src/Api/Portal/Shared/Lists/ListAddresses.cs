@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Portal.Shared.Lists;
 

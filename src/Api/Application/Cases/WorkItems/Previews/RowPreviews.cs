@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Papers.Printing.Blanks;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Organisations;

@@ -1,9 +1,9 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Papers.Printing.Blanks;
 using Procedures.Api.Application.Papers.Signing;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared.Exports;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;

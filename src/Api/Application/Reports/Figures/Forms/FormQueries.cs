@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Figures.Locks;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Figures;

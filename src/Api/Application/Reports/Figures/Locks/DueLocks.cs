@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Deadlines;
 using Procedures.Figures;

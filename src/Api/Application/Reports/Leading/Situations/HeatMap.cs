@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading.Situations;

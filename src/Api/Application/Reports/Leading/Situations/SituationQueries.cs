@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Leading.Duties;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Reports.Leading;

@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Register.Records;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Leading.Situations;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Figures;
 using Procedures.Records;

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;

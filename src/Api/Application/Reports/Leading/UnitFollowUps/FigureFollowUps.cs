@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Leading.Situations;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Reports.Leading;
 using Procedures.Running;

@@ -2,8 +2,8 @@ using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Access.Approvals;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 

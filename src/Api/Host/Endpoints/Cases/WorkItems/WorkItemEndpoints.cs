@@ -1,12 +1,12 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Cases.WorkItems.Previews;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 using Procedures.Api.Storage.Cases.History;

@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Operation.Setup;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 

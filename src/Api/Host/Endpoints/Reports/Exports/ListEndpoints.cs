@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 using Procedures.Api.Portal.Shared.Lists;

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Application.Cases.WorkItems.Previews;
+using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 
