@@ -50,10 +50,11 @@ public sealed class Recounts(
             var round = new Round(cancel);
             // first, because any other recount would apply the new rules under its own reason
             await ApplyShippedRulesAsync(round);
-            foreach (var change in await calendars.RunningAsync(cancel))
+            var changes = await calendars.RunningAsync(cancel);
+            foreach (var change in changes)
                 await ApplyCalendarChangeAsync(change, round);
             await ApplyOverridesAsync(round);
-            hasComparedFiles = hasComparedFiles || await ApplyCalendarFilesAsync(round);
+            hasComparedFiles = hasComparedFiles || await ApplyCalendarFilesAsync(changes, round);
             round.ThrowIfAnyFailed();
             return round.Recounted;
         }
@@ -148,9 +149,13 @@ public sealed class Recounts(
     /// After an upgrade or a restore, the stored due days may have been counted with other calendar files.
     /// So each start compares them once.
     /// </summary>
-    private async Task<bool> ApplyCalendarFilesAsync(Round round)
+    private async Task<bool> ApplyCalendarFilesAsync(IEnumerable<CalendarChange> applied, Round round)
     {
         var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);
+        // a change that was entered meanwhile comes first, under its own reason
+        var running = await calendars.RunningAsync(round.Cancel);
+        if (running.ExceptBy(applied.Select(change => change.Id), change => change.Id).Any())
+            return false;
         // a case that has just failed would otherwise get this reason instead of that of its change
         var cases = moves.Select(move => move.Case).Except(round.Failed);
         return await RecountAllAsync(cases, Because(NewFilesReason), round) && round.Failed.Count == 0;
