@@ -10,6 +10,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Access;
 
 /// <summary>What a password alone opens where a second factor is required, as in every office.</summary>
+[Trait("group", "slow")]
 public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
     : IClassFixture<RequiredFactorTests.StrictDemo>
 {

@@ -7,6 +7,7 @@ using Procedures.Api.Tests.Shared.Endpoints;
 namespace Procedures.Api.Tests.Meetings;
 
 /// <summary>A meeting's invitation is voided while its minutes are half typed.</summary>
+[Trait("group", "slow")]
 public sealed class VoidedPartTests(AHost host) : IClassFixture<AHost>
 {
     private const string Today = "2026-01-23";

@@ -14,6 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.Operation;
 
 [Collection<WithOwnProcedures>]
+[Trait("group", "slow")]
 public sealed class SetAsideWorkTests(AHost host)
 {
     [Fact]

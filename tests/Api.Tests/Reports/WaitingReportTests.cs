@@ -17,6 +17,7 @@ public sealed class AHostWithoutIndexing : AHost
 }
 
 /// <summary>A report is whole or it is refused. These tests damage cases and fill the queue, so they have their own host.</summary>
+[Trait("group", "slow")]
 public sealed class WaitingReportTests(AHostWithoutIndexing host) : IClassFixture<AHostWithoutIndexing>
 {
     private const string Leader = "bithu.tinh";
