@@ -54,6 +54,19 @@ public sealed class GradedVoteTests
         @case.State.IsClosed.ShouldBeTrue();
     }
 
+    [Theory]
+    [InlineData(204, true)]
+    [InlineData(9999, false)]
+    public void The_minute_taker_of_the_same_day_is_proposed_only_if_the_form_accepts_them(int person, bool isProposed)
+    {
+        var @case = Opened(""","sharesMeeting":true""");
+        @case.SameMeeting = new("KN 2026/0001", JsonElement.Parse($$"""{"minutesTaker":{{person}}}"""));
+
+        var prefill = @case.Preview("vote", "{}").Prefill;
+
+        Value.At(prefill, "minutesTaker").Whole.ShouldBe(isProposed ? person : null);
+    }
+
     [Fact]
     public void The_cell_votes_again_if_no_grade_has_enough_votes()
     {

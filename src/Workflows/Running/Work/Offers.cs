@@ -224,7 +224,7 @@ internal sealed class Offers(Run run) : RunPart(run)
 
     /// <summary>
     /// Returns the shared fields of a meeting that already decided another case on the same day. A person who would
-    /// have two roles on this sheet is left out.
+    /// have two roles on this sheet, or whom its form would refuse, is left out.
     /// </summary>
     private SharedMeeting? MeetingOf(StepContext context)
     {
@@ -240,11 +240,18 @@ internal sealed class Offers(Run run) : RunPart(run)
                 (VoteSheetFields.OfMeeting.Contains(field.Name) || field.Name == MeetingFields.Roll)
                 && !IsPerson(field, Concerned)
                 && !(field.Name == VoteSheetFields.SecondPerson && IsPerson(field, By.Person))
+                && IsOffered(field)
             );
         return meeting with
         {
             Sheet = JsonSerializer.SerializeToElement(fields.ToDictionary(field => field.Name, field => field.Value)),
         };
+
+        bool IsOffered(JsonProperty given) =>
+            context.Step.Field(given.Name) is not { Type: FieldType.Member, OptionsFrom: not null } field
+            || FormReader
+                .Options(field, context.Values, new RunDirectory(Run, context.On))
+                .Any(option => option.Id == $"{Value.From(given.Value).Whole}");
 
         static bool IsPerson(JsonProperty field, PersonId? person) =>
             person is { } wanted
