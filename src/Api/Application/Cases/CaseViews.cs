@@ -225,7 +225,7 @@ internal static class CaseViews
 
     private static string IssuerOf(CasePaper paper, ViewContext context)
     {
-        var organisation = context.Organisations.LabelOf(paper.Issuer);
+        var organisation = (context with { NamedAt = paper.MadeAt }).OrganisationLabel(paper.Issuer);
         var committee = new Text(CommitteeNames.Of(organisation.Vi), organisation.En);
         return PaperSeries.IsOfCommission(paper.Definition.Series)
             ? context.Say($"Ủy ban Kiểm tra {committee.Vi}", $"Inspection commission of {committee.En}")

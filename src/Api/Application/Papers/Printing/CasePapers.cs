@@ -26,6 +26,9 @@ public sealed record CasePaper(
     JsonElement? Row
 )
 {
+    /// <summary>When its entry was made. The paper keeps the names that organisations had then.</summary>
+    public Instant MadeAt { get; init; }
+
     /// <summary>What this paper corrects; null if it is not a correction.</summary>
     public CorrectedPaper? Correction { get; init; }
 
@@ -242,6 +245,9 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                 null,
                 row
             )
+            {
+                MadeAt = entry.At,
+            }
         );
 
     /// <param name="handler">the issuer recorded in the history; the competence table alone knows neither the case's subject nor the vote's

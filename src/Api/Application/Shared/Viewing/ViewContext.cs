@@ -46,10 +46,12 @@ public sealed record ViewContext(
 
     public string Say(string vi, string en) => Language.Say(vi, en);
 
-    public string OrganisationName(OrganisationId id) =>
+    public string OrganisationName(OrganisationId id) => Say(OrganisationLabel(id));
+
+    public Text OrganisationLabel(OrganisationId id) =>
         NamedAt is { } then && Organisations.Find(id)?.Named(then) is { } named
-            ? Say(named.Name, named.NameEn)
-            : Say(Organisations.LabelOf(id));
+            ? new(named.Name, named.NameEn)
+            : Organisations.LabelOf(id);
 
     /// <summary>Translates a text and fills in today's rule values.</summary>
     public string SayWithRuleValues(Text text) =>
