@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Shared.Viewing;
@@ -163,6 +164,27 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var done = await office.ConfirmAsync(import);
         (done.Outcome!.Written, done.Outcome.Late, done.Counts.Conflict).ShouldBe((4, 1, 3));
         (await office.MembersAsync())["Đặng Thị Mẫu 0012"].Ethnicity.ShouldBe("kinh");
+    }
+
+    [Fact]
+    public async Task Of_two_lists_with_one_member_number_the_second_to_be_confirmed_has_a_conflict()
+    {
+        await using var office = await installations.WithMembersAsync();
+        var cell = office.Get<ReferenceDataCache>().Current.Directory.Get((await office.MembersAsync()).Values.First().Cell).Code;
+        var first = await ListAsync("Vũ Văn Một");
+        var second = await ListAsync("Vũ Văn Hai");
+
+        (await office.ConfirmAsync(first)).Outcome!.Written.ShouldBe(1);
+        var refused = await office.ConfirmAsync(second);
+
+        (refused.Outcome!.Written, refused.Counts.Conflict).ShouldBe((0, 1));
+
+        async Task<ImportView> ListAsync(string name)
+        {
+            var rows = $"Họ và tên,Ngày sinh,Ngày vào Đảng,Số lý lịch,Mã chi bộ\n{name},01/02/1990,01/12/2025,777777-X,{cell}";
+            using var content = new MemoryStream(System.Text.Encoding.UTF8.GetBytes(rows));
+            return await office.ReadAsync(ListKind.Members, content, "ds.csv");
+        }
     }
 
     [Fact]

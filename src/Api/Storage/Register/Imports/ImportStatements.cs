@@ -21,6 +21,9 @@ internal static class ImportStatements
     public static readonly Statement NewPeople = new(
         $"select number, name, birth_date, birth_known, personal_key, card_key, organisation from import_rows where {IsNewPerson}"
     );
+    public static readonly Statement Records = new(
+        "select number, record from import_rows where import = $1:int and state in ('new', 'changed') and record is not null"
+    );
     public static readonly Statement Cells = new(
         "select distinct organisation from import_rows where import = $1:int and state in ('new', 'changed')"
     );

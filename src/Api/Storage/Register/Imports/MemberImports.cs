@@ -22,6 +22,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         [],
         new("Sổ đã thay đổi về đồng chí này sau khi xem trước.", "This person's record has changed since the preview.")
     );
+    private static readonly LineRemarks NumberTaken = new(
+        [],
+        new("Số lý lịch này vừa được ghi cho đảng viên khác.", "Another member has got this number since the preview.")
+    );
     private static readonly LineRemarks CellGone = new(
         [],
         new("Chi bộ này không còn hoạt động.", "This cell no longer exists.")
@@ -214,6 +218,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
 
     /// <summary>
     /// Sets aside the lines of people who were changed or added after the preview, because the officer has not seen that data.
+    /// So are the lines whose member number one of those people has.
     /// </summary>
     private static async Task<int> MarkConflictsAsync(
         ITransaction transaction,
@@ -248,6 +253,13 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                     );
                     if (newcomers.Find(row.Int(0), keys, [row.Organisation(6)]).By != FoundBy.Nobody)
                         conflicts[row.Int(0)] = ChangedSincePreview;
+                }));
+            await transaction.ReadAsync(new Query(ImportStatements.Records.With(import.Number), row =>
+                {
+                    var record = MemberJson.Read(row.DecryptedText(1));
+                    var number = PersonNumbers.Keys(record.Name, born: null, record.MemberNumber, personal: 0, card: 0).Number;
+                    if (number != 0 && newcomers.HasMemberWithNumber(number))
+                        conflicts.TryAdd(row.Int(0), NumberTaken);
                 }));
         }
         var dissolvedCells = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
