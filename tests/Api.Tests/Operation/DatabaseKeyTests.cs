@@ -209,7 +209,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         await host.Get<SignedFileStore>().AddOriginalAsync(id, @case, Encoding.UTF8.GetBytes(Letter));
         var now = host.Get<CaseClock>().Now;
         var view = new SavedView($"view-{round}", account.Person, "Hồ sơ", new Dictionary<string, string>());
-        await host.Get<SavedViewStore>().SaveAsync(view, now, default);
+        await host.Get<SavedViewStore>().TryAddAsync(view, maxViews: 1, now, default);
         var brief = new WrittenMail(
             $"brief-{round}",
             MailKinds.Brief,

@@ -105,10 +105,11 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
     )
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        if ((await ReadAsync(context, cancel)).Count(view => view.Owner == viewer.Person) >= MaxViews)
-            return TooMany;
         var blank = new SavedView($"{Guid.NewGuid():N}", viewer.Person, Name: "", new Dictionary<string, string>());
-        return await SaveAsync(blank, request with { Query = request.Query ?? blank.Query }, context, cancel);
+        if (await CheckAsync(request with { Query = request.Query ?? blank.Query }, context, cancel) is { } refusal)
+            return refusal;
+        var view = Edited(blank, request, context);
+        return await store.TryAddAsync(view, MaxViews, context.Now, cancel) ? ViewOf(view, context) : TooMany;
     }
 
     public async Task<Result<SavedViewView>> ChangeAsync(
@@ -122,7 +123,12 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
         if ((await ReadAsync(context, cancel)).Find(view => view.Id == id) is not { } found)
             return Refusals.NotFound;
         if (found.Owner == viewer.Person)
-            return await SaveAsync(found, request, context, cancel);
+        {
+            if (await CheckAsync(request, context, cancel) is { } refusal)
+                return refusal;
+            var edited = Edited(found, request, context);
+            return await store.TryChangeAsync(edited, cancel) ? ViewOf(edited, context) : Refusals.NotFound;
+        }
 
         var places = new ViewPlaces(request.OnDashboard, request.InBrief);
         await store.ChooseAsync(id, viewer.Person, places, cancel);
@@ -139,25 +145,16 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
         return null;
     }
 
-    private async Task<Result<SavedViewView>> SaveAsync(
-        SavedView before,
-        SaveViewRequest request,
-        ViewContext context,
-        CancellationToken cancel
-    )
+    private static SavedView Edited(SavedView before, SaveViewRequest request, ViewContext context)
     {
-        if (await CheckAsync(request, context, cancel) is { } refusal)
-            return refusal;
         var ownUnit = FigureQueries.UnitOf(context.Viewer, requested: null, context);
-        var view = before with
+        return before with
         {
             Name = request.Name!.Trim(),
             Query = request.Query is null ? before.Query : ReportQuery.Read(request.Query).Saved,
             Sharing = request.SharedWith is { } role ? new(role, ownUnit!.Value) : null,
             Places = new(request.OnDashboard, request.InBrief),
         };
-        await store.SaveAsync(view, context.Now, cancel);
-        return ViewOf(view, context);
     }
 
     private async Task<Refusal?> CheckAsync(SaveViewRequest request, ViewContext context, CancellationToken cancel)

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Reports;
@@ -31,18 +32,24 @@ public sealed class SavedViewStore(IDatabase database)
         where v.owner = $1 or v.shared_role is not null order by v.saved_at, v.id
         """
     );
-    private static readonly Statement Put = new(
+    private static readonly Statement Add = new(
         """
-        insert into saved_views (id, owner, content, shared_role, shared_within, on_dashboard, in_brief, saved_at)
-        values ($1:text, $2:int, $3:text, $4:text, $5:int, $6:flag, $7:flag, $8:long) on conflict (id) do update
-        set content = $3, shared_role = $4, shared_within = $5, on_dashboard = $6, in_brief = $7
+        insert into saved_views (id, content, shared_role, shared_within, on_dashboard, in_brief, owner, saved_at)
+        select $1:text, $2:text, $3:text, $4:int, $5:flag, $6:flag, $7:int, $8:long
+        where (select count(*) from saved_views where owner = $7) < $9:int
+        """
+    );
+    private static readonly Statement Change = new(
+        """
+        update saved_views set content = $2:text, shared_role = $3:text, shared_within = $4:int, on_dashboard = $5:flag, in_brief = $6:flag
+        where id = $1:text
         """
     );
     private static readonly Statement PutChoice = new(
         """
         insert into saved_view_choices (view_id, person, on_dashboard, in_brief)
-        values ($1:text, $2:int, $3:flag, $4:flag) on conflict (view_id, person) do update
-        set on_dashboard = $3, in_brief = $4
+        select id, $2:int, $3:flag, $4:flag from saved_views where id = $1:text
+        on conflict (view_id, person) do update set on_dashboard = $3, in_brief = $4
         """
     );
     private static readonly Statement Delete = new("delete from saved_views where id = $1:text");
@@ -69,28 +76,40 @@ public sealed class SavedViewStore(IDatabase database)
         }
     }
 
-    public Task SaveAsync(SavedView view, Instant now, CancellationToken cancel)
-    {
-        var content = Concealed.Text(JsonSerializer.Serialize(new Content(view.Name, view.Query)));
-        var (onDashboard, inBrief) = view.Places;
-        var putting = Put.With(
-            view.Id,
-            view.Owner,
-            content,
-            view.Sharing?.Role,
-            view.Sharing?.Within,
-            onDashboard,
-            inBrief,
-            now
+    /// <returns>false if its owner has that many views already</returns>
+    public Task<bool> TryAddAsync(SavedView view, int maxViews, Instant now, CancellationToken cancel) =>
+        database.RunAsync(
+            async transaction =>
+            {
+                // two saves must not both count the same views
+                await AuditLog.LockAsync(transaction);
+                var added = await transaction.WriteAsync([Add.With([.. ColumnsOf(view), view.Owner, now, maxViews])]);
+                await transaction.CommitAsync([]);
+                return added[0] == 1;
+            },
+            alone: true,
+            cancel
         );
-        return database.WriteAsync([putting], cancel);
-    }
+
+    /// <returns>false if it has been deleted</returns>
+    public async Task<bool> TryChangeAsync(SavedView view, CancellationToken cancel) =>
+        (await database.WriteAsync([Change.With(ColumnsOf(view))], cancel))[0] == 1;
 
     public Task ChooseAsync(string id, PersonId person, ViewPlaces places, CancellationToken cancel) =>
         database.WriteAsync([PutChoice.With(id, person, places.OnDashboard, places.InBrief)], cancel);
 
     public Task DeleteAsync(string id, CancellationToken cancel) =>
         database.WriteAsync([Delete.With(id), DeleteChoices.With(id)], cancel);
+
+    private static object?[] ColumnsOf(SavedView view) =>
+        [
+            view.Id,
+            Concealed.Text(JsonSerializer.Serialize(new Content(view.Name, view.Query))),
+            view.Sharing?.Role,
+            view.Sharing?.Within,
+            view.Places.OnDashboard,
+            view.Places.InBrief,
+        ];
 
     private static SavedView ViewOf(Row row, ViewSharing? sharing)
     {
