@@ -45,6 +45,14 @@ public sealed class SafeInstallationTests : IDisposable
         (await RunAsync("make-keys")).ShouldBeEmpty();
     }
 
+    [Fact]
+    public async Task An_address_on_this_machine_is_not_served_to_others()
+    {
+        await RunAsync("set-address", $"localhost:{port}");
+
+        Settings["urls"].ShouldBe($"https://localhost:{port};http://localhost:5080");
+    }
+
     [Theory, InlineData(Site), InlineData("192.0.2.7")]
     public async Task An_address_alone_gives_HTTPS_with_a_certificate_that_its_authority_vouches_for(string host)
     {

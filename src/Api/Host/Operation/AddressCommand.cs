@@ -85,7 +85,8 @@ internal sealed class AddressCommand(
     private Text? ServeHttps(Uri address)
     {
         var others = PlainAddresses().Where(url => PortOf(url) != address.Port);
-        settings.Set("urls", string.Join(';', others.Prepend($"https://*:{address.Port}")));
+        var interfaces = address.IsLoopback ? address.Host : "*";
+        settings.Set("urls", string.Join(';', others.Prepend($"https://{interfaces}:{address.Port}")));
         if (line.ValueOf(CommandList.Certificate) is { } given)
         {
             CopyCertificate(address, given, line.ValueOf(CommandList.Key) ?? given);

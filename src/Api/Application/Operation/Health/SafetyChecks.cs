@@ -40,9 +40,12 @@ internal sealed class SafetyChecks(
 
     private Check CheckAddress()
     {
-        if (PublicAddress.Of(configuration) is { Scheme: "https", IsLoopback: false } address)
+        var address = PublicAddress.Of(configuration);
+        if (address is { Scheme: "https", IsLoopback: false })
             return Check.Fine(Address, $"Địa chỉ là {address}", $"The address is {address}");
-        var state = new Text("Chưa có địa chỉ HTTPS (Public:Url)", "There is no HTTPS address (Public:Url)");
+        Text state = address is { IsLoopback: true }
+            ? new($"Máy khác không mở được {address} (Public:Url)", $"Other machines cannot open {address} (Public:Url)")
+            : new("Chưa có địa chỉ HTTPS (Public:Url)", "There is no HTTPS address (Public:Url)");
         return new(Address, Urgency.Now, state) { Remedy = PublicAddress.HowToSet };
     }
 

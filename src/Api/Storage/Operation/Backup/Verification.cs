@@ -147,6 +147,7 @@ public sealed class Verification(
                 + $"{Plural.Of(report.Meetings, "meeting")}, "
                 + $"{Plural.Of(report.MemberRows, "register row")} replayed, {Plural.Of(report.Anchors, "anchor")}"
         );
+        await log.WriteLineAsync("any restricted cases were checked too, but are not counted");
         foreach (var fault in report.Faults)
             await log.WriteLineAsync(fault);
         await log.WriteLineAsync(report.IsWhole ? "everything agrees" : Plural.Of(report.Wrong, "disagreement"));
