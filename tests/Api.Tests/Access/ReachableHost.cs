@@ -108,6 +108,9 @@ internal static class TypedForms
         return page.PressAsync(page.Find("button.main").ShouldNotBeNull());
     }
 
+    public static Task ChooseFirstPasswordAsync(this Screen page) =>
+        page.SendAsync(("new", ReachableHost.ChangedPassword), ("again", ReachableHost.ChangedPassword));
+
     public static Task ChoosePasswordAsync(
         this Screen page,
         (string Name, string Value) proof,

@@ -112,6 +112,19 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_session_that_was_left_open_must_give_its_one_time_password_again()
+    {
+        var browser = await host.SignInAsync(Keeper, await GiveSlipAsync());
+        var page = await host.OpenAsync("/account/password", browser);
+        host.Time.Advance(TimeSpan.FromMinutes(11));
+
+        await page.ChooseFirstPasswordAsync();
+
+        page.Errors.ShouldNotBeNull().ShouldContain("không đúng");
+        page.Find("#f-old").ShouldNotBeNull();
+    }
+
+    [Fact]
     public async Task An_unconfirmed_account_opens_no_restricted_case_and_neither_asks_nor_approves_nor_confirms()
     {
         var head = await host.AccountAsync(Head);
@@ -152,7 +165,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
         var password =
             way == "slip" ? await GiveSlipAsync() : await HandOutAsync(way == "slips in bulk" ? "slip" : "mail");
         var browser = await host.SignInAsync(Keeper, password);
-        await (await host.OpenAsync("/account/password", browser)).ChoosePasswordAsync(("old", password));
+        await (await host.OpenAsync("/account/password", browser)).ChooseFirstPasswordAsync();
         return browser;
     }
 

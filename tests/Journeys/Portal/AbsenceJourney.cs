@@ -106,12 +106,10 @@ public sealed class AbsenceJourney(Browser browser)
         await page.GetByLabel("Mật khẩu").FillAsync(password);
         await official.PressAsync("Đăng nhập");
         page.Url.ShouldEndWith("/account/password");
-        await page.GetByLabel("Mật khẩu một lần").FillAsync(password);
         await page.GetByLabel("Mật khẩu mới", new() { Exact = true }).FillAsync("123456789012");
         await page.GetByLabel("Nhập lại mật khẩu mới").FillAsync("123456789012");
         await official.PressAsync("Đặt mật khẩu");
         await page.ShouldSuitBothWidthsAsync();
-        await page.GetByLabel("Mật khẩu một lần").FillAsync(password);
         await page.GetByLabel("Mật khẩu mới", new() { Exact = true }).FillAsync("Sông Hồng nước lũ");
         await page.GetByLabel("Nhập lại mật khẩu mới").FillAsync("Sông Hồng nước lũ");
         await official.PressAsync("Đặt mật khẩu");

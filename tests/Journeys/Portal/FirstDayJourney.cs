@@ -108,9 +108,8 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             await page.PressAsync("#f-password", "Enter");
             await Assertions.Expect(page).ToHaveURLAsync(new Regex("/account/password"));
             var boxes = page.Locator("main input[type=password]");
-            await boxes.Nth(0).FillAsync(secret);
+            await boxes.Nth(0).FillAsync(PasswordPrefix + user);
             await boxes.Nth(1).FillAsync(PasswordPrefix + user);
-            await boxes.Nth(2).FillAsync(PasswordPrefix + user);
             await ClickAsync(page.Locator("main button.main"));
             await Assertions.Expect(page).Not.ToHaveURLAsync(new Regex("/account/password"));
         }

@@ -169,7 +169,8 @@ public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : 
     public override bool IsOwn => true;
 }
 
-public sealed record ChangePassword(PersonId Person, string Old, string New) : UserAct(Person)
+/// <param name="Old">null if the session has just begun with the account's one-time password</param>
+public sealed record ChangePassword(PersonId Person, string? Old, string New) : UserAct(Person)
 {
     public override string Name => UserAudit.PasswordChanged.Code;
     public override bool IsOwn => true;
@@ -180,11 +181,11 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
     {
         if (context.Account is not { PasswordHash: not null } account)
             return new(NoAccount);
-        if (!PasswordHashes.Matches(account, Old))
+        if (Old is null ? !account.OneTime : !PasswordHashes.Matches(account, Old))
             return new(Refusal.Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
-        if (Credentials.Normalized(New) == Credentials.Normalized(Old))
+        if (Old is null ? PasswordHashes.Matches(account, New) : Credentials.Normalized(New) == Credentials.Normalized(Old))
             return new(
                 Refusal.Invalid(
                     "new",

@@ -102,7 +102,6 @@ public sealed class BeginTests
                 "/account/password",
                 await session.GetAsync("/account/password"),
                 "password",
-                ("old", password),
                 ("new", "Mưa rào tháng sáu"),
                 ("again", "Mưa rào tháng sáu")
             )

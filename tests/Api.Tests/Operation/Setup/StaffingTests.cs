@@ -182,7 +182,7 @@ public sealed class StaffingTests : IAsyncLifetime
         var password = slip.QuerySelector("code")!.TextContent;
         var screen = await SignInAsync(slip.QuerySelector("dd strong")!.TextContent, password);
         await screen.OpenAsync("/account/password");
-        await screen.ChoosePasswordAsync(("old", password));
+        await screen.ChooseFirstPasswordAsync();
         return screen;
     }
 
