@@ -157,6 +157,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
         Reference.InUse.At("reappointment", DemoProvince.MainCell, Today).ShouldBeFalse();
 
         var page = await PageAsync(host.UserWith(Roles.Administrator), "/administration/rollout/groups/cadres");
+        page.Type("procedure", "reappointment");
         page.Type("number", "12-QĐ/TU");
         page.Type("date", "02/01/2026");
         await page.PressAsync(page.Find("form button.main")!);
