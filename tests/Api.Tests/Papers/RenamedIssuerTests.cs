@@ -1,3 +1,4 @@
+using Procedures.Api.Tests.Operation.Demo;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Shared.Endpoints;
 
@@ -21,6 +22,10 @@ public sealed class RenamedIssuerTests(AHost host) : IClassFixture<AHost>
         (await IssuersAsync()).ShouldBe(before);
 
         async Task<string[]> IssuersAsync() =>
-            [.. (await host.GetAsync(host.Secretary, $"/api/cases/{id}")).Items("papers").Select(paper => paper.Text("issuer"))];
+            [
+                .. (await host.GetAsync(host.Secretary, $"/api/cases/{id}"))
+                    .Items("papers")
+                    .Select(paper => paper.Text("issuer")),
+            ];
     }
 }

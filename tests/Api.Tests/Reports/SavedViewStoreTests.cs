@@ -10,7 +10,9 @@ public abstract class SavedViewStoreTests(StoreUnderTest store)
     [Fact]
     public async Task Saves_at_the_same_moment_keep_to_the_limit()
     {
-        var saves = Enumerable.Range(0, 12).Select(_ => Task.Run(() => Views.TryAddAsync(NewView(owner: 1), 5, new(0), default)));
+        var saves = Enumerable
+            .Range(0, 12)
+            .Select(_ => Task.Run(() => Views.TryAddAsync(NewView(owner: 1), 5, new(0), default)));
 
         (await Task.WhenAll(saves)).Count(isAdded => isAdded).ShouldBe(5);
     }
@@ -26,7 +28,8 @@ public abstract class SavedViewStoreTests(StoreUnderTest store)
         (await Views.OfAsync(view.Owner, _ => false, default)).ShouldBeEmpty();
     }
 
-    private static SavedView NewView(int owner) => new($"{Guid.NewGuid():N}", new(owner), "Mẫu", new Dictionary<string, string>());
+    private static SavedView NewView(int owner) =>
+        new($"{Guid.NewGuid():N}", new(owner), "Mẫu", new Dictionary<string, string>());
 }
 
 public sealed class SqliteSavedViewStoreTests(SqliteUnderTest store)

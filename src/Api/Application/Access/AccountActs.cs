@@ -185,7 +185,11 @@ public sealed record ChangePassword(PersonId Person, string? Old, string New) : 
             return new(Refusal.Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
-        if (Old is null ? PasswordHashes.Matches(account, New) : Credentials.Normalized(New) == Credentials.Normalized(Old))
+        if (
+            Old is null
+                ? PasswordHashes.Matches(account, New)
+                : Credentials.Normalized(New) == Credentials.Normalized(Old)
+        )
             return new(
                 Refusal.Invalid(
                     "new",

@@ -1,10 +1,10 @@
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Register.Imports;
+using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
@@ -170,7 +170,10 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
     public async Task Of_two_lists_with_one_member_number_the_second_to_be_confirmed_has_a_conflict()
     {
         await using var office = await installations.WithMembersAsync();
-        var cell = office.Get<ReferenceDataCache>().Current.Directory.Get((await office.MembersAsync()).Values.First().Cell).Code;
+        var cell = office
+            .Get<ReferenceDataCache>()
+            .Current.Directory.Get((await office.MembersAsync()).Values.First().Cell)
+            .Code;
         var first = await ListAsync("Vũ Văn Một");
         var second = await ListAsync("Vũ Văn Hai");
 
@@ -181,7 +184,8 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
 
         async Task<ImportView> ListAsync(string name)
         {
-            var rows = $"Họ và tên,Ngày sinh,Ngày vào Đảng,Số lý lịch,Mã chi bộ\n{name},01/02/1990,01/12/2025,777777-X,{cell}";
+            var rows =
+                $"Họ và tên,Ngày sinh,Ngày vào Đảng,Số lý lịch,Mã chi bộ\n{name},01/02/1990,01/12/2025,777777-X,{cell}";
             using var content = new MemoryStream(System.Text.Encoding.UTF8.GetBytes(rows));
             return await office.ReadAsync(ListKind.Members, content, "ds.csv");
         }

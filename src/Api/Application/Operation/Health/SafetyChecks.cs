@@ -44,7 +44,10 @@ internal sealed class SafetyChecks(
         if (address is { Scheme: "https", IsLoopback: false })
             return Check.Fine(Address, $"Địa chỉ là {address}", $"The address is {address}");
         Text state = address is { IsLoopback: true }
-            ? new($"Máy khác không mở được {address} (Public:Url)", $"Other machines cannot open {address} (Public:Url)")
+            ? new(
+                $"Máy khác không mở được {address} (Public:Url)",
+                $"Other machines cannot open {address} (Public:Url)"
+            )
             : new("Chưa có địa chỉ HTTPS (Public:Url)", "There is no HTTPS address (Public:Url)");
         return new(Address, Urgency.Now, state) { Remedy = PublicAddress.HowToSet };
     }

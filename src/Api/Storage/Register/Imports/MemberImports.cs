@@ -257,7 +257,9 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
             await transaction.ReadAsync(new Query(ImportStatements.Records.With(import.Number), row =>
                 {
                     var record = MemberJson.Read(row.DecryptedText(1));
-                    var number = PersonNumbers.Keys(record.Name, born: null, record.MemberNumber, personal: 0, card: 0).Number;
+                    var number = PersonNumbers
+                        .Keys(record.Name, born: null, record.MemberNumber, personal: 0, card: 0)
+                        .Number;
                     if (number != 0 && newcomers.HasMemberWithNumber(number))
                         conflicts.TryAdd(row.Int(0), NumberTaken);
                 }));
