@@ -37,7 +37,7 @@ public sealed class InstallerTests : IAsyncLifetime
             for version in 1 2; do
                 folder=$shared/$version
                 mkdir -p "$folder"/{program,docs}
-                cp tools/package/* "$folder/"
+                cp tools/package/* CHANGELOG.md "$folder/"
                 touch "$folder/THIRD-PARTY-NOTICES.txt"
                 echo "${program//@VERSION@/$version}" >"$folder/program/Procedures.Api"
                 chmod 755 "$folder/program/Procedures.Api"

@@ -214,7 +214,7 @@ internal static class UserEndpoints
     )
     {
         var act = new ChangePassword(caller.Viewer.Person, request.Old ?? "", request.New ?? "");
-        if (await signIns.LimitGuessesAsync(caller.Http, caller.Viewer, act.Old) is { } locked)
+        if (await signIns.LimitGuessesAsync(caller.Http, caller.Viewer, request.Old ?? "") is { } locked)
             return caller.Refuse(locked);
         return await RunAndReissueTokenAsync(act, caller, commands, tokens);
     }
