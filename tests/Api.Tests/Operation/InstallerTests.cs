@@ -79,6 +79,14 @@ public sealed class InstallerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_unknown_argument_installs_nothing()
+    {
+        (await Server.RunAsync("sh /mnt/2/install --help 2>&1 || true")).ShouldContain("usage");
+
+        (await Server.RunAsync("procedures --version")).ShouldContain("Procedures 1,");
+    }
+
+    [Fact]
     public async Task A_preview_runs_the_new_program_and_changes_nothing()
     {
         (await Server.RunAsync("sh /mnt/2/install --preview")).ShouldContain("2 compares itself with /opt/procedures");
