@@ -64,7 +64,8 @@ internal sealed class FigureChecks(Turn turn)
         var listed = list.Rows().Select(row => (PersonId?)new PersonId(row.GetProperty("person").GetInt32()));
         var decided =
             from @case in admissions
-            where !@case.IsClosed || @case.Visits.ContainsKey("ceremony")
+            // closing a stale case leaves its decision in the register
+            where !@case.IsClosed || @case.Visits.ContainsKey("ceremony") || ClosingReasons.Of(@case) is not null
             where
                 @case.Papers.Any(paper =>
                     paper is { Step: "decision", Lapsed: false } && paper.Date.Year == turn.Today.Year
