@@ -8,6 +8,7 @@ using Procedures.Api.OfficeFiles.Word;
 namespace Procedures.Api.Tests.Papers;
 
 /// <summary>Printed papers as Word files.</summary>
+[Trait("group", "slow")]
 public sealed class WordFileTests
 {
     private static readonly Lazy<IReadOnlyList<ScenarioPapers.ScenarioPaper>> Admission = new(() =>

@@ -6,6 +6,7 @@ using Procedures.Workflows.Tests.Scenarios;
 namespace Procedures.Workflows.Tests.Checks;
 
 /// <summary>Messages about a workflow use the designer's labels, never the property names of the file.</summary>
+[Trait("group", "slow")]
 public sealed partial class SentenceTests
 {
     [GeneratedRegex(@"[“(](?<name>[A-Za-z]+)[”):,]")]

@@ -7,6 +7,7 @@ using static Procedures.Api.Tests.Register.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Register.Records;
 
+[Trait("group", "slow")]
 public sealed class CancelledInvitationTests(CancelledInvitationTests.Host host)
     : IClassFixture<CancelledInvitationTests.Host>
 {

@@ -14,6 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.Reports.Figures;
 
 /// <summary>The database counts the meetings of cells as the page of meetings does, which looks at each of them.</summary>
+[Trait("group", "slow")]
 public sealed class CellMeetingCountsTests(Installations installations) : IClassFixture<Installations>
 {
     private const string Held = "held";
