@@ -5,6 +5,7 @@ using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Access.Secrecy;
 using Procedures.Api.Tests.Designing;
@@ -116,7 +117,11 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     {
         var browser = await host.SignInAsync(Keeper, await GiveSlipAsync());
         var page = await host.OpenAsync("/account/password", browser);
-        host.Time.Advance(TimeSpan.FromMinutes(11));
+        // the clock is shared, and the gateway refuses a message from the future
+        var elevenMinutesEarlier = new Statement(
+            "update sessions set began_at = began_at - 660000 where user_name = $1:text"
+        );
+        await host.Get<IDatabase>().WriteAsync([elevenMinutesEarlier.With(Keeper)]);
 
         await page.ChooseFirstPasswordAsync();
 
