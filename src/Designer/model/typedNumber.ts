@@ -1,6 +1,8 @@
 // The one reader of typed numbers in the browser, for the designer and the portal. The host has the same reader (`TypedNumber`).
 // Both are tested against `tests/Examples/numbers.json`.
-import type { Language } from './text';
+
+// The portal bundles this file too, so it imports nothing of the designer.
+type Language = 'vi' | 'en';
 
 export type NumberProblem = 'NotANumber' | 'WrongGroups' | 'Unclear' | 'NotWhole';
 
