@@ -9,7 +9,8 @@ internal static class InProcess
 
     static InProcess()
     {
-        Console.SetOut(new Routed(WriterTo(Console.OpenStandardOutput())));
+        // the output already goes to the hosts' log file
+        Console.SetOut(new Routed(Console.Out));
         Console.SetError(new Routed(WriterTo(Console.OpenStandardError())));
     }
 
