@@ -5,6 +5,7 @@ using Procedures.Checks;
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>The token semantics of docs/developers/decisions/tokens.md against a plain model, on random well-formed graphs.</summary>
+[Trait("group", "slow")]
 public sealed class TokenTests
 {
     private static readonly Config Seeded = Config.QuickThrowOnFailure.WithReplay(

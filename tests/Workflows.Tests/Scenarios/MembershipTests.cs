@@ -9,6 +9,7 @@ using static Procedures.Workflows.Tests.Scenarios.AProvince;
 namespace Procedures.Workflows.Tests.Scenarios;
 
 /// <summary>Transfers, removals and badges that involve several cases or existing register entries.</summary>
+[Trait("group", "slow")]
 public sealed class MembershipTests
 {
     private static readonly PersonId Fifth = SceneTree.Official(5);
