@@ -57,8 +57,11 @@ internal sealed class ObjectShape(ImmutableArray<Property> properties) : Shape
 
     public Property? Find(string name)
     {
-        var comparer = IsCaseSensitive ? StringComparer.Ordinal : StringComparer.OrdinalIgnoreCase;
-        return properties.FirstOrDefault(property => comparer.Equals(property.Name, name));
+        var comparison = IsCaseSensitive ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
+        foreach (var property in properties)
+            if (property.Name.Equals(name, comparison))
+                return property;
+        return null;
     }
 
     public override IEnumerable<(Source, ObjectShape)> ObjectsIn(Source source)

@@ -181,6 +181,8 @@ public static class PaperWords
 
     private static bool HasPath(Definition definition, Field field, string path)
     {
+        if (!path.StartsWith(field.Id, StringComparison.Ordinal))
+            return false;
         var (head, tail) = SplitHead(path);
         if (field.Scores is not null)
             return head == field.Id && Scores.Holds(tail);

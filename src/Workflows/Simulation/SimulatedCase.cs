@@ -8,6 +8,9 @@ public sealed class SimulatedCase
 {
     private readonly List<CaseEntry> entries = [];
 
+    /// <summary>How far <see cref="Replay"/> has come. Entries never change, so each is serialised once.</summary>
+    private (int Entries, CaseState? State) replayed;
+
     internal SimulatedCase(Definition definition, CaseState state)
     {
         Definition = definition;
@@ -29,7 +32,7 @@ public sealed class SimulatedCase
 
     internal SimulatedCase Copy()
     {
-        var copy = new SimulatedCase(Definition, State);
+        var copy = new SimulatedCase(Definition, State) { replayed = replayed };
         copy.entries.AddRange(entries);
         return copy;
     }
@@ -47,8 +50,12 @@ public sealed class SimulatedCase
     public string? Replay()
     {
         var written = CaseJson.Write(State);
-        var read = entries.Select(entry => entry with { Events = CaseJson.ReadEvents(CaseJson.Write(entry.Events)) });
-        if (Difference(CaseJson.Write(CaseEntry.Fold(read)), written) is { } folded)
+        foreach (var entry in entries.Skip(replayed.Entries))
+        {
+            var read = entry with { Events = CaseJson.ReadEvents(CaseJson.Write(entry.Events)) };
+            replayed = (replayed.Entries + 1, read.ApplyTo(replayed.State));
+        }
+        if (Difference(CaseJson.Write(replayed.State!), written) is { } folded)
             return $"The replayed events of {State.Number} differ from its state {folded}";
         return Difference(CaseJson.Write(CaseJson.ReadState(written)), written) is { } reread
             ? $"The state of {State.Number} changed when saved and reloaded {reread}"

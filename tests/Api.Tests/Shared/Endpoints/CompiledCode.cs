@@ -45,16 +45,18 @@ internal sealed class CompiledCode : IDisposable
         var wanted = parameters.Where(parameter =>
             parameterName.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)
         );
-        var arguments = Methods
-            .SelectMany(ArgumentsIn)
-            .ToLookup(argument => argument.Parameter, argument => argument.Source);
+        var arguments = Methods.SelectMany(ArgumentsIn).ToLookup(argument => (argument.Callee.Name, argument.Index));
 
         var waiting = new Queue<ParameterDefinition>(wanted);
         var seen = waiting.ToHashSet();
         var literals = new SortedSet<string>(StringComparer.Ordinal);
         while (waiting.TryDequeue(out var parameter))
         {
-            var sources = arguments[KeyOf((MethodReference)parameter.Method, parameter.Index)];
+            var method = (MethodReference)parameter.Method;
+            var sources = arguments[(method.Name, parameter.Index)]
+                .Where(argument => argument.Callee.FullName == method.FullName)
+                .Select(argument => argument.Source)
+                .ToArray();
             literals.UnionWith(sources.OfType<string>());
             foreach (var passedOn in sources.OfType<ParameterDefinition>().Where(seen.Add))
                 waiting.Enqueue(passedOn);
@@ -82,10 +84,8 @@ internal sealed class CompiledCode : IDisposable
             .Concat(machines.SelectMany(machine => machine.Methods));
     }
 
-    private static string KeyOf(MethodReference method, int parameter) => $"{method.FullName} {parameter}";
-
     /// <summary>Follows the evaluation stack, and gives each literal or own parameter that the method passes to a call.</summary>
-    private static IEnumerable<(string Parameter, object Source)> ArgumentsIn(MethodDefinition method)
+    private static IEnumerable<(MethodReference Callee, int Index, object Source)> ArgumentsIn(MethodDefinition method)
     {
         // each place on the stack holds all values that some branch leaves there
         var stack = new List<object[]>();
@@ -100,12 +100,12 @@ internal sealed class CompiledCode : IDisposable
             var taken = stack[^count..];
             stack.RemoveRange(stack.Count - count, count);
 
-            if (call is not null)
+            if (call is not null && taken.Any(sources => sources.Length > 0))
             {
                 var arguments = taken.TakeLast(call.Parameters.Count).Index();
                 foreach (var (index, sources) in arguments)
                 foreach (var source in sources)
-                    yield return (KeyOf(call, index), source);
+                    yield return (call, index, source);
             }
             var pushed =
                 instruction.OpCode.Code == Code.Dup ? taken.FirstOrDefault([]) : SourcesOf(instruction, method);
@@ -150,5 +150,5 @@ internal sealed class CompiledCode : IDisposable
 
     /// <summary>A name such as Popref_popi has one part for each value.</summary>
     private static int CountOf(StackBehaviour behaviour) =>
-        behaviour is StackBehaviour.Pop0 or StackBehaviour.Push0 ? 0 : behaviour.ToString().Split('_').Length;
+        behaviour is StackBehaviour.Pop0 or StackBehaviour.Push0 ? 0 : behaviour.ToString().AsSpan().Count('_') + 1;
 }

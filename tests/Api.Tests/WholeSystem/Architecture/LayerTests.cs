@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Mono.Cecil;
 using NetArchTest.Rules;
 using Procedures.Api.Application;
 using Procedures.Api.Application.Operation.Setup;
@@ -55,9 +56,9 @@ public sealed class LayerTests
     public void Pages_and_commands_use_no_database_library()
     {
         string[] libraries = ["Microsoft.EntityFrameworkCore", "Microsoft.Data.Sqlite", "Npgsql", "System.Data"];
-        UsersOf(libraries, PortalLayer).ShouldBeEmpty();
-        UsersOf(libraries, ApplicationLayer).ShouldBeEmpty();
-        UsersOf(libraries, StorageLayer).ShouldNotBeEmpty();
+        Referenced(libraries, PortalLayer).ShouldBeEmpty();
+        Referenced(libraries, ApplicationLayer).ShouldBeEmpty();
+        Referenced(libraries, StorageLayer).ShouldNotBeEmpty();
     }
 
     [Fact]
@@ -65,8 +66,8 @@ public sealed class LayerTests
     {
         var services = StorageLayer.GetExportedTypes().Where(IsService).Except([typeof(CaseClock)]);
         string[] names = [.. services.Select(type => type.FullName!)];
-        UsersOf(names, PortalLayer).ShouldBeEmpty();
-        UsersOf(names, ApplicationLayer).ShouldNotBeEmpty();
+        Referenced(names, PortalLayer).ShouldBeEmpty();
+        Referenced(names, ApplicationLayer).ShouldNotBeEmpty();
     }
 
     [Fact]
@@ -79,16 +80,17 @@ public sealed class LayerTests
         [
             .. stores.Append(typeof(IDatabase)).Append(typeof(CaseRunner)).Select(type => type.FullName!),
         ];
-        var users = UsersOf(names, HostLayer);
-        users.Where(user => user.Contains(".Endpoints.") || user.Contains(".Elsa.")).ShouldBeEmpty();
+        var endpoints = Types.InAssembly(HostLayer).That().ResideInNamespaceMatching(@"\.(Endpoints|Elsa)\b");
+        endpoints.GetTypes().ShouldNotBeEmpty();
+        UsersOf(names, endpoints.ShouldNot()).ShouldBeEmpty();
         // jobs and operators' commands do use stores
-        users.ShouldNotBeEmpty();
+        Referenced(names, HostLayer).ShouldNotBeEmpty();
     }
 
     [Fact]
     public void Only_the_rollout_commands_use_the_store_of_first_days()
     {
-        var users = UsersOf([typeof(FirstDayStore).FullName!], ApplicationLayer);
+        var users = UsersOf([typeof(FirstDayStore).FullName!], Types.InAssembly(ApplicationLayer).ShouldNot());
 
         users.ShouldNotBeEmpty();
         users.ShouldAllBe(user => user.Contains(nameof(RolloutCommands)));
@@ -120,9 +122,22 @@ public sealed class LayerTests
         return !type.IsValueType && !isRecord && !typeof(Exception).IsAssignableFrom(type);
     }
 
-    private static string[] UsersOf(string[] names, Assembly layer)
+    /// <summary>The types of other assemblies that a layer mentions anywhere, if they have one of these names or lie below it.</summary>
+    private static string[] Referenced(string[] names, Assembly layer)
     {
-        var result = Types.InAssembly(layer).ShouldNot().HaveDependencyOnAny(names).GetResult();
+        using var module = ModuleDefinition.ReadModule(layer.Location);
+        var types = module.GetTypeReferences().Select(type => type.FullName.Replace('/', '+'));
+        return
+        [
+            .. types.Where(type =>
+                names.Any(name => type == name || type.StartsWith($"{name}.", StringComparison.Ordinal))
+            ),
+        ];
+    }
+
+    private static string[] UsersOf(string[] names, Condition types)
+    {
+        var result = types.HaveDependencyOnAny(names).GetResult();
         return [.. result.FailingTypes.Select(type => $"{type.FullName}: {type.Explanation}")];
     }
 }
