@@ -142,6 +142,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         )
         || HasField(FieldsAt(drawing.Definition, mention, rows), column)
         || IsColumnOfTerm(drawing, rows, column)
+        || (rows == "organisation.committee" && column == "member")
         || (rows == "subject.committees" && column == "organisation")
         || (rows == "subject.heldOffices" && column is "name" or "organisation" or "role" or "body")
         || (

@@ -196,7 +196,7 @@ public sealed record SeatsSet(
     ImmutableArray<Elected> Rows = default
 ) : TreeEffect
 {
-    /// <summary>In place of rows: the roster as it was before the last election.</summary>
+    /// <summary>In place of rows, or of the holder of a post: as it was before the last election.</summary>
     public const string Former = "former";
 
     public override Text? Refusal(TreeLook look) =>

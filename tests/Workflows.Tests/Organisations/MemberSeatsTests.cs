@@ -15,14 +15,11 @@ public sealed class MemberSeatsTests
         Elected
     );
 
-    [Theory]
-    [InlineData(6)]
-    [InlineData(7)]
-    public void A_seat_ends_when_its_holder_dies_in_any_cell(int cell)
+    private static MemberFacts FactsOf(BodyMember seat, int cell)
     {
         var record = new MemberRecord(
-            Seat.Person,
-            Seat.Name,
+            seat.Person,
+            seat.Name,
             new(1976, 9, 17),
             "male",
             "kinh",
@@ -30,8 +27,8 @@ public sealed class MemberSeatsTests
             ATree.Id(cell)
         );
         var history = new MemberRow(record, Elected, null, Instant.StartOf(Elected), "import");
-        var facts = new MemberFacts(
-            ATree.Directory(bodies: [Seat]),
+        return new MemberFacts(
+            ATree.Directory(bodies: [seat]),
             new(Rules.ShippedRules.Book, null, Died),
             Died,
             Instant.StartOf(Died),
@@ -39,8 +36,30 @@ public sealed class MemberSeatsTests
             null,
             "act 1"
         );
+    }
 
-        var decision = MemberActs.Decide(new EndMember(Seat.Person, MemberStates.Deceased, Died), facts);
+    [Theory]
+    [InlineData(3, 7, false)]
+    [InlineData(3, 9, true)]
+    [InlineData(2, 9, false)]
+    public void A_move_ends_only_the_seats_in_committees_that_are_left_behind(int committee, int toCell, bool ends)
+    {
+        var seat = Seat with { Organisation = ATree.Id(committee), Body = Bodies.FullCommittee };
+        var movedOn = new DateOnly(2026, 9, 1);
+        var move = new MoveMember(seat.Person, ATree.Id(toCell), movedOn, new("12-GGT", movedOn));
+
+        var decision = MemberActs.Decide(move, FactsOf(seat, cell: 6));
+
+        decision.Refusal.ShouldBeNull();
+        decision.Seats.Contains(seat.EndedBefore(movedOn)).ShouldBe(ends);
+    }
+
+    [Theory]
+    [InlineData(6)]
+    [InlineData(7)]
+    public void A_seat_ends_when_its_holder_dies_in_any_cell(int cell)
+    {
+        var decision = MemberActs.Decide(new EndMember(Seat.Person, MemberStates.Deceased, Died), FactsOf(Seat, cell));
 
         decision.Refusal.ShouldBeNull();
         decision.Seats.ShouldBe([Seat.EndedBefore(Died)]);

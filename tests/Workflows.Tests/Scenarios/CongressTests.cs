@@ -2,6 +2,7 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
+using Procedures.Steps;
 using static Procedures.Workflows.Tests.Scenarios.AProvince;
 
 namespace Procedures.Workflows.Tests.Scenarios;
@@ -39,11 +40,40 @@ public sealed class CongressTests
     }
 
     [Fact]
-    public void An_unratified_election_restores_the_former_committee()
+    public void An_unratified_election_restores_every_body_and_post_that_it_filled()
     {
         var province = RunScenario("20-to-the-ratified-committee", 1);
-        MembersOf(province, Bodies.FullCommittee, "2027-06-11")
-            .ShouldBe(MembersOf(province, Bodies.FullCommittee, "2027-05-17"));
+        var elections = Shipped.Definitions
+            .Single(definition => definition.Id == "committee-congress")
+            .Nodes.Values.OfType<Election>()
+            .ToArray();
+
+        elections.ShouldNotBeEmpty();
+        foreach (var election in elections)
+            Holders(election, "2027-06-11").ShouldBe(Holders(election, "2027-05-17"), election.Id);
+
+        int[] Holders(Election election, string day) =>
+            election.Body is { } body ? MembersOf(province, body, day) : [Holder(province, election.Role!, day)];
+    }
+
+    [Fact]
+    public void A_secretary_who_is_appointed_from_outside_joins_the_cell_committee()
+    {
+        var province = RunScenario("25-appointed-secretary", 1);
+
+        var committee = province.Organisations.Committee(SceneTree.Cell, province.Today);
+
+        committee.Select(seat => seat.Person.Value).ShouldBe([5, 6, 7, 9], ignoreOrder: true);
+    }
+
+    [Fact]
+    public void A_secretary_who_moves_to_a_new_cell_leaves_the_post_in_the_old_one()
+    {
+        var province = RunScenario("23-where-a-cell-belongs", 1);
+
+        var posts = province.Organisations.PostsOf(SceneTree.Secretary, province.Today);
+
+        posts.ShouldHaveSingleItem().Organisation.ShouldNotBe(SceneTree.Cell);
     }
 
     [Fact]

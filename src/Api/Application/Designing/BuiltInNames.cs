@@ -32,6 +32,7 @@ public sealed record BuiltInNames(
         ["target"] = [.. CompetenceTargets.All.Select(id => new WordView(id, CompetenceTargets.NameOf(id)))],
         ["how"] = [new("review", new("Xem xét lại", "After review"))],
         ["rows"] = [new(SeatsSet.Former, new("Cấp ủy khóa trước", "Previous committee"))],
+        ["of"] = [new(SeatsSet.Former, new("Người giữ chức khóa trước", "Previous holder"))],
     };
 
     public static BuiltInNames Of(IEnumerable<Definition> published)

@@ -1,6 +1,6 @@
 namespace Procedures.Organisations;
 
-/// <summary>Ends a seat when its holder leaves the Party or the seat's cell. Restores the seat if that was entered by mistake.</summary>
+/// <summary>Ends a seat when its holder leaves the Party or the seat's organisation. Restores the seat if that was entered by mistake.</summary>
 internal static class MemberSeats
 {
     /// <summary>Returns the person's seats that a change of the history affects, with their new dates.</summary>
@@ -14,9 +14,9 @@ internal static class MemberSeats
         var changed = ImmutableArray.CreateBuilder<BodyMember>();
         foreach (var seat in directory.AllSeats.Where(held => held.Person == person))
         {
-            var endsWithCell = EndsWithCell(seat, before, directory);
-            var oldLeavingDate = DayOfLeaving(seat, before, endsWithCell);
-            var newLeavingDate = DayOfLeaving(seat, after, endsWithCell);
+            var endsWithMove = EndsWithMove(seat, before, directory);
+            var oldLeavingDate = DayOfLeaving(seat, before, endsWithMove, directory);
+            var newLeavingDate = DayOfLeaving(seat, after, endsWithMove, directory);
             if (newLeavingDate == oldLeavingDate)
                 continue;
             var hadEndedByLeaving = oldLeavingDate is { } left && seat.To == left.AddDays(-1);
@@ -28,23 +28,37 @@ internal static class MemberSeats
         return changed.ToImmutable();
     }
 
-    /// <summary>A seat in a cell ends when its holder leaves that cell, unless they have held it as a member of another cell.</summary>
-    private static bool EndsWithCell(BodyMember seat, MemberTimeline timeline, OrganisationDirectory directory)
-    {
-        var isOfCell = OrganisationTypes.IsCell(directory.TypeAt(seat.Organisation, seat.From));
-        var elsewhereSince = FirstDay(seat, timeline, record => record.Cell != seat.Organisation);
-        var isHeldFromElsewhere = elsewhereSince is { } day && seat.IsOpenAt(day);
-        return isOfCell && !isHeldFromElsewhere;
-    }
+    /// <summary>A seat ends when its holder leaves its organisation, unless they have held it from outside before.</summary>
+    private static bool EndsWithMove(BodyMember seat, MemberTimeline timeline, OrganisationDirectory directory) =>
+        FirstDay(seat, timeline, (record, day) => IsOutside(seat, record, day, directory)) is not { } outsideSince
+        || !seat.IsOpenAt(outsideSince);
 
     /// <summary>Returns the first day on which the holder cannot hold the seat, or null if there is none.</summary>
-    private static DateOnly? DayOfLeaving(BodyMember seat, MemberTimeline timeline, bool endsWithCell) =>
-        FirstDay(seat, timeline, record => !record.IsMember || endsWithCell && record.Cell != seat.Organisation);
+    private static DateOnly? DayOfLeaving(
+        BodyMember seat,
+        MemberTimeline timeline,
+        bool endsWithMove,
+        OrganisationDirectory directory
+    ) =>
+        FirstDay(
+            seat,
+            timeline,
+            (record, day) => !record.IsMember || endsWithMove && IsOutside(seat, record, day, directory)
+        );
 
-    private static DateOnly? FirstDay(BodyMember seat, MemberTimeline timeline, Func<MemberRecord, bool> fits) =>
+    /// <summary>If the cell itself was put under another committee, that is no move of its member.</summary>
+    private static bool IsOutside(BodyMember seat, MemberRecord record, DateOnly day, OrganisationDirectory directory) =>
+        !directory.IsWithin(record.Cell, seat.Organisation, day)
+        && !directory.IsWithin(record.Cell, seat.Organisation, seat.From);
+
+    private static DateOnly? FirstDay(
+        BodyMember seat,
+        MemberTimeline timeline,
+        Func<MemberRecord, DateOnly, bool> fits
+    ) =>
         timeline
             .SplitAt([seat.From])
-            .Stretches.Where(stretch => stretch.From >= seat.From && fits(stretch.Record))
+            .Stretches.Where(stretch => stretch.From >= seat.From && fits(stretch.Record, stretch.From))
             .Min(stretch => (DateOnly?)stretch.From);
 
     private static bool HasSuccessor(BodyMember seat, OrganisationDirectory directory) =>

@@ -98,7 +98,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             else
                 effects.Add(resolved);
         }
-        foreach (var ending in EndsOfPosts(effects).Concat(EndsOfLateSeats(effects)).ToArray())
+        foreach (var ending in EndsOfPosts(effects).Concat(EndsOnMoving(effects)).Concat(EndsOfLateSeats(effects)).ToArray())
         {
             if (Run.PendingRegister.Apply(ending, day) is null)
                 effects.Add(ending);
@@ -342,6 +342,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 ((JsonObject)(json["values"] ??= new JsonObject()))[valueName] = value.ToJson();
             else if (name == "rows")
                 json[name] = Roster(effect, value, values);
+            else if (name == "of" && term is not PathTerm && value.Print() == SeatsSet.Former)
+                RestorePost(json, effect, values);
             // "of" names either a person or an organisation; the type of the path decides
             else
                 json[name == "of" && IsOrganisation(term, effect.Each) ? "organisation" : name] = value.ToJson();
@@ -369,26 +371,53 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                     .OfType<decimal>()
                     .Select(member => (JsonNode)new JsonObject { ["member"] = (int)member }),
             ];
-        var organisation = effect.Values.GetValueOrDefault("organisation")?.Of(values).Number is { } at
-            ? new OrganisationId((int)at)
-            : State.Organisation;
-        // reads the congress as it was recorded before this step annuls it
-        var electedOn = Facts.Records(RecordKinds.Congress, null, organisation) is [.., var congress]
-            ? Value.At(congress.Data, "heldOn").Day
-            : null;
+        var organisation = PlaceOf(effect, values);
+        var electedOn = LastCongress(organisation);
+        var body = effect.Values["body"].Of(values).Print();
+        var roster = SeatsSet.RosterBefore(Facts.Organisations, organisation, body, Today, electedOn);
+        // loads them together
+        _ = Facts.Members([.. roster.Select(seat => seat.Member)], Today);
         return
         [
-            .. SeatsSet
-                .RosterBefore(
-                    Facts.Organisations,
-                    organisation,
-                    effect.Values["body"].Of(values).Print(),
-                    Today,
-                    electedOn
-                )
+            .. roster
+                .Where(seat => !HasMovedAway(seat.Member, organisation, electedOn))
                 .Select(seat => (JsonNode)new JsonObject { ["member"] = seat.Member.Value }),
         ];
     }
+
+    /// <summary>Gives a post back to its holder before the last congress. Without such a holder, the post ends.</summary>
+    private void RestorePost(JsonObject json, Effect effect, IValues values)
+    {
+        var organisation = PlaceOf(effect, values);
+        var role = effect.Values.GetValueOrDefault("role")?.Of(values).Print() ?? "";
+        var electedOn = LastCongress(organisation);
+        var former = Facts
+            .Organisations.PostAt(organisation, role, electedOn?.AddDays(-1) ?? Today)
+            .FirstOrDefault(post => !HasMovedAway(post.Person, organisation, electedOn));
+        if (former is null)
+            json["kind"] = "post-ended";
+        else
+            json["of"] = former.Person.Value;
+    }
+
+    private OrganisationId PlaceOf(Effect effect, IValues values) =>
+        effect.Values.GetValueOrDefault("organisation")?.Of(values).Number is { } at
+            ? new OrganisationId((int)at)
+            : State.Organisation;
+
+    /// <summary>The day of the congress as it was recorded before this step annuls it.</summary>
+    private DateOnly? LastCongress(OrganisationId organisation) =>
+        Facts.Records(RecordKinds.Congress, null, organisation) is [.., var congress]
+            ? Value.At(congress.Data, "heldOn").Day
+            : null;
+
+    /// <summary>Whether somebody who belonged to the organisation on a day belongs to another one now.</summary>
+    private bool HasMovedAway(PersonId person, OrganisationId organisation, DateOnly? since) =>
+        since is { } day
+        && Facts.Member(person, Today) is { } now
+        && !Facts.Organisations.IsWithin(now.Cell, organisation, Today)
+        && Facts.Member(person, day) is { } then
+        && Facts.Organisations.IsWithin(then.Cell, organisation, day);
 
     internal bool IsOrganisation(Term term, string? rowsPath)
     {
@@ -417,6 +446,29 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         let change = ending.Change(TreeLook.Of(Facts.Organisations, Now))
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
+
+    /// <summary>Ends what a member holds in the organisations that they move out of, even if the workflow does not say so.</summary>
+    private IEnumerable<RegisterEffect> EndsOnMoving(IReadOnlyCollection<RegisterEffect> effects) =>
+        from move in effects.OfType<MovedToCell>()
+        let person = move.Of ?? Concerned
+        where person is not null
+        from organisation in LeftBehind(person.GetValueOrDefault(), move)
+        let ending = new PostEnded(move.From) { Of = person, Organisation = organisation }
+        let change = ending.Change(TreeLook.Of(Facts.Organisations, Now))
+        where change.Posts.Length + change.Seats.Length > 0
+        select ending;
+
+    /// <summary>A dissolved organisation is not among them: it keeps its seats, so that it can be restored.</summary>
+    private IEnumerable<OrganisationId> LeftBehind(PersonId person, MovedToCell move)
+    {
+        var tree = Facts.Organisations;
+        if (Facts.Member(person, Today) is not { IsMember: true } before || tree.Find(before.Cell) is null)
+            return [];
+        var day = move.From > Today ? move.From : Today;
+        return tree.AncestorsAt(before.Cell, Today)
+            .Prepend(before.Cell)
+            .Where(left => tree.Get(left).Dissolved is null && !tree.IsWithin(move.Cell, left, day));
+    }
 
     /// <summary>An election may be entered after one of the elected has left. Their seat then ends on the date when they left.</summary>
     private IEnumerable<RegisterEffect> EndsOfLateSeats(IReadOnlyCollection<RegisterEffect> effects) =>

@@ -477,6 +477,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             }
             else if (!votes.AddsUp)
                 errors.Add(motion.PathIn(data), votes.Refusal(motion.Label));
+            else if (motion.MustPass && motion.IsPut(context) && !votes.IsAdopted)
+                errors.Add(motion.PathIn(data), motion.Rejected(votes));
             counts.Add((motion.Id, votes));
         }
         return counts;
@@ -608,6 +610,7 @@ internal static class MeetingKind
                 "The user says that all were in favour, or enters the votes",
                 StepInput.Rule("Threshold", "Tỷ lệ cần đạt", "Threshold"),
                 StepInput.YesNo("Required", "Luôn đưa ra biểu quyết", "Always put to a vote", "", ""),
+                StepInput.YesNo("MustPass", "Phải được thông qua mới họp tiếp", "Must pass to go on", "", ""),
                 StepInput.Json(
                     "When",
                     InputEditor.Condition,
@@ -720,6 +723,9 @@ internal static class MeetingKind
             source["threshold"].RequiredText("threshold"),
             source["required"].Flag,
             source["when"].Condition
-        );
+        )
+        {
+            MustPass = source["mustPass"].Flag,
+        };
     }
 }

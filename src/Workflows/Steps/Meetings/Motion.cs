@@ -1,5 +1,6 @@
 using Procedures.Definitions;
 using Procedures.Running;
+using Procedures.Votes;
 
 namespace Procedures.Steps;
 
@@ -15,6 +16,9 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
         "Chưa ghi kết quả biểu quyết. Đề nghị đánh dấu “Tất cả tán thành”, hoặc ghi số phiếu.",
         "The result of the vote is missing. Tick “All in favour”, or enter the votes."
     );
+
+    /// <summary>The meeting cannot go on without it, as a congress cannot without its presidium.</summary>
+    public bool MustPass { get; init; }
 
     /// <summary>The meeting has worded the motion itself. The workflow does not name it.</summary>
     public bool IsOwn => OwnRow is not null;
@@ -41,6 +45,16 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
         if (IsUnanimous(form) || !Value.At(RowIn(form)!.Value, MeetingFields.For).IsEmpty)
             return null;
         return (PathIn(form), new($"{Label.Vi}: đề nghị ghi số tán thành.", $"{Label.En}: enter the votes in favour."));
+    }
+
+    /// <summary>The error for a motion that must pass and was rejected.</summary>
+    internal Text Rejected(MotionCount votes)
+    {
+        var result = votes.Result(Label);
+        return new(
+            $"{result.Vi} Đề nghị trình phương án khác, rồi ghi lần biểu quyết đã thông qua.",
+            $"{result.En} Put another proposal to the meeting, and enter the vote that adopts it."
+        );
     }
 
     private bool HasOwnCount(JsonElement form) =>
