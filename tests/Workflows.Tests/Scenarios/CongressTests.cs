@@ -43,8 +43,8 @@ public sealed class CongressTests
     public void An_unratified_election_restores_every_body_and_post_that_it_filled()
     {
         var province = RunScenario("20-to-the-ratified-committee", 1);
-        var elections = Shipped.Definitions
-            .Single(definition => definition.Id == "committee-congress")
+        var elections = Shipped
+            .Definitions.Single(definition => definition.Id == "committee-congress")
             .Nodes.Values.OfType<Election>()
             .ToArray();
 

@@ -40,14 +40,17 @@ internal static class MemberSeats
         bool endsWithMove,
         OrganisationDirectory directory
     ) =>
-        FirstDay(
-            seat,
-            timeline,
-            (record, day) => !record.IsMember || endsWithMove && IsOutside(seat, record, day, directory)
+        FirstDay(seat, timeline, (record, day) =>
+            !record.IsMember || endsWithMove && IsOutside(seat, record, day, directory)
         );
 
     /// <summary>If the cell itself was put under another committee, that is no move of its member.</summary>
-    private static bool IsOutside(BodyMember seat, MemberRecord record, DateOnly day, OrganisationDirectory directory) =>
+    private static bool IsOutside(
+        BodyMember seat,
+        MemberRecord record,
+        DateOnly day,
+        OrganisationDirectory directory
+    ) =>
         !directory.IsWithin(record.Cell, seat.Organisation, day)
         && !directory.IsWithin(record.Cell, seat.Organisation, seat.From);
 

@@ -98,7 +98,9 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             else
                 effects.Add(resolved);
         }
-        foreach (var ending in EndsOfPosts(effects).Concat(EndsOnMoving(effects)).Concat(EndsOfLateSeats(effects)).ToArray())
+        foreach (
+            var ending in EndsOfPosts(effects).Concat(EndsOnMoving(effects)).Concat(EndsOfLateSeats(effects)).ToArray()
+        )
         {
             if (Run.PendingRegister.Apply(ending, day) is null)
                 effects.Add(ending);
