@@ -35,6 +35,7 @@ public static class DesigningRegistration
             .AddSingleton<BundleExport>()
             .AddSingleton<BundleImport>()
             .AddSingleton<ScenarioReview>()
+            .AddSingleton<ScenarioRuns>()
             .AddSingleton<Simulations>()
             .AddSingleton<Rehearsals>()
             .AddSingleton<SimulatorQueries>()

@@ -128,6 +128,7 @@ public sealed class CalendarStore(IDatabase database)
     private static readonly Statement ReadChanges = new(
         $"select {ChangeColumns} from calendar_changes order by at desc, id desc limit 20"
     );
+    private static readonly Statement ReadAllChanges = new($"select {ChangeColumns} from calendar_changes");
     private static readonly Statement ReadRunning = new(
         $"select {ChangeColumns} from calendar_changes where state = 'running' order by at, id"
     );
@@ -327,6 +328,9 @@ public sealed class CalendarStore(IDatabase database)
     /// <summary>The latest changes.</summary>
     public Task<ImmutableArray<CalendarChange>> ChangesAsync(CancellationToken cancel = default) =>
         ListAsync(ReadChanges.With(), cancel);
+
+    public Task<ImmutableArray<CalendarChange>> AllChangesAsync(CancellationToken cancel) =>
+        ListAsync(ReadAllChanges.With(), cancel);
 
     public Task<ImmutableArray<CalendarChange>> RunningAsync(CancellationToken cancel = default) =>
         ListAsync(ReadRunning.With(), cancel);

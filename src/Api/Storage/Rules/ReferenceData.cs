@@ -71,6 +71,20 @@ public sealed record ReferenceData(
                 .GetOrAdd(known.Length, _ => (this with { Overrides = OwnLayer.Empty }).With(known));
     }
 
+    /// <summary>
+    /// Returns this data without the changes entered after an instant. A rule or post that the office has created since then stays.
+    /// </summary>
+    /// <param name="at">null: before the office changed anything</param>
+    public ReferenceData WithoutChangesAfter(Instant? at)
+    {
+        var earlier = OwnLayer.Empty.With(Overrides.Entries.Where(entry => entry.At <= at));
+        var kept = Overrides.Entries.Where(entry => entry.At <= at || IsCreatedLater(entry)).ToArray();
+        return kept.Length == Overrides.Entries.Length ? this : (this with { Overrides = OwnLayer.Empty }).With(kept);
+
+        bool IsCreatedLater(OwnEntry entry) =>
+            OwnKinds.Find(entry.Kind) is { } kind && OwnThing.Find(kind, entry.Key, Shipped, earlier) is null;
+    }
+
     /// <summary>Returns the data that the kinds of overrides need, as of a date.</summary>
     public OwnLook ContextOn(DateOnly today) =>
         new(Shipped, Overrides, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };

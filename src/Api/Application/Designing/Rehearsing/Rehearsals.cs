@@ -115,7 +115,7 @@ public sealed class Rehearsals(
         foreach (var start in await StartsAsync(draft, cell, cancel))
         {
             var given = start with { Version = move?.From.VersionId };
-            var rehearsal = await simulations.PlayAsync(given, draft, Play, cancel);
+            var rehearsal = await simulations.PlayAsync(given, draft, referenceData.Current, Play, cancel);
             if (rehearsal.Value is { } played)
                 return new(played, given);
             if (rehearsal.Refusal == Simulations.TooLong)

@@ -25,7 +25,7 @@ public sealed record RunItemView(string File, string Name, string Case, bool Pas
 public sealed record RunAnswer(IReadOnlyList<RunItemView> Items, CoverageView Coverage);
 
 /// <summary>The scenarios of a procedure: those that come with the system, and those that administrators saved.</summary>
-public sealed class ScenarioLibrary(ScenarioStore scenarios, SimulatorQueries simulator)
+public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
 {
     private static readonly Refusal NoScenario = Refusal.At(
         "scenario",
@@ -55,6 +55,7 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, SimulatorQueries si
     {
         var items = new List<RunItemView>();
         var coverage = Coverage.None;
+        var rulesOf = await runs.RulesAsync(cancel);
         foreach (var file in await scenarios.OfAsync(procedure, cancel))
         {
             var (scenario, unreadable) = Read(procedure, JsonElement.Parse(file.Json));
@@ -63,9 +64,11 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, SimulatorQueries si
                 items.Add(new(file.Name, file.Name, "", false, unreadable!.Sentence.In(language), file.IsShipped));
                 continue;
             }
+            var rules = rulesOf(file);
             foreach (var variant in scenario.Cases)
             {
-                var (simulation, refusal) = await simulator.RunAsync(scenario, variant, workflow, cancel);
+                var verdict = await runs.JudgeAsync(scenario, variant, workflow.Definition, rules, cancel);
+                var (simulation, refusal) = verdict.Run;
                 var failure = refusal?.Sentence.In(language)
                     ?? (simulation!.Run.Failures is [var first, ..] ? first.ToString() : null);
                 var item = new RunItemView(

@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Running;
 using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing.Simulator;
@@ -24,7 +24,7 @@ public sealed record FailedScenario(
 /// <summary>Runs the scenarios of a procedure under a changed workflow, and updates them to match it.</summary>
 public sealed class ScenarioReview(
     ScenarioStore scenarios,
-    Simulations simulations,
+    ScenarioRuns runs,
     DefinitionVersionStore versions,
     DefinitionStore definitions
 )
@@ -37,11 +37,12 @@ public sealed class ScenarioReview(
 
     public async Task<ScenarioReport> ReportAsync(Definition definition, CancellationToken cancel)
     {
+        var rulesOf = await runs.RulesAsync(cancel);
         var count = 0;
         var failed = new List<FailedScenario>();
         foreach (var file in await scenarios.OfAsync(definition.Id, cancel))
         {
-            var review = await ReviewAsync(file, definition, cancel);
+            var review = await ReviewAsync(file, rulesOf(file), definition, cancel);
             count += review.Report.Count;
             failed.AddRange(review.Report.Failed);
         }
@@ -56,10 +57,11 @@ public sealed class ScenarioReview(
         CancellationToken cancel
     )
     {
+        var rulesOf = await runs.RulesAsync(cancel);
         var updated = new Dictionary<string, string>();
         foreach (var file in (await scenarios.OfAsync(definition.Id, cancel)).Where(file => files.Contains(file.Name)))
         {
-            var review = await ReviewAsync(file, definition, cancel);
+            var review = await ReviewAsync(file, rulesOf(file), definition, cancel);
             if (review.Report.Failed.Any(variant => variant.Updates.Count > 0))
                 updated[file.Name] = review.Updated.ToJsonString();
         }
@@ -69,6 +71,7 @@ public sealed class ScenarioReview(
 
     private async Task<(ScenarioReport Report, JsonNode Updated)> ReviewAsync(
         StoredScenario file,
+        ScenarioRules rules,
         Definition definition,
         CancellationToken cancel
     )
@@ -78,11 +81,13 @@ public sealed class ScenarioReview(
         var failed = new List<FailedScenario>();
         foreach (var (index, variant) in scenario.Cases.Index())
         {
-            if (await FailureAsync(scenario, index, definition, cancel) is not { } explanation)
+            if ((await runs.JudgeAsync(scenario, variant, definition, rules, cancel)).Failure is not { } failsToday)
                 continue;
-            var (baseline, passedBefore) = await LastPassingVersionAsync(scenario, index, definition, cancel);
+            var (baseline, data, passedBefore) = await BaselineAsync(scenario, variant, definition, rules, cancel);
+            // under the rules with which it once passed, the failure is the workflow's own
+            var explanation = (await runs.RunAsync(scenario, variant, definition, data, cancel)).Failure ?? failsToday;
             var copy = json.DeepClone();
-            var updates = await AdaptAsync(copy, index, baseline, definition, cancel);
+            var updates = await AdaptAsync(copy, index, baseline, definition, rules.AfterUpdate(data), cancel);
             if (updates.Count > 0)
                 json = copy;
             failed.Add(
@@ -100,12 +105,14 @@ public sealed class ScenarioReview(
     }
 
     /// <summary>
-    /// Returns the latest published version under which the variant passes. If there is none, returns the latest published version.
+    /// Returns the latest published version under which the variant passes, and the rules with which it does. If there is none, returns
+    /// the latest published version and today's rules.
     /// </summary>
-    private async Task<(Definition Definition, bool PassedBefore)> LastPassingVersionAsync(
+    private async Task<(Definition Definition, ReferenceData Data, bool PassedBefore)> BaselineAsync(
         Scenario scenario,
-        int variant,
+        ScenarioCase variant,
         Definition definition,
+        ScenarioRules rules,
         CancellationToken cancel
     )
     {
@@ -120,9 +127,9 @@ public sealed class ScenarioReview(
                 .OfType<Definition>(),
         ];
         foreach (var (age, version) in earlier.Index())
-            if (await FailureAsync(scenario, variant, version, cancel) is null)
-                return (version, PassedBefore: age == 0);
-        return (earlier.FirstOrDefault(definition), PassedBefore: earlier.Length == 0);
+            if (await runs.JudgeAsync(scenario, variant, version, rules, cancel) is { Failure: null } passed)
+                return (version, passed.Data, PassedBefore: age == 0);
+        return (earlier.FirstOrDefault(definition), rules.Today, PassedBefore: earlier.Length == 0);
     }
 
     /// <returns>the changes that make the variant pass; empty if it still fails</returns>
@@ -131,6 +138,7 @@ public sealed class ScenarioReview(
         int variant,
         Definition before,
         Definition after,
+        ReferenceData data,
         CancellationToken cancel
     )
     {
@@ -138,7 +146,8 @@ public sealed class ScenarioReview(
         var changes = new List<TextView>();
         while (changes.Count <= MaxUpdates)
         {
-            var (simulation, _) = await RunAsync(Scenario.Read(file.ToJsonString()), variant, after, cancel);
+            var scenario = Scenario.Read(file.ToJsonString());
+            var (simulation, _) = (await runs.RunAsync(scenario, scenario.Cases[variant], after, data, cancel)).Run;
             if (simulation is { Run.Failures: [] })
                 return [.. changes.Distinct()];
             if (simulation is null || update.Apply(simulation.Run) is not { } change)
@@ -156,22 +165,4 @@ public sealed class ScenarioReview(
             vietnamese = vietnamese.Replace($"“{removed.Id}”", $"“{removed.Label.Vi}”", StringComparison.Ordinal);
         return new(vietnamese, text.En);
     }
-
-    private async Task<Text?> FailureAsync(
-        Scenario scenario,
-        int variant,
-        Definition definition,
-        CancellationToken cancel
-    )
-    {
-        var (simulation, refusal) = await RunAsync(scenario, variant, definition, cancel);
-        return refusal?.Sentence ?? simulation!.FirstFailure;
-    }
-
-    private Task<Result<Simulations.Simulation>> RunAsync(
-        Scenario scenario,
-        int variant,
-        Definition definition,
-        CancellationToken cancel
-    ) => simulations.RunAsync(scenario with { Procedure = definition.Id }, scenario.Cases[variant], definition, cancel);
 }

@@ -63,20 +63,28 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     );
 
     /// <summary>The office's reference data, with the overrides that wait in this workflow.</summary>
-    internal ReferenceData DataFor(Definition definition) =>
-        new PendingOverrides(definition, referenceData.Current, clock.Today).Applied;
+    internal ReferenceData DataFor(Definition definition, ReferenceData? office = null) =>
+        new PendingOverrides(definition, office ?? referenceData.Current, clock.Today).Applied;
 
     /// <summary>Runs one variant. Refuses if the place or the person does not fit, or if the run takes too long.</summary>
-    public async Task<Result<Simulation>> RunAsync(
+    public Task<Result<Simulation>> RunAsync(
         Scenario scenario,
         ScenarioCase variant,
         Definition definition,
+        CancellationToken cancel
+    ) => RunAsync(scenario, variant, definition, referenceData.Current, cancel);
+
+    internal async Task<Result<Simulation>> RunAsync(
+        Scenario scenario,
+        ScenarioCase variant,
+        Definition definition,
+        ReferenceData office,
         CancellationToken cancel
     )
     {
         if (variant.Steps.Length > MaxSteps)
             return TooLong;
-        return await PlayAsync(variant.Given, definition, Play, cancel);
+        return await PlayAsync(variant.Given, definition, office, Play, cancel);
 
         Simulation Play(Stage stage) =>
             new(
@@ -89,11 +97,12 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     internal async Task<Result<T>> PlayAsync<T>(
         ScenarioGiven given,
         Definition definition,
+        ReferenceData office,
         Func<Stage, T> play,
         CancellationToken cancel
     )
     {
-        var current = DataFor(definition);
+        var current = DataFor(definition, office);
         var earlier = given.Version is null ? null : current.Definitions.Find(given.Version);
         if (given.Version is not null && earlier?.Id != definition.Id)
             return DefinitionRefusals.NoSuchDefinition;
