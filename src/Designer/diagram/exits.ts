@@ -1,6 +1,6 @@
 import type { Kinds, Port } from '../model/kinds';
 import { isOptional, portsOf, returnsToItself } from '../model/kinds';
-import { returnsOf } from '../model/returns';
+import { returnsNowhere, returnsOf } from '../model/returns';
 import type { Activity, Workflow } from '../model/workflow';
 import { activityOf, connectionsOf, lineId, portOf } from '../model/workflow';
 
@@ -29,7 +29,10 @@ export function exitsOf(step: Activity, workflow: Workflow, kinds: Kinds): reado
     const targets = returns.filter((back) => back.port === port.id).map((back) => back.to);
     if (targets.length > 0) return [{ port, targets }];
     if (returnsToItself(kind, port.id)) return [{ port, targets: [step.id] }];
-    const isFree = port.needsLine || (lacksOptionalLine && isOptional(kind, port.id));
+    const isFree =
+      port.needsLine ||
+      (lacksOptionalLine && isOptional(kind, port.id)) ||
+      returnsNowhere(workflow, step, port.id, kinds);
     return isFree ? [{ port, targets: [] }] : [];
   });
 }

@@ -2,6 +2,7 @@ import { useSession } from '../session/context';
 import { Icon } from '../icons/Icon';
 import { connect } from '../model/edits';
 import { outcomesOf, portsOf } from '../model/kinds';
+import { returnsNowhere } from '../model/returns';
 import { plural } from '../model/text';
 import { activitiesOf, connectionsOf, labelOf, portOf } from '../model/workflow';
 import { t, localise } from '../words/locale';
@@ -20,7 +21,8 @@ export function UnconnectedOutcomes({ id }: { readonly id: string }) {
         kind !== undefined &&
         outcomesOf(step, kind).some((outcome) => outcome['id'] === port && outcome['supplement'] === true);
       return portsOf(step, kind)
-        .filter((port) => port.needsLine && !taken.has(`${step.id}:${port.id}`) && !requestsSupplement(port.id))
+        .filter((port) => port.needsLine || returnsNowhere(workflow, step, port.id, kinds))
+        .filter((port) => !taken.has(`${step.id}:${port.id}`) && !requestsSupplement(port.id))
         .map((port) => ({
           step: step.id,
           port: port.id,

@@ -88,6 +88,20 @@ it('lets a check return the case to the form, and not to the vote before it', ()
   expect(returnsOf(edited, activityOf(edited, 'check')!, kinds).map(({ to }) => to)).toEqual(['request']);
 });
 
+it('lets an approval after a join return the case to the step before the fork', () => {
+  const joined = drawn(
+    'start:Done>request',
+    'request:done>fork',
+    'fork:a>one',
+    'fork:b>two',
+    'one:done>join',
+    'two:done>join',
+    'join:Done>check',
+  );
+
+  expect(returnsOf(joined, activityOf(joined, 'check')!, kinds)).toEqual([{ port: 'return', to: 'request' }]);
+});
+
 it('knows no value of a later step, unless that step sends the case back', () => {
   const straight = drawn('start:Done>one', 'one:done>two', 'two:done>three');
   const returning = withProperty('two', ['outcomes'], [{ id: 'done' }, { id: 'back', returnsTo: ['one'] }])(straight);

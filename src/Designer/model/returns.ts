@@ -3,33 +3,48 @@ import { withProperty } from './edits';
 import { objectsOf, stringOf, stringsOf } from './json';
 import type { Kinds } from './kinds';
 import { goesBack, outcomesOf, Overdue } from './kinds';
+import { Fork, Join } from './parallel';
 import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, portOf, unwrapped } from './workflow';
 
-/** The last human step on each path to a step. The search stops at a join, because several people had the case there. */
+/**
+ * The last human step on each path to a step. Several people had the case at once before a join, so the search ends there. Only if it
+ * finds nothing else, it goes on before the join's fork.
+ */
 export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): readonly string[] {
-  const before: string[] = [];
-  const seen = new Set([step]);
-  for (const at of seen) {
-    for (const line of connectionsOf(workflow)) {
-      const from = line.source.activity;
-      const type = activityOf(workflow, from)?.type;
-      if (
-        line.target.activity !== at ||
-        portOf(line) === Overdue ||
-        type === undefined ||
-        seen.has(from) ||
-        before.includes(from)
-      )
-        continue;
-      const isHuman = kinds.get(type)?.isHuman === true;
-      if (isHuman) before.push(from);
-      // the case may have skipped a step that has a condition
-      const maySkip = activityOf(workflow, from)?.['onlyWhen'] !== undefined;
-      if (type !== 'Elsa.FlowJoin' && (!isHuman || maySkip)) seen.add(from);
+  const search = (passesJoins: boolean): readonly string[] => {
+    const before = new Set<string>();
+    // for each step that was reached: how many joins were passed, and their forks not yet
+    const seen = new Map([[step, 0]]);
+    for (const [at, joins] of seen) {
+      for (const line of connectionsOf(workflow)) {
+        if (line.target.activity !== at || portOf(line) === Overdue) continue;
+        const from = activityOf(workflow, line.source.activity);
+        if (from === undefined || seen.has(from.id) || before.has(from.id)) continue;
+        const isTarget = kinds.get(from.type)?.isHuman === true && joins === 0;
+        if (isTarget) before.add(from.id);
+        // the case may have skipped a step that has a condition
+        const endsHere = isTarget ? from['onlyWhen'] === undefined : from.type === Join && !passesJoins;
+        if (!endsHere) seen.set(from.id, joinsBefore(from, joins));
+      }
     }
-  }
-  return before;
+    return [...before];
+  };
+  const nearest = search(false);
+  return nearest.length > 0 ? nearest : search(true);
+}
+
+function joinsBefore(step: Activity, open: number): number {
+  if (step.type === Join) return open + 1;
+  return step.type === Fork ? Math.max(0, open - 1) : open;
+}
+
+/** Whether a return needs a line after all, because nobody had the case before. */
+export function returnsNowhere(workflow: Workflow, step: Activity, port: string, kinds: Kinds): boolean {
+  const kind = kinds.get(step.type);
+  const isReturn =
+    kind !== undefined && outcomesOf(step, kind).some((outcome) => outcome['id'] === port && goesBack(kind, outcome));
+  return isReturn && stepsBefore(workflow, step.id, kinds).length === 0;
 }
 
 /** The steps to which a step may send the case back, without a line. */

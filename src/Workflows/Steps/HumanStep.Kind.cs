@@ -295,28 +295,42 @@ public abstract partial record HumanStep
     }
 
     /// <summary>
-    /// Returns the last human step on each path to this step. The search stops at a join, because several steps had the case at once there.
+    /// Returns the last human step on each path to this step. Several steps had the case at once before a join, so the search ends there.
+    /// Only if it finds nothing else, it goes on before the join's fork.
     /// </summary>
     private ImmutableArray<string> StepsBefore(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node> nodes)
     {
-        var before = ImmutableArray.CreateBuilder<string>();
-        var seen = new HashSet<string> { Id };
-        var from = new Queue<string>([Id]);
-        while (from.TryDequeue(out var at))
-            foreach (
-                var id in lines
-                    .Where(line => line.To == at && line.Port != Overdue)
-                    .Select(line => line.From)
-                    .Where(seen.Add)
-            )
+        return Search(passesJoins: false) is { IsEmpty: false } found ? found : Search(passesJoins: true);
+
+        ImmutableArray<string> Search(bool passesJoins)
+        {
+            var before = ImmutableArray.CreateBuilder<string>();
+            var seen = new HashSet<string> { Id };
+            var from = new Queue<(string Node, int Joins)>([(Id, 0)]);
+            while (from.TryDequeue(out var at))
+                foreach (var line in lines.Where(line => line.To == at.Node && line.Port != Overdue))
+                {
+                    if (!seen.Add(line.From))
+                        continue;
+                    var node = nodes[line.From];
+                    var isTarget = node is HumanStep && at.Joins == 0;
+                    if (isTarget)
+                        before.Add(node.Id);
+                    // the case may have skipped a step that has a condition
+                    var endsHere = isTarget ? node.OnlyWhen is null : node is FlowJoin && !passesJoins;
+                    if (!endsHere)
+                        from.Enqueue((node.Id, JoinsBefore(node, at.Joins)));
+                }
+            return before.ToImmutable();
+        }
+
+        static int JoinsBefore(Node node, int open) =>
+            node switch
             {
-                if (nodes[id] is HumanStep)
-                    before.Add(id);
-                // the case may have skipped a step that has a condition
-                if (nodes[id] is not (FlowJoin or HumanStep { OnlyWhen: null }))
-                    from.Enqueue(id);
-            }
-        return before.ToImmutable();
+                FlowJoin => open + 1,
+                FlowFork => Math.Max(0, open - 1),
+                _ => open,
+            };
     }
 
     /// <summary>Returns the step as part of its procedure. A kind that defines a small inner procedure adds it here.</summary>

@@ -45,6 +45,29 @@ public sealed class ReturnTests
     }
 
     [Fact]
+    public void An_approval_after_a_join_returns_to_the_step_before_the_fork()
+    {
+        var @case = ACase.Of(
+            new WorkflowBuilder()
+                .Task("ask")
+                .Fork("fork", "x", "y")
+                .Task("a")
+                .Task("b")
+                .Join("join")
+                .Approval("check")
+                .Finish("done")
+                .Lines("ask > fork, fork.x > a, fork.y > b, a > join, b > join, join > check")
+                .Lines("check > done, check.refuse > done")
+        );
+        foreach (var step in "ask a b".Split(' '))
+            @case.Completes(step);
+
+        @case.Completes("check", "return", comment: "Thiếu dự toán");
+
+        @case.OpenSteps.ShouldBe("ask");
+    }
+
+    [Fact]
     public void A_return_inside_a_branch_leaves_the_other_branch_alone()
     {
         var @case = ACase.Of(Procedure);
@@ -226,20 +249,4 @@ public sealed class ReturnTests
             .Outcome("return")!
             .ReturnsTo.ShouldBe(["first"]);
     }
-
-    [Fact]
-    public void A_step_after_a_join_has_no_default_return() =>
-        new WorkflowBuilder()
-            .Task("ask")
-            .Fork("fork", "x", "y")
-            .Task("a")
-            .Task("b")
-            .Join("join")
-            .Approval("decide")
-            .Finish("done")
-            .Lines("ask > fork, fork.x > a, fork.y > b, a > join, b > join, join > decide, decide > done")
-            .Read()
-            .Step("decide")
-            .Outcome("return")!
-            .ReturnsTo.ShouldBeEmpty();
 }

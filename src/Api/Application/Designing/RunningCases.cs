@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;
 
@@ -42,6 +43,8 @@ public sealed class RunningCases(PublicationStore publications)
         return state
             .Tokens.Values.Where(token => token.Host is null)
             .OrderBy(token => secret.Contains(token.Node))
+            // a finished branch rests at its join, while the case waits for another one
+            .ThenBy(token => from.Nodes.GetValueOrDefault(token.Node) is FlowJoin)
             .Select(token => secret.Contains(token.Node) ? token.From : token.Node)
             .OfType<string>()
             .Where(step => !secret.Contains(step));
