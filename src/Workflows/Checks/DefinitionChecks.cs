@@ -59,6 +59,7 @@ public static class DefinitionChecks
         new EmptyOnSomePath(),
         new ComparedWithWords(),
         new DecidesBlind(),
+        new RequesterApproves(),
         new PrefilledAnswer(),
         new EmptyMail(),
         new SecretInMail(),

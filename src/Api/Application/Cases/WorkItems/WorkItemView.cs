@@ -81,6 +81,10 @@ public sealed record WorkItemView
     [JsonIgnore]
     public bool NeedsFacts { get; init; }
 
+    /// <summary>The request is above the form of this task, and not folded away.</summary>
+    [JsonIgnore]
+    public bool ShowsRequest { get; init; }
+
     [JsonIgnore]
     public bool IsAboutMoney { get; init; }
 

@@ -1,0 +1,24 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>Finds an approval that goes to whoever fills in the first form.</summary>
+internal sealed class RequesterApproves() : WarningCheck("requester-approves")
+{
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        from step in drawing.Steps
+        where Grants(step) && Requests.GoesToRequester(drawing.Definition, step)
+        let request = drawing.Definition.FirstHumanStep()!.Label
+        select Warning(
+            step.Id,
+            "who",
+            $"{At(step).Vi}: người làm bước “{request.Vi}” sẽ tự duyệt đề nghị của mình. Đề nghị giao cho chức danh khác.",
+            $"{At(step).En}: whoever does “{request.En}” would approve their own request. Assign it to another post."
+        );
+
+    /// <summary>An approval that has only other outcomes appraises or sums up, and grants nothing.</summary>
+    private static bool Grants(HumanStep step) =>
+        step is Approval
+        && ApprovalKind.Kind.Outcomes.Any(usual => !usual.GoesBack && step.Outcome(usual.Id) is not null);
+}
