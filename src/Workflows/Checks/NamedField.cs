@@ -53,6 +53,43 @@ internal static class NamedField
         return found;
     }
 
+    /// <summary>
+    /// Names a path by the labels of its step and fields: "Đề nghị › Các khoản chi › tổng số tiền". A part that names nothing, such as
+    /// a deleted field, stays as it is written.
+    /// </summary>
+    public static Text LabelOf(Definition definition, string path)
+    {
+        if (path.Split('.', 2) is not [var step, var inside] || StepLabel(definition, step) is not { } label)
+            return new(path);
+        Text[] trail = [label, .. LabelsIn(FormOf(definition, step), inside)];
+        return new(
+            string.Join(" › ", trail.Select(part => part.Vi)),
+            string.Join(" › ", trail.Select(part => part.En))
+        );
+    }
+
+    /// <summary>The name of a step or an interrupt; null if there is none with this id.</summary>
+    public static Text? StepLabel(Definition definition, string id) =>
+        definition.Nodes.GetValueOrDefault(id)?.Label
+        ?? definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == id)?.Name;
+
+    private static Text[] LabelsIn(ImmutableArray<Field> fields, string path)
+    {
+        if (fields.FirstOrDefault(field => field.Id == path) is { } named)
+            return [named.Label];
+        if (path.EndsWith(ColumnTotals.Suffix, StringComparison.Ordinal))
+        {
+            var trail = LabelsIn(fields, path[..^ColumnTotals.Suffix.Length]);
+            return [.. trail[..^1], new($"tổng {trail[^1].Vi.LowerFirst()}", $"total {trail[^1].En.LowerFirst()}")];
+        }
+        // a formula has a dot before a column, and a paper has a hyphen
+        var table = fields.FirstOrDefault(field =>
+            path.StartsWith($"{field.Id}.", StringComparison.Ordinal)
+            || (field.Type == FieldType.Repeat && path.StartsWith($"{field.Id}-", StringComparison.Ordinal))
+        );
+        return table is null ? [new(path)] : [table.Label, .. LabelsIn(table.Fields, path[(table.Id.Length + 1)..])];
+    }
+
     /// <summary>The fields of a step, or of the first interrupt with this id.</summary>
     public static ImmutableArray<Field> FormOf(Definition definition, string step) =>
         definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields

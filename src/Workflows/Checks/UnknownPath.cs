@@ -68,12 +68,13 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
                     && !IsKnown(drawing, mention, reference)
                     && SystemPaths.Find(reference.Name, drawing.Facts.Known.Roles) is null
                 )
-                .Select(reference =>
+                .Select(reference => NamedField.LabelOf(drawing.Definition, reference.Name))
+                .Select(label =>
                     Error(
                         mention.Node,
                         mention.Path,
-                        $"{At(drawing, mention.Node).Vi}: “{reference.Name}” không chỉ tới trường nào.",
-                        $"{At(drawing, mention.Node).En}: “{reference.Name}” does not refer to any field."
+                        $"{At(drawing, mention.Node).Vi}: “{label.Vi}” không chỉ tới trường nào.",
+                        $"{At(drawing, mention.Node).En}: “{label.En}” does not refer to any field."
                     )
                 )
         );

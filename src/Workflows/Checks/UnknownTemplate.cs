@@ -31,8 +31,8 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                         Error(
                             paper.Node,
                             $"{paper.Path}.of",
-                            $"Văn bản “{paper.Paper.Code}” in từ bước không có: “{of}”.",
-                            $"The paper “{paper.Paper.Code}” is printed from a step that does not exist: “{of}”."
+                            $"Văn bản “{paper.Paper.Name.Vi}” in từ bước không có: “{of}”.",
+                            $"The paper “{paper.Paper.Name.En}” is printed from a step that does not exist: “{of}”."
                         )
                     )
             ),
@@ -59,8 +59,8 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                     Error(
                         paper.Node,
                         $"{paper.Path}.needs",
-                        $"Văn bản “{paper.Paper.Code}” cần trường “{paper.Paper.Needs}”, nhưng bước in nó không có trường này.",
-                        $"The paper “{paper.Paper.Code}” needs the field “{paper.Paper.Needs}”, which its step does not have."
+                        $"Văn bản “{paper.Paper.Name.Vi}” cần trường “{paper.Paper.Needs}”, nhưng bước in nó không có trường này.",
+                        $"The paper “{paper.Paper.Name.En}” needs the field “{paper.Paper.Needs}”, which its step does not have."
                     )
                 ),
             .. LettersOf(definition)
@@ -68,13 +68,15 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                     !definition.Papers.Any(paper => paper.Code == letter.Code && paper.IsOf(letter.Of, letter.Outcome))
                 )
                 .Select(letter =>
-                    Error(
+                {
+                    var sender = NamedField.StepLabel(definition, letter.Of)!;
+                    return Error(
                         letter.Node,
                         letter.Path,
-                        $"Chưa vẽ văn bản “{letter.Code}” gửi đi ở “{letter.Of}”.",
-                        $"The letter “{letter.Code}”, sent by “{letter.Of}”, is not defined."
-                    )
-                ),
+                        $"Chưa vẽ văn bản “{letter.Code}” gửi đi ở “{sender.Vi}”.",
+                        $"The letter “{letter.Code}”, sent by “{sender.En}”, is not defined."
+                    );
+                }),
         ];
     }
 
@@ -104,14 +106,20 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
     {
         var unknown = paper.Wording?.Paths.Except(PaperWording.FieldsOf(definition, paper).Select(field => field.Path))
             ?? [];
-        return unknown.Select(field =>
-            Error(
+        return from field in unknown
+            let label = LabelOf(definition, paper, field)
+            select Error(
                 node,
                 path,
-                $"Văn bản “{paper.Name.Vi}” không in được trường {{{field}}}. Đề nghị xóa đi rồi chèn lại từ danh sách.",
-                $"The paper “{paper.Name.En}” cannot print the field {{{field}}}. Remove it and choose one from the list."
-            )
-        );
+                $"Văn bản “{paper.Name.Vi}” không in được trường “{label.Vi}”. Đề nghị xóa chỗ ghi trong dấu {{ }} rồi chèn lại từ danh sách.",
+                $"The paper “{paper.Name.En}” cannot print the field “{label.En}”. Remove the text in {{ }} and choose a field from the list."
+            );
+    }
+
+    private static Text LabelOf(Definition definition, PrintedPaper paper, string path)
+    {
+        var isOfOwnStep = path.StartsWith("step.", StringComparison.Ordinal) && paper.Of.Length > 0;
+        return NamedField.LabelOf(definition, isOfOwnStep ? paper.Of[0] + path["step".Length..] : path);
     }
 
     private IEnumerable<DefinitionProblem> InHtml(
@@ -129,10 +137,11 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         var template = PaperTemplate.Read(html);
         var unknown = template
             .Places.Where(place => !PaperWords.Knows(drawing.Definition, paper, place))
+            .Select(place => (place.Line, Label: LabelOf(drawing.Definition, paper, place.Path)))
             .Select(place => new TemplateFault(
                 place.Line,
-                $"quy trình không có trường [{place.Path}]. Đề nghị xóa đi hoặc chèn trường khác.",
-                $"the procedure has no field [{place.Path}]. Remove it, or insert another."
+                $"quy trình không có trường “{place.Label.Vi}”. Đề nghị xóa đi hoặc chèn trường khác.",
+                $"the procedure has no field “{place.Label.En}”. Remove it, or insert another."
             ));
         return
         [
@@ -177,10 +186,11 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         var unknown = template.Places.Where(IsUnknown).Where(place => !place.Conditions.Any(IsUnknown));
         foreach (var place in unknown.OrderBy(place => place.OpensBlock).DistinctBy(place => place.Path))
         {
+            var label = LabelOf(drawing.Definition, paper, place.Path);
             var vi =
-                $"Mẫu “{displayName.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}.";
+                $"Mẫu “{displayName.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường “{label.Vi}”.";
             var en =
-                $"Template “{displayName.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}.";
+                $"Template “{displayName.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field “{label.En}”.";
             yield return place.OpensBlock
                 ? Warning(
                     node,

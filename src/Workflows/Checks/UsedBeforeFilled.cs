@@ -22,11 +22,12 @@ internal sealed class UsedBeforeFilled() : WarningCheck("used-before-filled")
             // A parallel branch may have been quicker, and an interrupt may have brought the case here.
             if (drawing.CanReach(from, mention.Node!) || FollowsInterrupt(drawing, mention.Node!))
                 continue;
+            var label = NamedField.LabelOf(drawing.Definition, reference.Name);
             yield return Warning(
                 mention.Node,
                 mention.Path,
-                $"“{drawing.Definition[mention.Node!].Label}” dùng “{reference.Name}” trước khi bước “{node.Label}” có thể xong.",
-                $"“{drawing.Definition[mention.Node!].Label.En}” uses “{reference.Name}” before the step "
+                $"“{drawing.Definition[mention.Node!].Label}” dùng “{label.Vi}” trước khi bước “{node.Label}” có thể xong.",
+                $"“{drawing.Definition[mention.Node!].Label.En}” uses “{label.En}” before the step "
                     + $"“{node.Label.En}” has been completed."
             );
         }

@@ -43,6 +43,9 @@ public abstract class OwnKind
     /// <summary>Returns a long text by which two versions are compared line by line. Null if the description is enough.</summary>
     public virtual string? LongText(JsonElement content) => null;
 
+    /// <summary>Says how two versions differ, where their descriptions may not show it.</summary>
+    public virtual IEnumerable<Text> Changes(string key, JsonElement before, JsonElement after, OwnLook look) => [];
+
     /// <summary>Returns the item's note on points that still need to be confirmed.</summary>
     public virtual string? NoteOf(JsonElement content) => null;
 

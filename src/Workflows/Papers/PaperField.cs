@@ -32,10 +32,14 @@ public sealed record PaperField(string Path, Text Label, Text Group)
 /// <summary>The merge fields that every paper has, whatever the workflow contains.</summary>
 internal static class CommonFields
 {
+    public static readonly Text Case = new("Hồ sơ", "Case");
+
     private static readonly Text Paper = new("Văn bản này", "This paper"),
-        Case = new("Hồ sơ", "Case"),
         Subject = new("Người hoặc tổ chức được xét", "Case subject"),
         Rows = new("Danh sách", "Lists");
+
+    /// <summary>Every row of a list has it.</summary>
+    public static readonly PaperField RowNumber = new("no", new("Số thứ tự", "No."), Rows);
 
     public static readonly ImmutableArray<PaperField> All =
     [
@@ -104,7 +108,7 @@ internal static class CommonFields
         {
             Columns =
             [
-                new("no", new("Số thứ tự", "No."), Rows),
+                RowNumber,
                 new("name", new("Tên", "Name"), Rows),
                 new("cell", new("Chi bộ", "Cell"), Rows),
                 new("grades", new("Các mức của một tổ chức", "Organisation’s grades"), Rows),

@@ -42,6 +42,18 @@ public sealed class PaperFields
         ];
     }
 
+    /// <summary>Returns the labels of a paper's merge fields and of their columns, by path.</summary>
+    /// <param name="use">null: only the fields that every paper has</param>
+    internal static Dictionary<string, Text> Labels((Definition Definition, PrintedPaper Paper)? use)
+    {
+        var fields = use is var (workflow, paper) ? new PaperFields(workflow, null).Of(paper) : CommonFields.All;
+        return fields
+            .Append(CommonFields.RowNumber)
+            .Concat(fields.SelectMany(field => field.Columns))
+            .DistinctBy(field => field.Path)
+            .ToDictionary(field => field.Path, field => field.Label);
+    }
+
     private ImmutableArray<PaperField> Of(PrintedPaper paper)
     {
         var ownStepGroup = new Text("Bước lập văn bản này", "Issuing step");
@@ -51,6 +63,7 @@ public sealed class PaperFields
         return
         [
             .. CommonFields.All,
+            .. paper.Wording is null ? [] : new[] { GrantedRequest.FieldOf(definition, paper) },
             .. paper.List ? CommonFields.OfList : [],
             .. All(
                 "step.",

@@ -30,5 +30,5 @@ internal static class PaperTables
     /// <summary>An empty cell stays empty, without the dotted line of a missing value.</summary>
     private static string IfGiven(string path) => Mark($"#if {path}") + Mark(path) + Mark("/if");
 
-    private static string Mark(string content) => "{{" + content + "}}";
+    public static string Mark(string content) => "{{" + content + "}}";
 }

@@ -122,7 +122,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     private const string FieldPattern = @"\{(?<path>[A-Za-z0-9][A-Za-z0-9_.-]*)\}";
 
     [GeneratedRegex(FieldPattern)]
-    private static partial Regex FieldMark();
+    internal static partial Regex FieldMark();
 
     /// <summary>A field, or a sign that means something to HTML or Handlebars.</summary>
     [GeneratedRegex(FieldPattern + MoneyInWords.TypedUnit + @"|[{}<>&\\]")]

@@ -29,6 +29,9 @@ public static class PaperWords
     /// <summary>A suffix for money. It gives the amount in Vietnamese words.</summary>
     public const string InWords = "-words";
 
+    /// <summary>A flag of a step that counts as not done, because the case was returned to an earlier one.</summary>
+    public const string IsLapsed = "is-lapsed";
+
     /// <summary>A suffix for a repeat in the wording of a paper. It prints the rows as a table.</summary>
     internal const string AsTable = "-table";
 
@@ -100,6 +103,8 @@ public static class PaperWords
             return true;
         if (path is "list" or "totals" or "ballots" or "missing" or "quotas")
             return paper.List;
+        if (path == GrantedRequest.Path)
+            return paper.Wording is not null;
         var (head, tail) = SplitHead(path);
         if (tail.Length == 0)
             return false;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Own;
@@ -11,7 +10,7 @@ namespace Procedures.Papers;
 /// The templates of printed papers and their shared parts: <c>{ "html": text, "vi": name, "en"? }</c>.
 /// A paper uses the template that is valid on the paper's date.
 /// </summary>
-public sealed partial class TemplateKind : OwnKind
+public sealed class TemplateKind : OwnKind
 {
     public const string Kind = "template",
         Html = "html";
@@ -55,11 +54,35 @@ public sealed partial class TemplateKind : OwnKind
 
     public override Text NameOf(string key, JsonElement content) => NameIn(content) ?? new(key);
 
-    /// <summary>Returns the beginning of the paper's text, without its merge fields.</summary>
+    /// <summary>Returns the beginning of the paper's text, with the names of its merge fields.</summary>
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
-        var words = Spaces().Replace(Marks().Replace(TextOf(content), " "), " ").Trim();
-        return new(words.Length > MaxSummaryLength ? words[..words.LastIndexOf(' ', MaxSummaryLength)] + " …" : words);
+        var words = string.Join(' ', ReaderOf(key, look).ParagraphsOf(TextOf(content)));
+        if (words.Length <= MaxSummaryLength)
+            return new(words);
+        var lastSpace = words.LastIndexOf(' ', MaxSummaryLength);
+        return new(words[..(lastSpace < 0 ? MaxSummaryLength : lastSpace)] + " …");
+    }
+
+    /// <summary>Quotes the paragraphs that differ, because most versions begin alike.</summary>
+    public override IEnumerable<Text> Changes(string key, JsonElement before, JsonElement after, OwnLook look)
+    {
+        var reader = ReaderOf(key, look);
+        var oldText = reader.ParagraphsOf(TextOf(before));
+        var newText = reader.ParagraphsOf(TextOf(after));
+        return
+        [
+            .. oldText.Except(newText).Select(words => new Text($"Bỏ đoạn: “{words}”", $"Removed: “{words}”")),
+            .. newText.Except(oldText).Select(words => new Text($"Thêm đoạn: “{words}”", $"Added: “{words}”")),
+        ];
+    }
+
+    private static ReadableText ReaderOf(string key, OwnLook look)
+    {
+        foreach (var definition in look.Drawn)
+            if (definition.Papers.FirstOrDefault(paper => paper.Template == key) is { } paper)
+                return new((definition, paper));
+        return new(null);
     }
 
     public override string LongText(JsonElement content) => TextOf(content);
@@ -219,10 +242,4 @@ public sealed partial class TemplateKind : OwnKind
 
     /// <summary>Normalises line endings, because browsers send their own.</summary>
     private static string NormaliseLines(string text) => text.ReplaceLineEndings("\n").TrimEnd() + "\n";
-
-    [GeneratedRegex(@"<[^<>]*>|\{\{[^{}]*\}\}|&nbsp;", RegexOptions.CultureInvariant)]
-    private static partial Regex Marks();
-
-    [GeneratedRegex(@"\s+", RegexOptions.CultureInvariant)]
-    private static partial Regex Spaces();
 }

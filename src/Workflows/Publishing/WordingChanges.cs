@@ -1,12 +1,10 @@
-using System.Net;
-using System.Text.RegularExpressions;
 using Procedures.Definitions;
 using Procedures.Papers;
 
 namespace Procedures.Publishing;
 
 /// <summary>Quotes the paragraphs that a new version adds to its papers, or removes from them.</summary>
-public static partial class WordingChanges
+public static class WordingChanges
 {
     /// <param name="templates">what a paper says if its workflow does not reword it</param>
     public static IEnumerable<DefinitionChange> Between(Definition before, Definition after, TemplateTexts templates)
@@ -41,36 +39,6 @@ public static partial class WordingChanges
     private static string[] ParagraphsOf(PrintedPaper paper, Definition definition, TemplateTexts templates)
     {
         var html = paper.OwnTextIn(definition) ?? templates[paper.Template ?? TemplateTexts.Plain] ?? "";
-        var labels = PaperWording
-            .FieldsOf(definition, paper)
-            .ToDictionary(field => field.Path, field => field.Label.Vi);
-        return ParagraphsOf(html, labels);
+        return new ReadableText((definition, paper)).ParagraphsOf(html);
     }
-
-    /// <param name="labels">the names of the fields, by path</param>
-    internal static string[] ParagraphsOf(string html, Dictionary<string, string> labels)
-    {
-        var paragraphs = EndOfParagraph().Split(PaperTemplate.Mark().Replace(html, WordsOf));
-        return [.. paragraphs.Select(Plain).Where(words => words.Length > 0)];
-
-        // a field is shown by its name, and a condition prints nothing
-        string WordsOf(Match mark)
-        {
-            var path = mark.Groups["word"].Value;
-            return mark.Groups["sign"].Length > 0 || path is "else" ? "" : $"[{labels.GetValueOrDefault(path, path)}]";
-        }
-    }
-
-    private static string Plain(string html) => WebUtility.HtmlDecode(TagsAndSpaces().Replace(html, GapOf)).Trim();
-
-    private static string GapOf(Match gap) => InlineTags().IsMatch(gap.Value) ? "" : " ";
-
-    [GeneratedRegex(@"</(?:p|h\d|li|tr)>")]
-    private static partial Regex EndOfParagraph();
-
-    [GeneratedRegex(@"(?:<[^<>]*>|\s)+")]
-    private static partial Regex TagsAndSpaces();
-
-    [GeneratedRegex("^(?:</?(?:span|strong|em)[^<>]*>)+$")]
-    private static partial Regex InlineTags();
 }

@@ -101,8 +101,8 @@ public sealed class PaperWordingTests(AHost host)
     }
 
     [Theory]
-    [InlineData("{ask.gone}", 1, "không in được trường {ask.gone}")]
-    [InlineData("{vet.finding}", 1, "không in được trường {vet.finding}")]
+    [InlineData("{ask.gone}", 1, "không in được trường “ask › gone”")]
+    [InlineData("{vet.finding}", 1, "không in được trường “vet › Kết luận”")]
     [InlineData(" ", 1, "không có nội dung")]
     [InlineData("dài ", 3000, "dài quá 10.000 ký tự")]
     public async Task The_checks_say_what_cannot_be_printed(string text, int times, string expectedProblem)

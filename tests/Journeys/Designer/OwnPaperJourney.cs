@@ -72,7 +72,7 @@ public sealed class OwnPaperJourney(Browser browser)
         await user.ChooseAsync("Soạn văn bản tại đây", "Quyết định");
         await Assertions
             .Expect(page.GetByLabel("Trích yếu", new() { Exact = true }))
-            .ToHaveValueAsync("về việc [Tên quy trình]");
+            .ToHaveValueAsync("về việc [Tên quy trình]: [Tên hồ sơ]");
         await user.FillAsync(
             "Nội dung văn bản",
             "Căn cứ Điều lệ Đảng,\nĐiều 1. Hỗ trợ [Tổ chức của hồ sơ].\nĐiều 2. Nội dung: "

@@ -270,7 +270,19 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             entry.Reason,
             entry.ByName,
             entry.At.InVietnam
-        );
+        )
+        {
+            Changes = [.. ChangesOf(item, entry, context).Select(change => change.In(language))],
+        };
+
+    private static IEnumerable<Text> ChangesOf(OwnThing item, OwnEntry entry, OwnLook context)
+    {
+        if (entry.Content is not { } content || item.Kind.LongText(content) is null)
+            return [];
+        var earlier = OwnLayer.Empty.With(context.Layer.Entries.Where(other => other.Number < entry.Number));
+        var replaced = OwnThing.Find(item.Kind, item.Key, context.Shipped, earlier)?.Shown(entry.From);
+        return replaced is null ? [] : item.Kind.Changes(item.Key, replaced.Content, content, context);
+    }
 
     private static string? BasisOf(Stretch period, Language language) =>
         period.Basis is { } basis

@@ -68,7 +68,12 @@ public sealed record OverrideEntryView(
     string Reason,
     string By,
     DateTimeOffset At
-);
+)
+{
+    /// <summary>How it differs from what it replaced, where its words may not show that.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public IReadOnlyList<string> Changes { get; init; } = [];
+}
 
 /// <param name="Stretches">its periods, the latest first</param>
 /// <param name="Tables">the rows that it holds today</param>

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { shippedKinds } from '../../test/shipped';
 import { shownText, storedText } from '../../words/marks';
-import { marksOf } from './wording';
+import { marksOf, patterns } from './wording';
 
 const field = (path: string, label: string, group: string) => ({
   path,
@@ -21,4 +22,12 @@ it.each([
 ])('shows %s by name and stores it as it was', (stored, shown) => {
   expect(shownText(stored, marks)).toBe(shown);
   expect(storedText(shown, marks)).toBe(stored);
+});
+
+it('has the same decision as a new step', () => {
+  const [{ id, about, lines, to }] = patterns;
+
+  expect(shippedKinds.get('Procedures.Document')?.initial).toMatchObject({
+    document: { wording: { pattern: id, about, text: lines.join('\n'), to } },
+  });
 });

@@ -10,11 +10,11 @@ export const patterns = [
     id: 'decision',
     name: text('Quyết định', 'Decision'),
     letters: 'QĐ',
-    about: 'về việc {case.procedure}',
+    about: 'về việc {case.procedure}: {case.name}',
     lines: [
       'Căn cứ Điều lệ Đảng;',
       'Xét đề nghị của {case.organisation}.',
-      'Điều 1. Đồng ý với đề nghị tại hồ sơ số {case.number}.',
+      'Điều 1. Đồng ý với đề nghị tại hồ sơ số {case.number}, với nội dung sau: {case.granted}',
       'Điều 2. {case.organisation} và các cá nhân có liên quan chịu trách nhiệm thi hành quyết định này.',
     ],
     to: 'Như Điều 2;\nLưu.',

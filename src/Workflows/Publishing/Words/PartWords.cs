@@ -1,6 +1,7 @@
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Papers;
 using Procedures.Rules;
 using Procedures.Steps;
 
@@ -96,7 +97,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
             { ShapeName: "assignees" } => Joined(part, language.Say(" hoặc ", " or "), ValueOf),
             { Form: PartForm.Rows } => Joined(part, "; ", ValueOf),
             { Form: PartForm.Map } => Joined(part, "; ", entry => $"{LabelOf(entry)}: {ValueOf(entry)}"),
-            { ShapeName: "words" } => $"“{new Text(part["vi"]?.Text ?? "", part["en"]?.Text).In(language)}”",
+            { ShapeName: "words" } => $"“{WithFieldNames(part, WordsOf(part))}”",
             { ShapeName: "assignee" } => Assignee(part),
             { ShapeName: "effect" } => WithDetails(EffectNames.OfKind(part.Kind ?? "").In(language), part, "kind"),
             { Key: PartReader.Duration } when DurationOf(part) is { } duration => InWords(duration),
@@ -181,14 +182,39 @@ internal sealed class PartWords(ChangeContext context, Language language)
     {
         var setting = part.Parent is { Form: PartForm.Texts } list ? list : part;
         if (setting.Key == "html")
-            return $"“{string.Join(' ', WordingChanges.ParagraphsOf(text, labels: []))}”";
-        if (FreeTexts.Contains(setting.Key))
-            return $"“{text}”";
+            return $"“{string.Join(' ', new ReadableText(PaperOf(part)).ParagraphsOf(text))}”";
+        if (FreeTexts.Contains(setting.Key) || setting is { Key: "to", Parent.Key: "wording" })
+            return $"“{WithFieldNames(part, text)}”";
         if (setting.ShapeName == "place" && PlaceName(text) is { } place)
             return place;
         if (setting.Key is "is" or "then" or "class")
             return text;
         return NameOfValue(setting, text) is { } name ? $"“{name.In(language)}”" : Formulas(part).Reference(text);
+    }
+
+    private string WordsOf(WorkflowPart part) => new Text(part["vi"]?.Text ?? "", part["en"]?.Text).In(language);
+
+    /// <summary>Shows the merge fields of a paper or an email as the designer does.</summary>
+    private string WithFieldNames(WorkflowPart part, string text)
+    {
+        var paper = part.Parent?.Key == "wording" ? new ReadableText(PaperOf(part)) : null;
+        var paths = new PathNames(part, context, rows: null);
+        return PaperWording
+            .FieldMark()
+            .Replace(text, mark =>
+                NameAt(mark.Groups["path"].Value) is { } name ? $"[{name.In(language)}]" : mark.Value
+            );
+
+        Text? NameAt(string path) => paper?.LabelOf(path) ?? paths.NameOf(path);
+    }
+
+    /// <summary>Returns the paper whose text a part holds.</summary>
+    private static (Definition, PrintedPaper)? PaperOf(WorkflowPart part)
+    {
+        var paper = part.Workflow.Papers.FirstOrDefault(candidate =>
+            part.Step is { } step ? candidate.Of.Contains(step.Key) : candidate.Html == part.Text
+        );
+        return paper is null ? null : (part.Workflow, paper);
     }
 
     private Text? NameOfValue(WorkflowPart setting, string id)

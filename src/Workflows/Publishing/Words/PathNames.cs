@@ -1,3 +1,4 @@
+using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Steps;
 
@@ -38,7 +39,10 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
     {
         var names = path.Split('.');
         if (FieldAt(path) is { } field)
-            return names.Length > 1 && names[0] != Owner ? Within(names[0], field.Label) : field.Label;
+        {
+            var label = LabelOfField(field, names);
+            return names.Length > 1 && names[0] != Owner ? Within(names[0], label) : label;
+        }
         if (SystemPaths.Find(path, context.Roles) is { } known)
             return known.Label;
         return names switch
@@ -48,11 +52,28 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
                 Within(step, name),
             [var step, var value] when LabelOf(step) is not null => Within(
                 step,
-                Recorded.GetValueOrDefault(value) ?? new(value)
+                Recorded.GetValueOrDefault(value) ?? ResultOf(step, value) ?? new(value)
             ),
-            _ => context.NameOfRule(path),
+            _ when context.NameOfRule(path) is { } rule => rule,
+            [var step, _, ..] when LabelOf(step) is not null => ResultOf(step, string.Join('.', names[1..]))
+                is { } result
+                ? Within(step, result)
+                : NamedField.LabelOf(Workflow, path),
+            _ => null,
         };
     }
+
+    /// <summary>The total of a column is named with its table.</summary>
+    private Text LabelOfField(Field field, string[] names) =>
+        names is [_, .., var last]
+        && last == field.Id + ColumnTotals.Suffix
+        && FieldAt(string.Join('.', names[..^1])) is { } table
+            ? ColumnTotals.LabelOf(table, field)
+            : field.Label;
+
+    /// <summary>Names what the kind of a step computes.</summary>
+    private Text? ResultOf(string step, string path) =>
+        StepOf(step)?.Paths.FirstOrDefault(result => result.Path == path)?.Label;
 
     /// <summary>Names a value with which a path is compared.</summary>
     public Text OptionOf(string path, string id)
@@ -71,16 +92,14 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
     {
         var names = path.Replace("[]", "", StringComparison.Ordinal).Split('.');
         if (names.Length > 1 && FieldsOf(names[0]) is { IsEmpty: false } fields)
-            return Find(fields, names[1..]);
+            return NamedField.Inside(fields, names.AsSpan(1));
         var own = FieldsOf(Owner);
-        return Find([.. rows?.Fields ?? [], .. own, .. own.SelectMany(field => field.Fields)], names);
+        return NamedField.Inside([.. rows?.Fields ?? [], .. own, .. own.SelectMany(field => field.Fields)], names);
     }
 
     /// <summary>The name of a step, an interrupt or a span.</summary>
     public Text? LabelOf(string id) =>
-        Workflow.Nodes.GetValueOrDefault(id)?.Label
-        ?? InterruptOf(id)?.Name
-        ?? Workflow.Spans.FirstOrDefault(span => span.Id == id)?.Name;
+        NamedField.StepLabel(Workflow, id) ?? Workflow.Spans.FirstOrDefault(span => span.Id == id)?.Name;
 
     /// <summary>Many steps have a field such as "Ngày họp", so it is named with its step.</summary>
     private Text Within(string step, Text name) =>
@@ -91,10 +110,4 @@ internal sealed class PathNames(WorkflowPart place, ChangeContext context, Field
     private Interrupt? InterruptOf(string id) => Workflow.Interrupts.FirstOrDefault(interrupt => interrupt.Id == id);
 
     private ImmutableArray<Field> FieldsOf(string id) => StepOf(id)?.Fields ?? InterruptOf(id)?.Fields ?? [];
-
-    private static Field? Find(ImmutableArray<Field> fields, string[] names)
-    {
-        var field = fields.FirstOrDefault(candidate => candidate.Id == names[0]);
-        return field is null || names.Length == 1 ? field : Find(field.Fields, names[1..]);
-    }
 }

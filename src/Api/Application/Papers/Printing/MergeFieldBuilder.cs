@@ -82,6 +82,9 @@ public sealed class MergeFieldBuilder(
 
     private bool RoundsShares => Revision >= MergeFieldRevision.Namesakes;
 
+    private string CaseName =>
+        Revision >= MergeFieldRevision.Namesakes ? state.Name : (state with { Title = null }).Name;
+
     private bool HasOneIdentity => Revision >= MergeFieldRevision.OneIdentity;
 
     private PaperSigner Signer =>
@@ -162,7 +165,7 @@ public sealed class MergeFieldBuilder(
         var addressees = Head.Addressees ?? AddresseesByTree();
         root["case"] = MergeFields(
             ("number", state.Number),
-            ("name", state.Name),
+            ("name", CaseName),
             ("procedure", definition.Name.Vi),
             ("organisation", Name(state.Organisation)),
             ("above", ParentName(state.Organisation)),
@@ -436,6 +439,8 @@ public sealed class MergeFieldBuilder(
         var mergeFields = OfRow(FieldsAt(step), visit.Data);
         mergeFields["eventDate"] = visit.EventDate.Print();
         mergeFields["times"] = visit.Count;
+        if (visit.Lapsed)
+            mergeFields[PaperWords.IsLapsed] = true;
         if (definition.Nodes.GetValueOrDefault(step) is HumanStep human)
         {
             mergeFields["outcome"] = human.Outcome(visit.Outcome)?.Label.Vi;

@@ -22,7 +22,9 @@ public enum MergeFieldRevision
     /// </summary>
     OneIdentity = 3,
 
-    /// <summary>Namesakes differ wherever a paper names them, as its subject and in its rows too. Shares are rounded.</summary>
+    /// <summary>
+    /// Namesakes differ wherever a paper names them, as its subject and in its rows too. Shares are rounded. A case's title is printed.
+    /// </summary>
     Namesakes = 4,
 }
 

@@ -405,6 +405,7 @@ public sealed class PaperPrinter(
                 or Lapsed
                 or PaperIssued
                 or SubjectLookedUp
+                or CaseNamed
                 or CaseMoved
                 or TakenBack
                 or CaseRewound

@@ -1,0 +1,66 @@
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Papers;
+
+/// <summary>
+/// The merge field with which a decision says what it grants: the subject, the first form, and the amounts that were set
+/// by whoever decided. It follows the workflow, so a field that is added later is printed too.
+/// </summary>
+internal static class GrantedRequest
+{
+    public const string Path = "case.granted";
+
+    public static PaperField FieldOf(Definition definition, PrintedPaper paper)
+    {
+        var subject = definition.SubjectKind == Subject.OrganisationKind ? "Tổ chức" : "Họ và tên";
+        var request = definition.FirstHumanStep();
+        var forms = definition
+            .HumanSteps.OrderBy(step => step.Id != request?.Id)
+            .Select(step => FormOf(step, FieldsAt(step)));
+        return new(Path, new("Nội dung được đồng ý", "What is granted"), CommonFields.Case)
+        {
+            Table = Line(subject, "subject.name") + string.Concat(forms),
+        };
+
+        IEnumerable<Field> FieldsAt(HumanStep step)
+        {
+            var typed = step
+                .Fields.ExceptBy(step.BuiltInFields.Select(own => own.Id), field => field.Id)
+                .Where(field => IsPrinted(field, definition))
+                .Where(field => PaperWords.Knows(definition, paper, new($"{step.Id}.{field.Id}", [])));
+            if (step.Id == request?.Id)
+                return typed;
+            var setsAmounts = step.Decides || step is Vote || paper.Of.Contains(step.Id);
+            return setsAmounts ? typed.Where(field => field.HoldsMoney()) : [];
+        }
+
+        // what was entered before a return, at a step that the case has not passed again, was not granted
+        string FormOf(HumanStep step, IEnumerable<Field> fields) =>
+            Block("unless", $"{step.Id}.{PaperWords.IsLapsed}", string.Concat(fields.Select(field => Of(step, field))));
+
+        string Of(HumanStep step, Field field)
+        {
+            var path = $"{step.Id}.{field.Id}";
+            if (field.Type != FieldType.Repeat)
+                return Block("if", path, Line(field.Label.Vi, path));
+            var table = field with { Fields = [.. field.Fields.Where(column => IsPrinted(column, definition))] };
+            var title = $"<p>- {PaperWording.Escaped(field.Label.Vi)}:</p>";
+            return Block("if", path, title + PaperTables.MarkupOf(path, table));
+        }
+    }
+
+    private static bool IsPrinted(Field field, Definition definition)
+    {
+        var isRowOfAStep = field.OptionsFrom?.Split('.') is [var step, _] && definition.Nodes.ContainsKey(step);
+        return field is { Private: false, Identity: false, Type: not (FieldType.File or FieldType.Scores) }
+            && !isRowOfAStep;
+    }
+
+    private static string Line(string label, string path) =>
+        $"<p>- {PaperWording.Escaped(label)}: <span class=\"words\">{PaperTables.Mark(path)}</span></p>";
+
+    private static string Block(string kind, string path, string content) =>
+        content.Length == 0 ? "" : PaperTables.Mark($"#{kind} {path}") + content + PaperTables.Mark($"/{kind}");
+}

@@ -1,0 +1,44 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Procedures.Checks;
+using Procedures.Definitions;
+
+namespace Procedures.Papers;
+
+/// <summary>Shows the text of a paper to people: without markup, and with the name of each field in square brackets.</summary>
+/// <param name="use">a paper that has this text; null if none is known</param>
+internal sealed partial class ReadableText((Definition Definition, PrintedPaper Paper)? use)
+{
+    private Dictionary<string, Text> Labels => field ??= PaperFields.Labels(use);
+
+    public Text LabelOf(string path) =>
+        Labels.GetValueOrDefault(path) ?? (use is { } known ? NamedField.LabelOf(known.Definition, path) : new(path));
+
+    /// <summary>A paper is Vietnamese, and so are the names of its fields.</summary>
+    public string[] ParagraphsOf(string html)
+    {
+        var paragraphs = EndOfParagraph().Split(PaperTemplate.Mark().Replace(html, WordsOf));
+        return [.. paragraphs.Select(Plain).Where(words => words.Length > 0)];
+    }
+
+    /// <summary>A condition prints nothing.</summary>
+    private string WordsOf(Match mark)
+    {
+        var path = mark.Groups["word"].Value;
+        var isField = mark.Groups["sign"].Length == 0 && path is not ("else" or "");
+        return isField ? $"[{LabelOf(path.Replace("@root.", "", StringComparison.Ordinal)).Vi}]" : "";
+    }
+
+    private static string Plain(string html) => WebUtility.HtmlDecode(TagsAndSpaces().Replace(html, GapOf)).Trim();
+
+    private static string GapOf(Match gap) => InlineTags().IsMatch(gap.Value) ? "" : " ";
+
+    [GeneratedRegex(@"</(?:p|h\d|li|tr)>")]
+    private static partial Regex EndOfParagraph();
+
+    [GeneratedRegex(@"(?:<[^<>]*>|\s)+")]
+    private static partial Regex TagsAndSpaces();
+
+    [GeneratedRegex("^(?:</?(?:span|strong|em)[^<>]*>)+$")]
+    private static partial Regex InlineTags();
+}
