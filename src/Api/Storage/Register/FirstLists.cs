@@ -23,7 +23,9 @@ public sealed class FirstLists
         return lists;
     }
 
-    /// <summary>Returns the record that <see cref="DaysBeforeRegister.ReadRoll"/> takes for a day before the person's history.</summary>
+    /// <summary>
+    /// Returns the record that <see cref="DaysBeforeRegister.Roll"/> takes for a day before the person's history.
+    /// </summary>
     internal MemberRecord? RecordOf(List<MemberRow> history, DateOnly day, OrganisationDirectory directory, Instant now)
     {
         if (DaysBeforeRegister.KnownOn(history, day, now) is not { } record)

@@ -160,25 +160,34 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task What_a_case_changed_on_the_day_of_the_first_list_does_not_hold_for_earlier_votes()
+    public async Task What_a_case_changed_on_the_day_of_the_first_list_does_not_hold_earlier_even_after_an_edit()
     {
         var (cell, _) = await ImportFirstListYesterdayAsync("Người Mẫu Miễn");
         var (database, now, before) = (host.Get<IDatabase>(), host.Get<CaseClock>().Now, Today.AddDays(-5));
-        Task<List<MemberRecord?>> RollAsync() =>
-            database.ListAsync(DaysBeforeRegister.ReadRoll.With(cell.Id, before), row =>
-                DaysBeforeRegister.RecordOf(row, before)
-            );
-        var listed = new MemberRow((await RollAsync()).Single()!, Today.AddDays(-1), null, now, "list");
+        async Task<MemberRecord[]> RollAsync()
+        {
+            var (query, members) = DaysBeforeRegister.Roll(cell.Id, before);
+            await database.Reader(default)([query]);
+            return [.. members().Select(member => member.Record)];
+        }
+        var listed = new MemberRow((await RollAsync()).Single(), Today.AddDays(-1), null, now, "list");
         var exempted = listed with
         {
             Record = listed.Record with { Exempt = true },
             Cause = MemberRow.CauseOf(new(Guid.NewGuid()), 2),
         };
 
-        await database.WriteAsync([.. RegisterRows.Of([listed], [exempted], Directory, now)]);
+        var renamed = exempted with
+        {
+            Record = exempted.Record with { Name = "Người Mẫu Miện" },
+            Cause = RegisterRows.CauseOf(1),
+        };
 
-        (await RollAsync()).ShouldBe([listed.Record]);
-        DaysBeforeRegister.KnownOn([listed, exempted], before, now).ShouldBe(listed.Record);
+        await database.WriteAsync([.. RegisterRows.Of([listed], [exempted, renamed], Directory, now)]);
+
+        var expected = listed.Record with { Name = renamed.Record.Name };
+        (await RollAsync()).ShouldBe([expected]);
+        DaysBeforeRegister.KnownOn([listed, exempted, renamed], before, now).ShouldBe(expected);
     }
 
     [Fact]

@@ -15,42 +15,94 @@ internal static class DaysBeforeRegister
     public const string FirstListDay =
         $"select f.valid_from from member_rows f where f.organisation = $1 and f.state = '{MemberStates.Official}' order by f.recorded_at, f.valid_from limit 1";
 
-    /// <summary>The cell's rows of a day, and the first rows of the people on its first list whose history begins later.</summary>
-    public static readonly Statement ReadRoll = new(
+    private const string Columns = $"""
+        record,
+        case when exists (select 1 from persons p where p.id = r.person and p.email is not null) then 1 else 0 end,
+        valid_from, case when cause like '{MemberRow.ActPrefix}%' then 1 else 0 end, person, id
+        """;
+
+    /// <summary>
+    /// The cell's rows of a day, and the first day's rows of the people on its first list whose history begins later.
+    /// </summary>
+    private static readonly Statement ReadRoll = new(
         $"""
-        select record, case when exists (select 1 from persons p where p.id = r.person and p.email is not null) then 1 else 0 end, valid_from
-        from member_rows r where organisation = $1:int and case when valid_from <= $2:day
-        then (valid_to is null or valid_to >= $2)
+        select {Columns} from member_rows r
+        where organisation = $1:int and valid_from <= $2:day and (valid_to is null or valid_to >= $2)
           and not exists (select 1 from member_rows n where n.person = r.person and n.id > r.id and n.valid_from <= $2 and (n.valid_to is null or n.valid_to >= $2))
-        else valid_from <= ({FirstListDay})
+        union all
+        select {Columns} from member_rows r
+        where person in (select m.person from member_rows m
+            where m.organisation = $1 and m.valid_from > $2 and m.valid_from <= ({FirstListDay}))
+          and valid_from > $2
           and exists (select 1 from organisations o where o.id = $1 and o.founded <= $2)
-          and not exists (select 1 from member_rows n where n.person = r.person and (n.valid_from < r.valid_from or n.valid_from = r.valid_from
-            and (n.id > r.id and n.cause like '{MemberRow.ActPrefix}%' or n.id < r.id and r.cause not like '{MemberRow.ActPrefix}%')))
-        end order by person
+          and not exists (select 1 from member_rows n where n.person = r.person and n.valid_from < r.valid_from)
+        order by person, id
         """
     )
     {
         KeepsPlan = true,
     };
 
-    /// <summary>Reads a row of <see cref="ReadRoll"/>. Null if the person was not yet a member.</summary>
-    public static MemberRecord? RecordOf(Row row, DateOnly day)
+    /// <summary>
+    /// Returns the query for a cell's members on a day, and a function that gives them once it has run.
+    /// </summary>
+    public static (Query Query, Func<IEnumerable<(MemberRecord Record, bool HasMail)>> Members) Roll(
+        OrganisationId cell,
+        DateOnly day
+    )
     {
-        var record = MemberJson.Read(row.DecryptedText(0));
-        return row.Day(2) > day ? Backdated(record, day) : record;
+        var rows = new List<RollRow>();
+        return (new(ReadRoll.With(cell, day), row => rows.Add(Read(row))), Members);
+
+        static RollRow Read(Row row) =>
+            new(MemberJson.Read(row.DecryptedText(0)), row.Int(1) > 0, row.Day(2), row.Int(3) > 0);
+
+        IEnumerable<(MemberRecord, bool)> Members()
+        {
+            foreach (var ofPerson in rows.GroupBy(row => row.Record.Id))
+            {
+                var first = ofPerson.First();
+                var record =
+                    first.From <= day
+                        ? first.Record
+                        : Backdated(AsListed([.. ofPerson.Select(row => (row.Record, row.IsAct))]), day);
+                if (record is { IsMember: true } && record.Cell == cell)
+                    yield return (record, first.HasMail);
+            }
+        }
     }
+
+    private sealed record RollRow(MemberRecord Record, bool HasMail, DateOnly From, bool IsAct);
 
     /// <summary>A person's record on any day. Null if it is before their history, and they were not yet a member.</summary>
     public static MemberRecord? KnownOn(List<MemberRow> history, DateOnly day, Instant now)
     {
         if (MemberHistory.AsOf(history, day, now) is { } known)
             return known;
-        if (history.MinBy(row => row.ValidFrom) is not { } first || first.ValidFrom <= day)
+        if (history.MinBy(row => row.ValidFrom) is not { } first || first.ValidFrom <= day || first.RecordedAt > now)
             return null;
-        var listed = history.Where(row =>
-            ReferenceEquals(row, first) || row.Cause.StartsWith(MemberRow.ActPrefix, StringComparison.Ordinal)
-        );
-        return MemberHistory.AsOf(listed, first.ValidFrom, now) is { } record ? Backdated(record, day) : null;
+        var ofFirstDay = history
+            .Where(row => row.ValidFrom == first.ValidFrom && row.RecordedAt <= now)
+            .Select(row => (row.Record, row.Cause.StartsWith(MemberRow.ActPrefix, StringComparison.Ordinal)));
+        return Backdated(AsListed([.. ofFirstDay]), day);
+    }
+
+    /// <summary>
+    /// Returns the first record with what was edited in it by hand. An edit repeats all that cases have written before
+    /// it, so only its own changes are taken.
+    /// </summary>
+    /// <param name="rows">those of the person's first day, as they were written</param>
+    private static MemberRecord AsListed((MemberRecord Record, bool IsAct)[] rows)
+    {
+        var listed = rows[0].Record;
+        foreach (var ((before, _), (edited, _)) in rows.Zip(rows.Skip(1)).Where(pair => pair.Second.IsAct))
+            listed =
+                listed == before
+                    ? edited
+                    : MemberField
+                        .Differing(before, edited)
+                        .Aggregate(listed, (record, field) => field.Take(record, edited));
+        return listed;
     }
 
     private static MemberRecord? Backdated(MemberRecord record, DateOnly day)

@@ -114,22 +114,21 @@ internal static class FactQueries
 
     private static (Query, Func<object?>) OfRoll(RollFact roll)
     {
-        var members = ImmutableArray.CreateBuilder<RollMember>();
-        return (new(DaysBeforeRegister.ReadRoll.With(roll.Cell, roll.On), row =>
+        var (query, members) = DaysBeforeRegister.Roll(roll.Cell, roll.On);
+        return (query, () => members().Select(AsOnRoll).ToImmutableArray());
+
+        static RollMember AsOnRoll((MemberRecord Record, bool HasMail) member) =>
+            RollMember.Of(member.Record) with
             {
-                if (DaysBeforeRegister.RecordOf(row, roll.On) is { IsMember: true } member)
-                    members.Add(RollMember.Of(member) with { HasMail = row.Int(1) > 0 });
-            }), () => members.ToImmutable());
+                HasMail = member.HasMail,
+            };
     }
 
     private static (Query, Func<object?>) OfCell(CellFact cell)
     {
-        var members = ImmutableArray.CreateBuilder<MemberRecord>();
-        return (new(DaysBeforeRegister.ReadRoll.With(cell.Cell, cell.On), row =>
-            {
-                if (DaysBeforeRegister.RecordOf(row, cell.On) is { IsMember: true, TemporaryHere: false } member)
-                    members.Add(member);
-            }), () => members.ToImmutable());
+        var (query, members) = DaysBeforeRegister.Roll(cell.Cell, cell.On);
+        var records = () => members().Select(member => member.Record);
+        return (query, () => records().Where(member => !member.TemporaryHere).ToImmutableArray());
     }
 
     private static (Query, Func<object?>) OfRecords(RecordsFact fact)
