@@ -64,6 +64,7 @@ internal static class CommonFields
             IsAsked = true,
         },
         new("paper.listed", new("Danh sách gồm ai (đảng viên, tổ chức đảng)", "Whom the list is about"), Paper),
+        new("paper.listsLeadership", new("Danh sách có tập thể lãnh đạo", "The list grades a leadership team"), Paper),
         new("paper.signer", new("Họ và tên người ký", "Signatory"), Paper),
         new("case.number", new("Số hồ sơ", "Case number"), Case),
         new("case.name", new("Tên hồ sơ", "Case title"), Case),

@@ -65,6 +65,7 @@ public static class Engine
             FollowDetails => run.Names.FollowDetails(),
             JoinSubject join => run.SubjectChanges.JoinSubject(join),
             FollowVotes follow => run.Agendas.FollowVotes(follow),
+            FollowSitting follow => run.SittingVotes.FollowSitting(follow),
             CorrectStep { IsFollowUp: true } follow => run.Corrections.Follow(follow),
             // Whatever their post or rights, people never handle their own case, except at steps that are configured for the subject.
             _ when command.By.Person is { } person

@@ -266,10 +266,8 @@ public static class ExclusionReasons
         ),
         [Suspended] = ("không tính theo quy định", "excluded under the rules"),
         [TemporaryElsewhere] = ("đang sinh hoạt đảng tạm thời nơi khác", "on temporary transfer elsewhere"),
-        [ExemptAndAbsent] = (
-            "được miễn công tác và sinh hoạt đảng, không dự họp",
-            "exempt from Party activities and absent"
-        ),
+        // a sheet without a roll names only those who came, so nobody may have entered the absence
+        [ExemptAndAbsent] = ("được miễn công tác và sinh hoạt đảng", "exempt from Party activities"),
         [TemporaryHere] = (
             "đang sinh hoạt đảng tạm thời tại đây, biểu quyết ở chi bộ của mình",
             "temporary member, votes in their home cell"

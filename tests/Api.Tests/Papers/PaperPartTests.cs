@@ -81,6 +81,20 @@ public sealed class PaperPartTests
     }
 
     [Fact]
+    public void A_teller_who_was_named_signs_the_minutes()
+    {
+        var papers = Admission(
+            """
+            { "do": "go", "to": "cell-vote" },
+            { "do": "complete", "step": "cell-vote", "vote": { "for": 20, "of": 20 },
+              "data": { "teller": "@official-9" } }
+            """
+        );
+
+        TextOf(papers, "vote-minutes").ShouldContain("NGƯỜI KIỂM PHIẾU(ký)");
+    }
+
+    [Fact]
     public void The_decision_prints_the_native_place_that_was_entered_with_the_CV()
     {
         var papers = Admission(

@@ -62,6 +62,22 @@ public sealed class RatingPaperTests
         ShouldPrint(ScenarioPapers.Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json"), code, words);
 
     [Fact]
+    public void A_decision_names_the_leadership_only_if_it_grades_one()
+    {
+        var decisions = Directory
+            .GetFiles(Path.Combine(ScenarioPapers.Folder, "organisation-rating", "scenarios"))
+            .SelectMany(ScenarioPapers.ToTheEnd)
+            .Where(paper => paper.Code == "QĐ-XLTC")
+            .ToArray();
+
+        decisions.ShouldNotBeEmpty();
+        decisions.ShouldAllBe(paper =>
+            paper.Html.Contains("và tập thể lãnh đạo")
+            == paper.Html.Contains("Tập thể lãnh đạo: ", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
     public void A_cell_has_no_box_for_a_grade_that_its_points_rule_out() =>
         Directory
             .GetFiles(Path.Combine(ScenarioPapers.Folder, "organisation-rating", "scenarios"))

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
+using Procedures.Running;
 using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Running.ACase;
 
@@ -65,6 +66,76 @@ public sealed class GradedVoteTests
         var prefill = @case.Preview("vote", "{}").Prefill;
 
         Value.At(prefill, "minutesTaker").Whole.ShouldBe(isProposed ? person : null);
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("""{"member":204,"state":"exempt"}""", 0)]
+    public void An_exempt_member_is_prefilled_as_the_roll_of_the_day_has_them(string absentee, int rows)
+    {
+        var prefill = WithExemptMember(absentee).Preview("vote", "{}").Prefill;
+
+        Value.At(prefill, "alsoPresent").Items.Count().ShouldBe(rows);
+    }
+
+    [Fact]
+    public void A_page_cannot_leave_out_an_exempt_member_whom_the_roll_of_the_day_has_present()
+    {
+        var @case = WithExemptMember(absentee: "");
+        var sheet = @case.Completing("vote", data: Sheet("""{"excellent":0,"good":17,"completed":0}""", present: 17));
+
+        @case.RefusesAt("alsoPresent", sheet with { IsFromPage = true }).ShouldContain("204");
+    }
+
+    [Fact]
+    public void Without_a_roll_the_minutes_state_no_absence()
+    {
+        var @case = WithExemptMember(absentee: "");
+        @case.SameMeeting = null;
+
+        @case.Completes("vote", data: Sheet("""{"excellent":0,"good":17,"completed":0}""", present: 17));
+
+        Found(@case, "notCounted").ToJson()![0]!["reason"]!.ToString().ShouldBe("được miễn công tác và sinh hoạt đảng");
+    }
+
+    [Fact]
+    public void A_vote_that_follows_its_meeting_into_an_exemption_counts_the_member_whom_the_roll_has_present()
+    {
+        var @case = Opened();
+        @case.Completes("vote", data: Sheet("""{"excellent":0,"good":17,"completed":0}"""));
+        @case.Roll = [.. @case.Roll.Select(member => member with { Exempt = member.Person.Value == 207 })];
+
+        @case.Does(MovedDay() with { SameDayMeeting = JsonElement.Parse("""{"present":17,"roll":[]}""") });
+
+        Found(@case, "base").Number.ShouldBe(20);
+    }
+
+    [Fact]
+    public void A_day_before_an_exemption_does_not_strike_the_member_off_those_who_came()
+    {
+        var @case = WithExemptMember(absentee: "");
+        var came = ""","alsoPresent":[{"member":204}]""";
+        @case.Completes("vote", data: Sheet("""{"excellent":0,"good":17,"completed":0}""", more: came));
+        @case.Roll = [.. @case.Roll.Select(member => member with { Exempt = false })];
+
+        @case.Does(MovedDay());
+
+        Value.At(@case.State.Visits["vote"].Data, "alsoPresent").IsEmpty.ShouldBeFalse();
+    }
+
+    private static CorrectStep MovedDay() =>
+        new("vote", JsonElement.Parse("""{"meetingDate":"2026-02-28"}"""), "Ghi nhầm")
+        {
+            By = Secretary,
+            IsFollowUp = true,
+        };
+
+    private static ACase WithExemptMember(string absentee)
+    {
+        var @case = Opened(""","sharesMeeting":true""");
+        @case.Roll = [.. @case.Roll.Select(member => member with { Exempt = member.Person.Value == 204 })];
+        @case.SameMeeting = new("SH 2026/0001", JsonElement.Parse($$"""{"present":17,"roll":[{{absentee}}]}"""));
+        return @case;
     }
 
     [Fact]

@@ -118,6 +118,7 @@ public sealed class MemberQueries(
             memberCases.Items
         )
         {
+            IsExempt = found.Record is { IsMember: true, Exempt: true },
             UnpaidDues = [.. unpaid.Select(record => record.From).Order()],
         };
 

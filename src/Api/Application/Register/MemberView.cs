@@ -51,6 +51,9 @@ public sealed record MemberPageView(
     /// <summary>The days of the meetings that have recorded the person's dues as unpaid, the earliest first.</summary>
     public IReadOnlyList<DateOnly> UnpaidDues { get; init; } = [];
 
+    /// <summary>Whether the person is exempt from Party work and meetings today.</summary>
+    public bool IsExempt { get; init; }
+
     /// <summary>The person's sanctions that the viewer may see, the latest first.</summary>
     public IReadOnlyList<SanctionView> Sanctions { get; init; } = [];
 }

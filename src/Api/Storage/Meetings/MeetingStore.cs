@@ -68,6 +68,33 @@ public sealed class MeetingStore(IDatabase database)
         return [.. recorded.Where(row => !row.Class.IsNeedToKnow()).Select(row => row.CaseId).Distinct()];
     }
 
+    /// <summary>
+    /// Returns the commands by which restricted votes follow a change of their sitting. No reader may learn of them.
+    /// </summary>
+    /// <param name="was">the sitting's form before the change</param>
+    public async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(
+        Sitting sitting,
+        Seat seat,
+        JsonElement was,
+        JsonElement now,
+        string reason
+    )
+    {
+        if (!sitting.Step.IsSitting || Value.At(was, MeetingFields.MeetingDate).Day is not { } day)
+            return [];
+        await using var db = database.Open();
+        var recorded = await (
+            from meeting in db.Meetings
+            where meeting.Organisation == seat.Organisation && meeting.Body == seat.Body && meeting.Day == day
+            join row in db.CasesVisibleTo(ReadScope.ForSystem).NotMistaken() on meeting.CaseId equals row.Id
+            select new { meeting.CaseId, meeting.Class }
+        ).ToListAsync();
+        var listed = sitting.Items.Select(item => item.Case).Append(sitting.Case.Id).ToHashSet();
+        var others = recorded.Where(row => row.Class.IsNeedToKnow() || !listed.Contains(row.CaseId));
+        Command follow = new FollowSitting(sitting.Case.Id, was, now, reason) { By = Actor.Clock };
+        return [.. others.Select(row => row.CaseId).Distinct().Select(id => (id, follow))];
+    }
+
     private static PeriodMeeting Read(OrganisationId cell, string period, string outcome, JsonElement sheet) =>
         new(
             cell,

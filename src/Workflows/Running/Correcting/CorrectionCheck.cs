@@ -97,6 +97,9 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
 
         // what merely reads differently today, such as a computed field, stays as it was sent
         var changedIds = FormFields.Differing(oldForm, newForm);
+        // another day may not ask who else came, but they did not stay away
+        if (!FormFields.Differing(sent.Data, typed).Contains(VoteSheetFields.AlsoPresent))
+            changedIds = [.. changedIds.Except([VoteSheetFields.AlsoPresent])];
         // an untouched field may fail its check today because of what the case has done since, such as awarding the badge
         RefuseOn(
             errors.Without(path =>
@@ -127,8 +130,9 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             : SittingVotes.SharedFacts(vote, change.After, change.Place, errors);
         // what merely reads differently today, such as the base after a backdated transfer, stays as it was sent
         var unchanged = change.Before is { } form ? SittingVotes.SharedFacts(vote, form, change.Place, new([])) : [];
+        var isRestricted = WaitingVote.IsRestricted(before, vote.Step);
         foreach (var (field, value) in unchanged)
-            if (JsonNode.DeepEquals(value, shared[field]))
+            if (JsonNode.DeepEquals(value, shared[field]) || (isRestricted && IsOwn(field, value)))
                 shared.Remove(field);
         RefuseOn(errors.Without(field => !shared.ContainsKey(field)));
 
@@ -144,6 +148,32 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         )
             shared[count.Name] = JsonNode.Parse(count.Value.GetRawText());
         return JsonSerializer.SerializeToElement(shared);
+
+        // a restricted vote is typed on its own page, and keeps what it did not take from the sitting
+        bool IsOwn(string field, JsonNode? ofSitting) =>
+            SittingFields.OfConfirmation.Contains(field)
+            || !JsonNode.DeepEquals(ofSitting, Value.At(sent.Data, field).ToJson());
+    }
+
+    /// <summary>
+    /// Adds to a vote on a corrected day those who count there only by coming, and whom the roll of its meeting has
+    /// present.
+    /// </summary>
+    internal JsonElement WithAttendees(SentForm sent, JsonElement typed, JsonElement meeting)
+    {
+        var before = Facts.StateBefore(sent.Entry.Number);
+        var item = before.WorkItems[sent.Done.WorkItem];
+        var vote = new StepContext(AsWhenSent(before, sent.Entry), StepOf(sent.Done), item) { Typed = typed };
+        if (
+            Value.At(typed, VoteSheetFields.Present).Whole != Value.At(meeting, VoteSheetFields.Present).Whole
+            || VoteSheetFields.BaseByRoll(vote, meeting) is not { } @base
+            || VoteSheetFields.AlsoPresentRows(@base) is not { } rows
+        )
+            return typed;
+        return FormFields.Over(
+            typed,
+            JsonSerializer.SerializeToElement(new JsonObject { [VoteSheetFields.AlsoPresent] = rows })
+        );
     }
 
     private static RegisterEffect[] Missing(

@@ -37,6 +37,11 @@ public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) 
     /// <summary>For the follow-up in a vote: the change of the meeting that has taken it.</summary>
     public MeetingChange? Meeting { get; init; }
 
+    /// <summary>
+    /// For the follow-up in a vote that was entered apart: its meeting, as <c>VoteSheetFields.MeetingOf</c> returns it.
+    /// </summary>
+    public JsonElement? SameDayMeeting { get; init; }
+
     /// <summary>As <see cref="StepCorrected.Counts"/>.</summary>
     public JsonElement? Counts { get; init; }
 

@@ -26,6 +26,9 @@ public sealed record StepCorrected(string Step, int Entry, JsonElement Before, J
     /// <summary>The items of a meeting that have changed in their own cases.</summary>
     public ImmutableArray<ItemCorrected>? Items { get; init; }
 
+    /// <summary>The same act has just corrected the meeting's form, so both corrections share one sheet.</summary>
+    public bool? JoinsPrevious { get; init; }
+
     /// <summary>The counts of a meeting's votes that are corrected with its roll, as a form with the rows "items".</summary>
     public JsonElement? Counts { get; init; }
 

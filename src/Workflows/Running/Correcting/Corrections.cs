@@ -78,6 +78,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var changed = FormFields.Differing(sent.Data, typed);
         if (changed.Length == 0)
             return Accept(Nothing);
+        if (follow.SameDayMeeting is { } meeting && changed.Contains(VoteSheetFields.MeetingDate))
+            typed = Run.CorrectionCheck.WithAttendees(sent, typed, meeting);
 
         var (correction, effects) = Run.CorrectionCheck.Examine(sent, typed, follow.Reason!);
         var isOwnCount = By.Person == Concerned && changed.Intersect(SittingFields.Counts).Any();

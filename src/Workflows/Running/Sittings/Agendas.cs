@@ -51,11 +51,25 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
                 .Where(item => item.Was.Name != item.Now.Name || item.Was.Result?.Words != item.Now.Result?.Words),
         ];
         if (!corrected.IsEmpty && sitting.IsRecorded && Run.Corrections.SentAt(sitting.Step.Id) is { } sent)
-            Emit(SittingForm.Corrected(sitting, sent, items, corrected));
+            Emit(
+                SittingForm.Corrected(sitting, sent, items, corrected) with
+                {
+                    Reason = string.Join("; ", corrected.Select(item => ReasonFor(item, follow)).Distinct()),
+                    JoinsPrevious = follow.JoinsPrevious ? true : null,
+                }
+            );
         if (!items.SequenceEqual(sitting.Items))
             Emit(new AgendaChanged(items, Added: 0, Reason: null));
         return Accept(Nothing);
     }
+
+    private static string ReasonFor(ItemCorrected item, FollowVotes follow) =>
+        follow.Votes.LastOrDefault(vote => vote.Case == item.Now.Case && vote.Reason is not null)?.Reason
+        ?? (
+            item.Was.Name == item.Now.Name
+                ? $"Việc biểu quyết hồ sơ {item.Now.Number} phải ghi lại"
+                : $"Tên trong hồ sơ {item.Now.Number} ghi chưa đúng và đã được sửa"
+        );
 
     private static ImmutableArray<AgendaItem> WithVote(ImmutableArray<AgendaItem> items, ChangedVote vote)
     {

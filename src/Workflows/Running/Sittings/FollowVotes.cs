@@ -6,7 +6,11 @@ namespace Procedures.Running;
 /// <summary>What a case now records about a vote that a meeting has taken.</summary>
 /// <param name="Place">the vote's number at the meeting</param>
 /// <param name="Name">the corrected name of the case; null: the meeting keeps the name that it has</param>
-public sealed record ChangedVote(CaseId Case, int Place, ItemResult Result, string? Name);
+public sealed record ChangedVote(CaseId Case, int Place, ItemResult Result, string? Name)
+{
+    /// <summary>Why the case has changed; null if that is not known, or not for the meeting's readers.</summary>
+    public string? Reason { get; init; }
+}
 
 /// <summary>
 /// Updates the results that a meeting lists. A result belongs to the case that was voted on, so the host gives this command
@@ -14,6 +18,9 @@ public sealed record ChangedVote(CaseId Case, int Place, ItemResult Result, stri
 /// </summary>
 public sealed record FollowVotes(ImmutableArray<ChangedVote> Votes) : CaseCommand
 {
+    /// <summary>As <see cref="StepCorrected.JoinsPrevious"/>.</summary>
+    public bool JoinsPrevious { get; init; }
+
     /// <summary>Returns a command for each meeting whose votes a step may have changed.</summary>
     public static ImmutableArray<(CaseId Meeting, FollowVotes Command)> After(
         CaseState before,
@@ -32,12 +39,10 @@ public sealed record FollowVotes(ImmutableArray<ChangedVote> Votes) : CaseComman
                 && !WaitingVote.HasSecretResult(before, node)
             let result = ResultAfter(vote, before, step.State, isRenamed)
             where result is not null
-            group new ChangedVote(
-                before.Id,
-                vote.Link.Item,
-                result,
-                isRenamed ? step.State.Name : null
-            ) by vote.Link.Case;
+            group new ChangedVote(before.Id, vote.Link.Item, result, isRenamed ? step.State.Name : null)
+            {
+                Reason = ReasonIn(step, vote.Step),
+            } by vote.Link.Case;
         return [.. changes.Select(votes => (votes.Key, new FollowVotes([.. votes.Distinct()]) { By = by }))];
     }
 
@@ -48,6 +53,11 @@ public sealed record FollowVotes(ImmutableArray<ChangedVote> Votes) : CaseComman
         from follow in commands
         group follow.Command by follow.Meeting into ofMeeting
         select (ofMeeting.Key, ofMeeting.First() with { Votes = [.. ofMeeting.SelectMany(follow => follow.Votes)] });
+
+    /// <summary>What was said about another step of the case may be private, so the minutes do not get it.</summary>
+    private static string? ReasonIn(Accepted step, string vote) =>
+        step.Events.OfType<StepCorrected>().FirstOrDefault(corrected => corrected.Step == vote)?.Reason
+        ?? step.Events.OfType<CaseRewound>().FirstOrDefault(rewound => rewound.Step == vote)?.Reason;
 
     private sealed record LinkedVote(string Step, SittingLink Link);
 

@@ -126,11 +126,65 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         start.Remove(PaperConfirmation.Id);
     }
 
+    /// <summary>
+    /// Corrects the restricted votes of a sitting. If one cannot follow in full, whoever entered it is told.
+    /// </summary>
+    internal Decision FollowSitting(FollowSitting follow)
+    {
+        foreach (var (id, visit) in State.Visits)
+        {
+            if (
+                visit is not { Lapsed: false, Sitting: { } link }
+                || link.Case != follow.Sitting
+                || Definition.Nodes.GetValueOrDefault(id) is not HumanStep step
+                || !WaitingVote.IsRestricted(State, step)
+                || Run.Corrections.SentAt(id) is not { } sent
+                || TryToFollow(sent, follow, link, without: [])
+            )
+                continue;
+            // the counts may not fit the new roll, but the day and the place still follow
+            TryToFollow(sent, follow, link, without: SittingFields.FromRoll);
+            Emit(
+                new NoticeSent(
+                    id,
+                    [new(visit.By, Run.Names.NameOf(visit.By), "author")],
+                    new(
+                        $"Biên bản cuộc họp {link.Number} đã được sửa",
+                        $"The minutes of meeting {link.Number} were corrected"
+                    ),
+                    new(
+                        $"Bước “{step.Label.Vi}” không tự sửa theo được hết. Đề nghị đối chiếu và đính chính.",
+                        $"“{step.Label.En}” could not follow in full. Compare the two, and correct it."
+                    )
+                )
+            );
+        }
+        return Accept(Nothing);
+    }
+
+    private bool TryToFollow(SentForm sent, FollowSitting follow, SittingLink link, ImmutableArray<string> without)
+    {
+        try
+        {
+            var change = new MeetingChange(follow.Before, follow.After, link.Item, WithoutObjection: false);
+            var values = Run.CorrectionCheck.FollowingMeeting(sent, change, CaseJson.Empty);
+            var taken = FormFields.Of(values.EnumerateObject().Where(field => !without.Contains(field.Name)));
+            return taken.GetPropertyCount() == 0
+                || Run.Corrections.Follow(new(sent.Done.Step, taken, follow.Reason) { By = By, IsFollowUp = true })
+                    is Accepted;
+        }
+        catch (RefusedException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Returns the values that a vote takes from its meeting's form. A null empties a field.</summary>
     internal static JsonObject SharedFacts(StepContext vote, JsonElement meeting, int place, Errors errors)
     {
         var head = new JsonObject();
-        new AgendaItemForm(vote with { Typed = meeting }, place).FillHead(head, errors);
+        var isRestricted = WaitingVote.IsRestricted(vote.Case, vote.Step);
+        new AgendaItemForm(vote with { Typed = meeting }, place, isBefore: isRestricted).FillHead(head, errors);
         var shared = SittingFields.Shared.Where(field => vote.Step.Field(field) is not null);
         return new(shared.Select(field => KeyValuePair.Create(field, head[field]?.DeepClone())));
     }

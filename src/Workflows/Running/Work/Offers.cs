@@ -197,7 +197,14 @@ internal sealed class Offers(Run run) : RunPart(run)
         foreach (var (field, value) in row ? wholeStep.PrefillOfRow(context) : wholeStep.Prefill(context))
             data[field] = value?.DeepClone();
         if (meeting is not null)
+        {
             step.PrefillFromMeeting(data, meeting.Sheet);
+            if (
+                VoteSheetFields.BaseByRoll(context, meeting.Sheet) is { } @base
+                && VoteSheetFields.AlsoPresentRows(@base) is { } alsoPresent
+            )
+                data[VoteSheetFields.AlsoPresent] = alsoPresent;
+        }
         // A new meeting has its own counts, a new paper its own number; any other form starts with what was last written in it.
         if (!step.StandsAlone && State.Visits.TryGetValue(step.Id, out var visit))
             Overlay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);

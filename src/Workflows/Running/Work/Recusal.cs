@@ -84,6 +84,8 @@ internal sealed class Recusal(Run run) : RunPart(run)
             : new Text("Đề nghị chọn một người khác làm người thay.", "Choose someone else as the stand-in.");
         foreach (var duty in Duties.Where(duty => GradedFields.PersonIn(form, duty) == concerned))
             Refuse(duty, advice);
+        if (GradedFields.PersonIn(form, Teller) == concerned)
+            Refuse(Teller, new("Đề nghị chọn người khác.", "Choose someone else."));
         foreach (var (index, _) in TellersIn(form).Index().Where(teller => teller.Item == concerned))
             Refuse(
                 $"{GradedFields.Tellers}[{index}].{GradedFields.Member}",

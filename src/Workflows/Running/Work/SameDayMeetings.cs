@@ -51,6 +51,7 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
 
     internal void RequireAnswer(StepContext context, Settled settled, Errors errors)
     {
+        RequireAttendeesOfRoll(context, errors);
         if (Compare(context, MeetingOf(context.Typed, settled.Record)) is not { } other)
             return;
         var answer = Value.TextAt(context.Typed, SameMeeting.Id);
@@ -68,6 +69,43 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
                 new(
                     $"Cuộc họp này đã ghi là họp tại “{place}”. Đề nghị ghi giống vậy; nếu nơi đó sai, gửi xong thì bấm “Sửa” ở hồ sơ để sửa cho cả cuộc họp.",
                     $"This meeting is recorded at “{place}”. Enter the same venue. If it is wrong, correct it afterwards for the whole meeting."
+                )
+            );
+    }
+
+    /// <summary>
+    /// Whoever counts only by coming, and is present on that day's roll, must be counted. If fewer voted than the roll
+    /// has, that member may have left.
+    /// </summary>
+    private void RequireAttendeesOfRoll(StepContext context, Errors errors)
+    {
+        var form = context.Typed;
+        if (
+            context is not { Step.Voters: not null, Item.Sitting: null }
+            || Value.TextAt(form, SameMeeting.Id) == SameMeeting.Another
+            || !SameMeeting.CameTogether(form)
+            || StepContext.Try(() => SeatOf(context), out _) is not [var seat]
+            || StepContext.Try(() => context.Step.BaseOfOwnBallot(context, Votes.Attendance.Unknown), out _)
+                is not { DependsOnWhoCame: true }
+            || Facts.OpenMeeting(seat, context.On)?.Sheet is not { } meeting
+        )
+            return;
+        var isSameRoom =
+            !SameMeeting.Differences(form, meeting).Contains(Place)
+            && Value.At(form, Present).Whole >= Value.At(meeting, Present).Whole;
+        if (!isSameRoom || BaseByRoll(context, meeting) is not { } byRoll)
+            return;
+        var named = AttendanceIn(form).Came.Union(ExcludedIn(form).Select(row => row.Person));
+        foreach (
+            var member in byRoll.Counted.Where(member => member.Reason is not null && !named.Contains(member.Member))
+        )
+            errors.Add(
+                AlsoPresent,
+                new(
+                    $"Cuộc họp ngày {context.On.Print()} đã điểm danh đồng chí {member.Name} có mặt. "
+                        + "Đề nghị thêm vào đây; nếu đã về trước khi biểu quyết thì giảm số có mặt.",
+                    $"{member.Name} was marked present at the meeting on {context.On.Print()}. "
+                        + "Add them here, or lower the number present if they left before the vote."
                 )
             );
     }

@@ -80,6 +80,21 @@ public static partial class VoteSheetFields
             data.ItemsOf(AlsoPresent).Select(row => GradedFields.PersonIn(row, MeetingFields.Member)).OfType<PersonId>()
         );
 
+    /// <summary>
+    /// Returns the base that a meeting's roll gives a vote that is entered apart; null if it has no roll.
+    /// </summary>
+    /// <param name="meeting">as <see cref="MeetingOf"/> returns it</param>
+    internal static VoteBase? BaseByRoll(StepContext vote, JsonElement meeting)
+    {
+        if (vote.Step.Voters is null || !meeting.TryGetProperty(MeetingFields.Roll, out var absentees))
+            return null;
+        if (StepContext.Try(() => vote.Step.BaseOfOwnBallot(vote, Attendance.Unknown), out _) is not { } certain)
+            return null;
+        var absent = absentees.EnumerateArray().Select(row => GradedFields.PersonIn(row, MeetingFields.Member));
+        var came = certain.Excluded.Select(member => member.Member).Except(absent.OfType<PersonId>());
+        return vote.Step.BaseOfOwnBallot(vote, Attendance.Of(came));
+    }
+
     /// <summary>The rows of <see cref="AlsoPresent"/> that give this base; null: there are none.</summary>
     internal static JsonArray? AlsoPresentRows(VoteBase @base)
     {
@@ -100,6 +115,7 @@ public static partial class VoteSheetFields
         {
             [Form] = SecretBallot,
             [Excluded] = null,
+            [Teller] = null,
             [AlsoPresent] = AlsoPresentRows(@base),
             [NoOpinion] = null,
             [Against] = 0,

@@ -24,6 +24,7 @@ public static partial class VoteSheetFields
         For = "for",
         Against = "against",
         NoOpinion = "noOpinion",
+        Teller = "teller",
         Dissent = "dissent",
         MinutesKeptAt = "minutesKeptAt",
         SecondPerson = "secondPerson";
@@ -105,10 +106,17 @@ public static partial class VoteSheetFields
             forms = forms.Add(new(WrittenOpinion, new("Lấy ý kiến bằng văn bản", "Written vote")));
         var ballots = JsonSerializer.Serialize(forms.Select(form => form.Id).Where(form => form != MemberCard));
 
+        var hasBallots = new Compare(new PathTerm(Form), Operator.In, Literal(ballots));
+        var teller = Field.RequiredMember(Teller, "Người kiểm phiếu", "Teller", members ?? entitled) with
+        {
+            Required = false,
+            ShownWhen = hasBallots,
+        };
+
         Field Ballots(string id, string vi, string en) =>
             Field.RequiredCount(id, vi, en) with
             {
-                ShownWhen = new Compare(new PathTerm(Form), Operator.In, Literal(ballots)),
+                ShownWhen = hasBallots,
             };
 
         return
@@ -134,6 +142,7 @@ public static partial class VoteSheetFields
             {
                 ShownWhen = new Compare(new PathTerm(Form), Operator.Is, Literal($"\"{MemberCard}\"")),
             },
+            teller,
             new Field(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
             SecondPersonField(members),

@@ -73,7 +73,10 @@ internal static class SittingForm
         return new($"Dự họp {attended}; thông qua {adopted} hồ sơ.", $"{attended} attended; {adopted} items adopted.");
     }
 
-    /// <summary>Returns the correction that gives a recorded meeting these items. Its form stays as it is.</summary>
+    /// <summary>
+    /// Returns the correction that gives a recorded meeting these items. Its form stays, and the caller adds the
+    /// reason.
+    /// </summary>
     public static StepCorrected Corrected(
         Sitting sitting,
         SentForm sent,
@@ -84,8 +87,7 @@ internal static class SittingForm
         var visit = sitting.Case.Visits[sitting.Step.Id];
         var record = WithItems(visit.Record, items, isResult: true);
         ItemResult[] results = [.. items.Select(item => item.Result).OfType<ItemResult>()];
-        var numbers = string.Join(", ", corrected.Select(item => item.Now.Number));
-        return new(sitting.Step.Id, sent.Entry.Number, sent.Data, sent.Data, $"Theo hồ sơ {numbers}.")
+        return new(sitting.Step.Id, sent.Entry.Number, sent.Data, sent.Data, Reason: "")
         {
             Record = record,
             Words =

@@ -50,6 +50,79 @@ public sealed class OneRecordTests(WalkedOffice office) : AtACommittee(office)
     }
 
     [Fact]
+    public async Task One_act_gives_the_minutes_one_sheet_with_the_roll_and_the_results()
+    {
+        await HoldAsync();
+        var data = Preparation.Merged([Roll(8), new { items = new[] { Counted(counted, @for: 6, against: 2) } }]);
+
+        await CorrectAsync(sitting, "sit", data).JsonAsync();
+
+        var sheet = (await SheetsAsync()).ShouldHaveSingleItem();
+        sheet.ShouldContain("Vắng");
+        sheet.ShouldContain("Thông qua, 6/9 tán thành");
+    }
+
+    [Theory]
+    [InlineData(7, 0)]
+    [InlineData(6, 1)]
+    public async Task A_vote_that_is_redone_gives_a_sheet_with_its_reason_only_if_the_result_changes(
+        int @for,
+        int sheets
+    )
+    {
+        await HoldAsync();
+
+        await CorrectAsync(counted, "vote", new { }, reopens: true).JsonAsync();
+        await RecordAsync(counted, ByHands(present: 9, @for: @for, against: 9 - @for));
+
+        var printed = await SheetsAsync();
+        printed.Length.ShouldBe(sheets);
+        printed.ShouldAllBe(sheet => sheet.Contains("7/9") && sheet.Contains("Ghi nhầm") && !sheet.Contains("đã hủy"));
+    }
+
+    [Fact]
+    public async Task The_sheet_of_a_corrected_day_corrects_the_head_too()
+    {
+        await HoldAsync();
+
+        await CorrectAsync(sitting, "sit", new { meetingDate = April(20) }).JsonAsync();
+
+        (await SheetsAsync()).ShouldHaveSingleItem().ShouldContain("Ngày ghi ở đầu văn bản");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_restricted_vote_follows_its_sitting_and_nobody_there_learns_of_it(bool isEnteredAgain)
+    {
+        var restricted = await HoldWithRestrictedVoteAsync();
+        var number = (await Office.ReadAsync(restricted.Case)).State.Number;
+        var change = new { place = "Phòng 2" };
+
+        var preview = await CorrectAsync(sitting, "sit/preview", change).JsonAsync();
+        await CorrectAsync(sitting, "sit", change, reopens: isEnteredAgain).JsonAsync();
+        if (isEnteredAgain)
+            await RecordAsync(sitting, Roll(9), change);
+
+        (await VoteOfAsync(restricted)).Data.Text("place").ShouldBe("Phòng 2");
+        $"{preview}{await GetAsync(Above, $"/api/cases/{sitting.Case}/events")}".ShouldNotContain(number);
+        (await Office.ReadAsync(restricted.Case)).Entries[^1].Person.ShouldBeNull();
+        await Office.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_restricted_count_that_does_not_fit_the_roll_refuses_nothing_and_its_author_is_told()
+    {
+        var restricted = await HoldWithRestrictedVoteAsync();
+
+        await CorrectAsync(sitting, "sit", Preparation.Merged(Roll(8), new { place = "Phòng 2" })).JsonAsync();
+
+        var form = (await VoteOfAsync(restricted)).Data;
+        (form.Text("place"), form.Id("present")).ShouldBe(("Phòng 2", 9));
+        (await Office.ReadAsync(restricted.Case)).Entries[^1].Events.OfType<NoticeSent>().ShouldHaveSingleItem();
+    }
+
+    [Fact]
     public async Task A_vote_that_is_redone_cannot_contradict_the_roll()
     {
         await HoldAsync();
@@ -166,6 +239,42 @@ public sealed class OneRecordTests(WalkedOffice office) : AtACommittee(office)
         sitting = await SittingAsync(votes);
         await Office.WaitUntilAsync(April(21));
         await RecordAsync(sitting, Roll(9), Items(InBlock(unanimous), Counted(counted, @for: 7, against: 2)));
+    }
+
+    private async Task<WorkItemKey> HoldWithRestrictedVoteAsync()
+    {
+        await BeginAsync(subject: new(Official: 5, Post: "organisation-head@commune"));
+        var votes = await VotesAsync(1);
+        var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
+        var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
+        await Prepare.AdvanceToAsync(opened.Case, "screen");
+        await Prepare.CompleteNextAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        var restricted = await Prepare.AdvanceToAsync(opened.Case, "decision-vote");
+        sitting = await SittingAsync(votes);
+        var added = new { items = new[] { restricted }, reason = "Đủ hồ sơ" };
+        await PostAsync(A, $"/api/cases/{sitting.Case}/agenda", added).JsonAsync();
+        await RecordAsync(sitting, Roll(9), Items(votes.Select(InBlock)));
+
+        var form = (await GetAsync(A, $"/api/work-items/{restricted}")).GetProperty("form").Items("fields");
+        var prefill = form.ToDictionary(field => field.Text("id"), field => field.GetProperty("value"));
+        var counts = new
+        {
+            @for = 9,
+            against = 0,
+            noOpinion = 0,
+            votes = new { reprimand = 9 },
+            tellers = new[] { new { member = F } },
+            secondPerson = C,
+        };
+        await SendAsync(A, restricted, prefill, counts).JsonAsync();
+        await ConfirmAsync(restricted);
+        return restricted;
+    }
+
+    private async Task<string[]> SheetsAsync()
+    {
+        var papers = await Office.PapersSinceAsync(await Office.ReadAsync(sitting.Case), version: 0);
+        return [.. papers.Where(printed => printed.Paper.Correction is not null).Select(printed => printed.Html)];
     }
 
     private Task<HttpResponseMessage> CorrectAsync(

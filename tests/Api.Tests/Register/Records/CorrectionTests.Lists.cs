@@ -73,6 +73,36 @@ public abstract partial class CorrectionTests
     }
 
     [Fact]
+    public async Task A_tellers_corrected_name_is_on_the_minutes_and_the_form_keeps_the_old_one_with_its_note()
+    {
+        var members = await host.PlainMembersAsync(RatingCell);
+        await RenameAsync(members[^1], "Lò Văn Đếm", 1951);
+        await RenameAsync(members[^2], "Lò Văn Đếm", 1953);
+        var id = await RatingAsync(members[^3]);
+        var meeting = new { meetingDate = "2026-01-01", tellers = new[] { new { member = members[^1] } } };
+        await RateUntilAsync(id, "cell-report", meeting);
+
+        await RenameAsync(members[^1], "Lò Văn Điểm", 1952);
+
+        var minutes = await OnlyMinutesAsync([id]);
+        minutes.ShouldContain("Người kiểm phiếu: Lò Văn Điểm.");
+        minutes.ShouldContain("“Lò Văn Đếm” sửa thành “Lò Văn Điểm”");
+        $"{await host.GetAsync(Province, $"/api/cases/{id}/content")}".ShouldContain("1951)");
+
+        Task RenameAsync(int member, string name, int year) =>
+            host.DoAsync(
+                Province,
+                $"/api/members/{member}/correct",
+                new
+                {
+                    name,
+                    birthDate = $"10/03/{year}",
+                    reason = "Theo lý lịch",
+                }
+            );
+    }
+
+    [Fact]
     public async Task A_sheet_is_not_corrected_while_one_of_its_rows_waits_to_be_confirmed()
     {
         // the row is left waiting, so no other rating shares this cell

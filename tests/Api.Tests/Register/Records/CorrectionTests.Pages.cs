@@ -220,6 +220,21 @@ public abstract partial class CorrectionTests
     }
 
     [Fact]
+    public async Task The_preview_warns_of_steps_that_would_be_dated_after_their_vote()
+    {
+        var id = await RatingAsync((await host.PlainMembersAsync(RatingCell))[^1]);
+        await RateUntilAsync(id, "cell-report", new { meetingDate = "2026-01-05" });
+
+        var preview = await host.DoAsync(
+            Province,
+            $"/api/cases/{id}/correct/cell-vote/preview",
+            Correction(new { meetingDate = "2026-01-03" })
+        );
+
+        preview.Texts("follows").ShouldContain(line => line.Contains("có bước làm trước"));
+    }
+
+    [Fact]
     public async Task The_sheet_of_a_corrected_count_gives_the_new_conclusion()
     {
         var id = await AdmissionAsync("Hà Văn Đếm", until: "cell-resolution");

@@ -76,6 +76,7 @@ public sealed class ContentQueries(
                 context.Language
             )
             : context.Names();
+        var distinctThen = isRecord ? await NamesakesThenAsync(found, people, context) : [];
         var names = HasFiles(recorded)
             ? await files.NamesAsync(found.State.Id)
             : ImmutableDictionary<string, string>.Empty;
@@ -86,7 +87,13 @@ public sealed class ContentQueries(
             recorded,
             found.State,
             context,
-            new FieldWords(recorded, context, people, distinct, found.State),
+            new FieldWords(
+                recorded,
+                context,
+                people,
+                entry => distinctThen.GetValueOrDefault(entry, distinct),
+                found.State
+            ),
             names,
             papers
         );
@@ -104,6 +111,33 @@ public sealed class ContentQueries(
             names[ofEntry.Key] = await members.NamesAsync([.. named.Distinct()], ofEntry.First().Entry.At);
         }
         return names;
+    }
+
+    /// <summary>
+    /// A name as it was entered needs the note that it had then. Returns those of the entries from before a correction.
+    /// </summary>
+    private async Task<Dictionary<int, DistinctNames>> NamesakesThenAsync(
+        FoundCase found,
+        Dictionary<int, IReadOnlyDictionary<PersonId, string>> people,
+        ViewContext context
+    )
+    {
+        var distinct = new Dictionary<int, DistinctNames>();
+        var entries = found.Entries.Where(entry => people.GetValueOrDefault(entry.Number) is { Count: > 0 }).ToArray();
+        var everybody = people.Values.SelectMany(named => named.Keys);
+        if (entries is not [var first, ..] || await namesakes.LastCorrectionAsync(everybody, first.At) is not { } last)
+            return distinct;
+        foreach (var entry in entries.Where(entry => entry.At < last))
+        {
+            var named = people[entry.Number].Select(person => (person.Key, person.Value));
+            distinct[entry.Number] = await namesakes.OnPaperAsync(
+                named,
+                PaperPrinter.FirstCellOf(found),
+                entry.At,
+                context
+            );
+        }
+        return distinct;
     }
 
     private async Task<Dictionary<int, IReadOnlyDictionary<PersonId, string>>> NamesNowAsync(

@@ -56,6 +56,9 @@ public sealed record ContentRoundView(
     string? ReturnedTo
 )
 {
+    /// <summary>It corrects an earlier round, whose sender remains the author of the step.</summary>
+    public bool IsCorrection { get; init; }
+
     /// <summary>The day on which it was typed.</summary>
     public DateOnly EnteredOn { get; init; }
 

@@ -221,12 +221,13 @@ internal sealed class ContentViews(
                 : submission.Author.PersonName,
             submission.Author.Role is { } role ? context.Role(role) : null,
             submission.OnBehalf,
-            submission.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null,
+            submission is { IsCorrection: false, ChosenOutcome: { } outcome } ? context.Say(outcome.Label) : null,
             submission.Comment is { Length: > 0 } comment ? comment : null,
             submission.ReturnTo is { } to ? CaseLabels.Step(to, submission.Definition, context).Name : null
         )
         {
             EnteredOn = submission.Author.At.Day,
+            IsCorrection = submission.IsCorrection,
             DoneOnPaperBy = submission.PaperAuthor is { } author ? $"{context.Role(author.Role)} {author.Name}" : null,
             IsDayOfEntry = IsDayOfEntry(submission),
         };

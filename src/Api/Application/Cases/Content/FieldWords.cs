@@ -8,12 +8,13 @@ namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>Turns recorded values into text. People, organisations and rows of earlier steps are shown by name.</summary>
 /// <param name="people">the names of the members in the forms, by the number of the entry that holds the form</param>
+/// <param name="namesakesAt">tells those members apart, by the same number</param>
 /// <param name="case">people who have work in this case may see private values</param>
 internal sealed class FieldWords(
     RecordedContent recorded,
     ViewContext context,
     IReadOnlyDictionary<int, IReadOnlyDictionary<PersonId, string>> people,
-    DistinctNames namesakes,
+    Func<int, DistinctNames> namesakesAt,
     CaseState @case
 )
 {
@@ -64,7 +65,7 @@ internal sealed class FieldWords(
     private string NameOf(PersonId person, StepSubmission submission)
     {
         var name = people.GetValueOrDefault(submission.Entry.Number)?.GetValueOrDefault(person);
-        return namesakes.Of(person, name ?? context.BareNameOf(person));
+        return namesakesAt(submission.Entry.Number).Of(person, name ?? context.BareNameOf(person));
     }
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>

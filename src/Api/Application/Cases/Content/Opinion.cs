@@ -42,8 +42,12 @@ internal sealed record Opinion(
         foreach (var submission in step.Submissions.Reverse())
         {
             var verdict = submission.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null;
+            // whoever corrects a step has not chosen its outcome
             if (submission.Comment is { Length: > 0 } comment)
-                yield return OpinionOf(Author(submission.Commenter, context), comment, isComment: true);
+                yield return OpinionOf(Author(submission.Commenter, context), comment, isComment: true) with
+                {
+                    Verdict = submission.IsCorrection ? null : verdict,
+                };
             if (submission != step.Last)
                 continue;
             foreach (var answer in Answers(step, words, context))

@@ -140,6 +140,15 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     break;
                 case StepCorrected corrected
                     when submissions.FindLast(submission => submission.Step == corrected.Step) is { } original:
+                    if (corrected.On is { } day)
+                        submissions = submissions.ConvertAll(sent =>
+                            sent.Entry.Number == corrected.Entry && sent.Step == corrected.Step
+                                ? sent with
+                                {
+                                    On = day,
+                                }
+                                : sent
+                        );
                     submissions.Add(
                         original with
                         {

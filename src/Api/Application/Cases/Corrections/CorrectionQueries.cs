@@ -196,6 +196,8 @@ public sealed class CorrectionQueries(
         var now = ResultOf(correction.Vote, correction.Words);
         if (now is not null)
             follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
+        if (MeetingWords.OrderWarning(found.State, found.Definition, correction, context) is { } warning)
+            follows.Add(warning);
         follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Of(effect, context))));
         // a suggestion is visible only to the post that it is addressed to
         var obsolete = await suggestionFinder.ObsoleteAsync(proposal.Effects, context.Now);

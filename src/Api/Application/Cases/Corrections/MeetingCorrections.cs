@@ -24,6 +24,12 @@ internal sealed class MeetingFollowUp
     /// <summary>The votes that follow when their meeting is entered again.</summary>
     public List<MeetingStep> Later { get; } = [];
 
+    /// <summary>
+    /// The commands to restricted votes. They are written with the others, but nothing that the viewer gets may depend
+    /// on them.
+    /// </summary>
+    public List<(CaseId Case, Command Command)> Unseen { get; } = [];
+
     /// <summary>Set if a record cannot follow. Nothing is corrected then.</summary>
     public Refusal? Refusal { get; set; }
 }
@@ -70,8 +76,12 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         }
         if (plan.Changes([.. OfDay, MeetingFields.Roll]))
             await plan.AddSameDayAsync(await records.OnSameDayAsync(own, context.Viewer));
-        if (!proposal.Reopens)
-            await plan.AddResultsAsync();
+        if (proposal.Reopens)
+            return plan.Result;
+        plan.Result.Unseen.AddRange(await records.ToRestrictedVotesAsync(own, correction));
+        foreach (var (record, _, written) in plan.Result.Followers)
+            plan.Result.Unseen.AddRange(await records.ToRestrictedVotesAsync(record, written));
+        await plan.AddResultsAsync();
         return plan.Result;
     }
 
@@ -86,6 +96,9 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
     {
         private readonly string[] changed = FormFields.Differing(correction.Before, correction.Data);
         private readonly HashSet<(CaseId, string)> seen = [own.Key];
+
+        /// <summary>What the meeting itself records, with its roll if it has one.</summary>
+        private JsonElement held = VoteSheetFields.MeetingOf(correction.Data, correction.Record);
 
         public MeetingFollowUp Result { get; } = new();
 
@@ -118,6 +131,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         /// <summary>Gives a meeting what was corrected in one of its votes. If a stand-in had the duty there, the stand-in is corrected.</summary>
         public async Task AddMeetingAsync(MeetingStep meeting)
         {
+            held = VoteSheetFields.MeetingOf(meeting.Visit.Data, meeting.Visit.Record);
             var fields = changed
                 .Intersect(SittingFields.Shared)
                 .Intersect(meeting.Node.Fields.Select(field => field.Id));
@@ -204,7 +218,10 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                     vote.Visit.Sitting!.Item,
                     ItemResult.Of(vote.Visit),
                     Name: null
-                ));
+                )
+                {
+                    Reason = correction.Reason,
+                });
                 await TryAsync(meeting, new FollowVotes([.. results]) { By = ActorIn(meeting) });
             }
         }
@@ -247,6 +264,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             {
                 By = ActorIn(other),
                 IsFollowUp = true,
+                SameDayMeeting = other.Visit.Sitting is null ? held : null,
             };
 
         private Actor ActorIn(MeetingStep other) => Actors.At(context.Viewer, other.State.Organisation, context);

@@ -52,6 +52,17 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
         return [.. votes];
     }
 
+    /// <inheritdoc cref="MeetingStore.ToRestrictedVotesAsync"/>
+    internal async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(
+        MeetingStep meeting,
+        StepCorrected written
+    ) =>
+        Sitting.Of(meeting.State, meeting.Definition) is { } sitting
+        && sitting.Step.Id == meeting.Step
+        && meeting.Visit.Body is { } seat
+            ? await meetings.ToRestrictedVotesAsync(sitting, seat, written.Before, written.Data, written.Reason)
+            : [];
+
     /// <summary>Returns the steps on the same minutes of a shared sheet, and the rows of that sheet and day that are not final yet.</summary>
     internal async Task<(MeetingStep[] Final, MeetingStep[] Waiting)> OnSameMinutesAsync(
         MeetingStep own,

@@ -1,6 +1,8 @@
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Definitions;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Corrections;
 
@@ -23,6 +25,9 @@ internal static class MeetingWords
                 $"Biên bản cuộc họp {meeting.State.Number}, {change.Label.LowerFirst()}: {change.Was} → {change.Now}.",
                 $"Minutes of meeting {meeting.State.Number}, {change.Label.LowerFirst()}: {change.Was} → {change.Now}."
             );
+        foreach (var (record, _, written) in followUp.Followers)
+            if (OrderWarning(record.State, record.Definition, written, context) is { } warning)
+                yield return warning;
         foreach (var line in OfPapers(followUp.Followers, context))
             yield return line;
         if (NamesOf(followUp.Later, context) is { Length: > 0 } later)
@@ -35,6 +40,37 @@ internal static class MeetingWords
                 $"Các hồ sơ sau ghi riêng nội dung này và giữ nguyên: {string.Join(", ", unchanged)}.",
                 $"These cases have their own value, and keep it: {string.Join(", ", unchanged)}."
             );
+    }
+
+    /// <summary>
+    /// Names the earlier steps of a case that would be dated after a step that moves to an earlier day; null if there
+    /// are none.
+    /// </summary>
+    public static string? OrderWarning(
+        CaseState @case,
+        Definition definition,
+        StepCorrected correction,
+        ViewContext context
+    )
+    {
+        if (correction.On is not { } day || @case.Visits.GetValueOrDefault(correction.Step) is not { } moved)
+            return null;
+        var secret = definition.SecretStepsIn(@case);
+        var overtaken =
+            from visit in @case.Visits
+            where visit.Value.Number < moved.Number && !visit.Value.Lapsed && !secret.Contains(visit.Key)
+            where day < visit.Value.EventDate && visit.Value.EventDate <= moved.EventDate
+            where definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep
+            orderby visit.Value.Number
+            select $"“{CaseLabels.Step(visit.Key, definition, context).Name}” ({visit.Value.EventDate.Print()})";
+        return string.Join(", ", overtaken) is { Length: > 0 } steps
+            ? context.Say(
+                $"Lưu ý: hồ sơ {@case.Number} có bước làm trước nhưng mang ngày sau {day.Print()}: {steps}. "
+                    + "Đề nghị kiểm tra lại ngày.",
+                $"Note: in case {@case.Number}, these earlier steps would be dated after {day.Print()}: {steps}. "
+                    + "Check the dates."
+            )
+            : null;
     }
 
     private static IEnumerable<string> OfPapers(List<Follower> followers, ViewContext context)

@@ -70,7 +70,7 @@ public sealed class PaperFollowUps(
             );
             words.AddRange(followUps.Select(followUp => $"{found.State.Number}: {followUp.Words}"));
         }
-        return (commands, words);
+        return ([.. commands, .. meeting.Unseen], words);
     }
 
     internal static PaperFollowUp AfterApproval(AffectedPaper affected, ViewContext context)

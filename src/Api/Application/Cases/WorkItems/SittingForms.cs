@@ -168,6 +168,8 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         var own = work.Form.Fields.Where(field =>
             field is { ReadOnly: false, Private: false, Type: not FieldType.File }
             && !SittingFields.OfAllItems.Contains(field.Id)
+            // a sitting's form has tellers of its own, and may have hundreds of items
+            && !(field.Id == VoteSheetFields.Teller && WaitingVote.IsAt(vote.Step))
         );
         return item with
         {

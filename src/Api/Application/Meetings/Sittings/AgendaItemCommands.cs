@@ -3,7 +3,10 @@ using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.Guards;
 using Procedures.Api.Application.Papers.Printing.Blanks;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Access.Secrecy;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Meetings;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
@@ -19,7 +22,14 @@ internal sealed record AgendaItemCommand(AgendaItem Item, CaseState? Case = null
 }
 
 /// <summary>Turns the items of a sitting into commands to their cases, and the answers into results.</summary>
-public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseDryRun dryRun, ViewContexts views)
+public sealed class AgendaItemCommands(
+    OpenVotes votes,
+    WorkGuards guards,
+    CaseDryRun dryRun,
+    CaseStore cases,
+    MeetingStore meetings,
+    ViewContexts views
+)
 {
     /// <param name="sitting">with the entries of its items</param>
     /// <param name="form">the sitting's own form, as the engine has read it</param>
@@ -73,6 +83,30 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
         }
     }
 
+    /// <summary>Returns the commands by which restricted votes follow a sitting that is entered again.</summary>
+    internal async Task<List<(CaseId Case, Command Command)>> ToRestrictedVotesAsync(
+        Sitting sitting,
+        JsonElement form,
+        Viewer viewer
+    )
+    {
+        if (!sitting.Step.IsSitting || await cases.FindAsync(viewer.ForReads(), sitting.Case.Id) is not { } found)
+            return [];
+        var events = found.Entries.SelectMany(entry => entry.Events).ToList();
+        var index = events.FindLastIndex(@event =>
+            @event is WorkItemCompleted { Outcome: Meeting.Held or Meeting.NoMeeting } done
+            && done.Step == sitting.Step.Id
+        );
+        if (index < 0 || events[index] is not WorkItemCompleted { Body: { } seat } held)
+            return [];
+        var corrected = events.Skip(index).OfType<StepCorrected>().LastOrDefault(later => later.Step == held.Step);
+        var was = corrected?.Data ?? held.Data;
+        return await meetings.ToRestrictedVotesAsync(sitting, seat, was, form, ReasonOfNewEntry(sitting));
+    }
+
+    private static string ReasonOfNewEntry(Sitting sitting) =>
+        $"Biên bản cuộc họp {sitting.Case.Number} đã được ghi lại.";
+
     /// <summary>A meeting that was reopened keeps the votes that it has written. Any other item that no longer waits is skipped.</summary>
     private async Task<Result<AgendaItemCommand>> KeepAsync(
         AgendaItem item,
@@ -82,7 +116,7 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
         Actor typist
     )
     {
-        var reason = $"Theo biên bản cuộc họp {sitting.Case.Number}.";
+        var reason = ReasonOfNewEntry(sitting);
         if (
             voted is null
             || sitting.FollowUpIn(voted, before: null, form, CaseJson.Empty, reason, typist) is not { } follow

@@ -53,8 +53,11 @@ public sealed class SittingCommands(
     /// <param name="Writes">no confirmation is outstanding, so the items are written into their cases</param>
     private sealed record Plan(AgendaItemCommand[]? Calls = null, bool Writes = false, Refusal? Refusal = null)
     {
-        public static Plan Of(Result<AgendaItemCommand[]> calls, bool writes) =>
-            new(calls.Value, writes, calls.Refusal);
+        /// <summary>The sitting's own form, as the engine has read it.</summary>
+        public JsonElement Form { get; private init; }
+
+        public static Plan Of(Result<AgendaItemCommand[]> calls, bool writes, JsonElement form) =>
+            new(calls.Value, writes, calls.Refusal) { Form = form };
     }
 
     /// <summary>Completes work in a sitting's case, and with it its agenda or its items.</summary>
@@ -73,6 +76,7 @@ public sealed class SittingCommands(
 
         var agenda = plan is { Calls: { } tried, Writes: false } ? await itemCommands.TryAsync(tried, context) : [];
         var toWrite = plan is { Calls: { } planned, Writes: true } ? planned : [];
+        var unseen = plan.Writes ? await itemCommands.ToRestrictedVotesAsync(sitting, plan.Form, context.Viewer) : [];
         var result = await itemCommands.GuardAsync(toWrite, context, guarded =>
             runner.RunUnlessLastRefusedAsync(
                 runCommand => ChangeAgendaAsync(guarded, runCommand),
@@ -95,6 +99,8 @@ public sealed class SittingCommands(
             foreach (var call in guarded.Where(call => call.FollowUp is not null))
                 if (await runCommand(call.Item.Case, call.FollowUp!) is RunResult.Refused)
                     return Refusal.StaleVersion;
+            foreach (var (restricted, follow) in unseen)
+                await runCommand(restricted, follow);
             if (plan.Writes)
                 agenda = await AgendaItemCommands.WriteAsync(guarded, command.By, runCommand);
             return CaseCommands
@@ -202,7 +208,8 @@ public sealed class SittingCommands(
         if (work.Pending is { } pending)
             return Plan.Of(
                 await itemCommands.PlanAsync(sitting, after.Form, TypistOf(pending), pending.Passages, context),
-                isWritten
+                isWritten,
+                after.Form
             );
 
         var items = sitting.Items;
@@ -247,7 +254,8 @@ public sealed class SittingCommands(
                 command.Passages,
                 context
             ),
-            isWritten
+            isWritten,
+            after.Form
         );
     }
 

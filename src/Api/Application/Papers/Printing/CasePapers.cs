@@ -47,11 +47,22 @@ public sealed record CasePaper(
 }
 
 /// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
-public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorrected? Step, PaperAmendment? Amendment);
+public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorrected? Step, PaperAmendment? Amendment)
+{
+    /// <summary>The results of a meeting's votes that the same act has changed, and their entry.</summary>
+    internal (int Entry, StepCorrected Step)? Joined { get; init; }
+
+    /// <summary>The date in the paper's head before this correction. An earlier sheet may have changed it.</summary>
+    internal DateOnly? DateBefore { get; init; }
+
+    /// <summary>The date that the paper's head should have after this correction.</summary>
+    internal DateOnly? DateAfter { get; init; }
+}
 
 /// <summary>Finds the papers in a case's history, in the order in which they were made.</summary>
 internal sealed class CasePapers(Definition definition, OrganisationDirectory organisations, CompetenceTable competence)
 {
+    private readonly ItemCorrections items = new();
     private ImmutableList<CasePaper> papers = [];
     private OrganisationId caseOrganisation;
 
@@ -113,8 +124,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                         break;
                     case StepCorrected corrected:
                         ApplyCorrectedDate(corrected);
-                        if (MinutesOf(corrected) is { } minutes)
-                            AddCorrection(entry, null, new(minutes, corrected.Reason, corrected, null));
+                        if (items.Read(corrected) is { } stated && MinutesOf(stated) is { } minutes)
+                            AddSheet(entry, minutes, stated);
                         break;
                     case PaperIssued { Paper: var paper } issued when DefinitionOf(paper) is { } defined:
                         var row = defined.Rows is { } rows ? FieldViews.RowAt(formData, rows, rowIndex++) : null;
@@ -212,6 +223,32 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                     Date = day,
                 }
                 : paper
+        );
+    }
+
+    /// <summary>
+    /// One act gives the minutes one sheet, even if it corrects both the meeting and the results of its votes.
+    /// </summary>
+    private void AddSheet(CaseEntry entry, CasePaper minutes, StepCorrected corrected)
+    {
+        var last = papers.FindLastIndex(paper => paper.Correction?.Original.Id == minutes.Id);
+        var previous = last < 0 ? null : papers[last].Correction;
+        if (corrected.JoinsPrevious == true && previous is { Joined: null })
+        {
+            var joined = previous with { Joined = (entry.Number, corrected) };
+            papers = papers.SetItem(last, papers[last] with { Correction = joined });
+            return;
+        }
+        var before = previous?.DateAfter ?? minutes.Date;
+        var typed = minutes.Definition.DateField is { } field ? Value.At(corrected.Data, field).Day : null;
+        AddCorrection(
+            entry,
+            number: null,
+            new(minutes, corrected.Reason, corrected, null)
+            {
+                DateBefore = before,
+                DateAfter = typed ?? corrected.On ?? before,
+            }
         );
     }
 

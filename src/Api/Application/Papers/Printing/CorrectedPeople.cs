@@ -35,8 +35,8 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         var onAgenda = (found.State.Agenda ?? []).Select(item => item.Subject).OfType<PersonId>();
         var histories = await register.ChangedSinceAsync(people.Union(ofCell).Union(onAgenda), paper.MadeAt);
         var corrected = histories
-            .Select(history => Details.Since([.. history], paper.MadeAt))
-            .OfType<Details>()
+            .Select(history => CorrectedDetails.Since([.. history], paper.MadeAt))
+            .OfType<CorrectedDetails>()
             .ToArray();
         if (corrected.Length == 0)
             return [];
@@ -44,6 +44,11 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         var namesThen = await members.NamesAsync(people, paper.MadeAt);
         var names = await namesakes.OnPaperAsync(namesThen.Select(name => (name.Key, name.Value)), cell, paper.MadeAt);
         var text = TextOf(html);
+        // the minutes of a count are printed with the right names, and their notice says what an earlier print has
+        if (ListMinutes.IsListMinutes(paper, found.Definition))
+            foreach (var (was, renamed, _) in corrected.Where(details => people.Contains(details.Was.Id)))
+                if (HasWholeName(text, PersonNames.Written(renamed?.Record.Name ?? was.Name)))
+                    text += $"\n{names.Of(was.Id, PersonNames.Written(was.Name))}.";
         return [.. corrected.SelectMany(details => StatedIn(text, details, names, subjects.Contains(details.Was.Id)))];
     }
 
@@ -53,7 +58,7 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
 
     private static IEnumerable<LaterCorrection> StatedIn(
         string text,
-        Details details,
+        CorrectedDetails details,
         DistinctNames names,
         bool isSubject
     )
@@ -87,22 +92,4 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
     /// <summary>"Lê Thị Lan" is not in "Lê Thị Lan Anh".</summary>
     private static bool HasWholeName(string text, string name) =>
         Regex.IsMatch(text, $@"(?<!\w)(?i:{Regex.Escape(name)})(?!\w| \p{{Lu}})", RegexOptions.CultureInvariant);
-
-    /// <summary>A record as a paper knew it, and the rows that have corrected its name and its date of birth.</summary>
-    private sealed record Details(MemberRecord Was, MemberRow? Renamed, MemberRow? Redated)
-    {
-        /// <summary>Null if neither was corrected.</summary>
-        public static Details? Since(MemberRow[] history, Instant madeAt)
-        {
-            if (MemberHistory.AsOf(history, madeAt.Day, madeAt) is not { } was)
-                return null;
-            var renamed = NameCorrections.Since(history, madeAt, row => RegisterRows.CaseOf(row.Cause) is not null);
-            var born = MemberHistory.Final(history)?.Born;
-            var redated =
-                born == was.Born
-                    ? null
-                    : Array.Find(history, row => row.RecordedAt > madeAt && row.Record.Born == born);
-            return (renamed ?? redated) is null ? null : new(was, renamed, redated);
-        }
-    }
 }

@@ -44,9 +44,19 @@ internal static class CorrectionSheet
     )
     {
         var (original, reason, _, _) = paper.Correction!;
-        var changes = ChangesOf(paper.Correction, definition, context, revision);
+        var changes = ChangesOf(paper.Correction, definition, context, revision).ToList();
+        if (paper.Correction.Joined is { Step: var results })
+            changes.AddRange(FormChanges.OfItems(results, context));
+        var dateNote = "";
+        if (revision >= MergeFieldRevision.Namesakes && paper.Correction is { DateBefore: { } was, DateAfter: { } now })
+        {
+            if (was != now)
+                changes.Insert(0, new("Ngày ghi ở đầu văn bản", was.Print(), now.Print()));
+            if (was != original.Date)
+                dateNote = $" (đã đính chính là ngày {was.Print()})";
+        }
 
-        words["corrects"] = NameOf(original, definition, revision);
+        words["corrects"] = NameOf(original, definition, revision) + dateNote;
         words["changes"] = changes
             .Select(change => new
             {

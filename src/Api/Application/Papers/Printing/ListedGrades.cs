@@ -18,6 +18,9 @@ internal static class ListedGrades
     /// <summary>The ballot that gave a row its grade. No template can name it.</summary>
     private const string Ballot = "(ballot)";
 
+    /// <summary>Marks the row of an organisation whose leadership was graded too. No template can name it.</summary>
+    private const string Leadership = "(leadership)";
+
     /// <summary>
     /// Sets a row's <c>name</c>, <c>grade</c> and <c>votes</c>. They are from the paper's own ballot, or else from the last one before the
     /// paper.
@@ -60,17 +63,18 @@ internal static class ListedGrades
 
         // an organisation and its leadership are graded separately, so the row's name says which one it is
         row["name"] = $"{row["cell"]}: {LabelOf(lastStep ?? step)}";
-        row[Grades] = string.Join(
-            "; ",
-            ballots
-                .Where(visit => visit.Value.Body == last?.Body)
-                .Select(visit => $"{LabelOf(visit.Key)}: {GradeOf(visit.Value)}")
-        );
+        var ofBody = ballots.FindAll(visit => visit.Value.Body == last?.Body);
+        row[Grades] = string.Join("; ", ofBody.Select(visit => $"{LabelOf(visit.Key)}: {GradeOf(visit.Value)}"));
+        if (ofBody.DistinctBy(visit => LabelOf(visit.Key)).Count() > 1)
+            row[Leadership] = true;
 
         string? LabelOf(string id) =>
             (state.Written.GetValueOrDefault(id) is { } visit ? Value.TextAt(visit.Data, Rated) : null)
             ?? definition.Nodes.GetValueOrDefault(id)?.Label.Vi;
     }
+
+    public static bool HasLeadership(IReadOnlyList<Dictionary<string, object?>> rows) =>
+        rows.Any(row => row.ContainsKey(Leadership));
 
     /// <summary>Says whom a list has rows for.</summary>
     public static string Subjects(IReadOnlyList<Dictionary<string, object?>> rows)

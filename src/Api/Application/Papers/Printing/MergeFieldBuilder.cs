@@ -161,6 +161,7 @@ public sealed class MergeFieldBuilder(
         );
         var paperFields = OfPaper();
         paperFields["listed"] = ListedGrades.Subjects(List);
+        paperFields["listsLeadership"] = ListedGrades.HasLeadership(List) ? true : null;
         root["paper"] = paperFields;
         var addressees = Head.Addressees ?? AddresseesByTree();
         root["case"] = MergeFields(
@@ -576,10 +577,15 @@ public sealed class MergeFieldBuilder(
         if (visit.Outcome == Vote.Reached)
             mergeFields["reached"] = true;
         mergeFields["excluded"] = ExclusionReasons
-            .OnMinutes([.. vote.Excluded.Select(voter => (voter.Person, DistinctName(voter.Person), voter.Reason))])
+            .OnMinutes([.. vote.Excluded.Select(voter => (voter.Person, DistinctName(voter.Person), ReasonOf(voter)))])
             .Select(pair => MergeFields(("name", pair.Name), ("reason", pair.Reason)))
             .ToList();
         return mergeFields;
+
+        string ReasonOf(ExcludedVoter voter) =>
+            voter.Reason == ExclusionReasons.ExemptAndAbsent && Revision < MergeFieldRevision.Namesakes
+                ? $"{ExclusionReasons.Vi(voter.Reason)}, không dự họp"
+                : voter.Reason;
     }
 
     /// <summary>The rule value by "id@version", as part of a sentence.</summary>

@@ -52,31 +52,25 @@ public sealed class PaperCorrections(
     internal async Task<List<LaterCorrection>> WithoutSheetAsync(PaperInCase corrected, ViewContext context)
     {
         var (paper, found, all) = corrected;
-        var withSheet = paper.Number is null ? all.Select(other => other.Correction?.Step).ToHashSet() : [];
+        var withSheet = all.Where(sheet => paper.Number is null)
+            .SelectMany(StepsOn, (_, corrected) => corrected.Entry)
+            .ToHashSet();
         var amendments = all.Where(other =>
             other.Correction is { Amendment: not null } amends && amends.Original.Id == paper.Id
         );
         var amendedIn = amendments.Select(amendment => amendment.Entry).DefaultIfEmpty().Max();
         var corrections = new List<LaterCorrection>();
-        foreach (var entry in found.Entries.Where(entry => entry.Number > amendedIn))
+        foreach (var (entry, step) in ItemCorrections.WithoutSheet(found.Entries, withSheet.Contains))
         {
-            foreach (var step in entry.Events.OfType<StepCorrected>().Where(step => !withSheet.Contains(step)))
-            {
-                if (await DifferenceAsync(step, entry.Number, paper, found, context.Viewer) is not { } difference)
-                    continue;
-                var names = await members.NamesAsync(FormChanges.UnnamedMembers(step, found.Definition, context));
-                var changes = FormChanges.Of(
-                    step,
-                    found.Definition,
-                    seesPrivate: false,
-                    context with
-                    {
-                        Members = names,
-                    }
-                );
-                var stated = changes.Where(difference.States).DefaultIfEmpty();
-                corrections.AddRange(stated.Select(change => new LaterCorrection(entry.At.Day, change)));
-            }
+            if (
+                entry.Number <= amendedIn
+                || await DifferenceAsync(step, entry.Number, paper, found, context.Viewer) is not { } difference
+            )
+                continue;
+            var names = await members.NamesAsync(FormChanges.UnnamedMembers(step, found.Definition, context));
+            var changes = FormChanges.Of(step, found.Definition, seesPrivate: false, context with { Members = names });
+            var stated = changes.Where(difference.States).DefaultIfEmpty();
+            corrections.AddRange(stated.Select(change => new LaterCorrection(entry.At.Day, change)));
         }
         return corrections;
     }
@@ -90,9 +84,19 @@ public sealed class PaperCorrections(
         var correction = sheet.Correction!;
         if (correction.Original.Id == paper.Id)
             return true;
-        return paper.Number is null
-            && correction.Step is { } step
-            && await DifferenceAsync(step, sheet.Entry, paper, found, reader) is not null;
+        foreach (var (entry, step) in paper.Number is null ? StepsOn(sheet) : [])
+            if (await DifferenceAsync(step, entry, paper, found, reader) is not null)
+                return true;
+        return false;
+    }
+
+    /// <summary>Returns the corrections of steps that a sheet states, with their entries.</summary>
+    private static IEnumerable<(int Entry, StepCorrected Step)> StepsOn(CasePaper sheet)
+    {
+        if (sheet.Correction?.Step is { } step)
+            yield return (sheet.Entry, step);
+        if (sheet.Correction?.Joined is { } joined)
+            yield return joined;
     }
 
     /// <summary>

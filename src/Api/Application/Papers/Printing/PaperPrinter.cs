@@ -225,18 +225,27 @@ public sealed class PaperPrinter(
         var rows = paper.Definition.List
             ? draftRows ?? await listed.OnAsync(paper, state, found.Definitions, reader, context)
             : [];
-        if (draftRows is null && rows.Length > 1)
-            rows = await WithNamesThenAsync(rows, paper, context);
+        var revision = await editions.RevisionOfAsync(number);
+        var namedAt = paperEntry.At;
         if (areMinutes)
         {
-            var named = rows.SelectMany(row =>
-                MergeFieldBuilder.PeopleIn(paper, row.State, row.Definition, editionData.Directory)
-            );
-            people = await members.NamesAsync([.. named.Union(people.Keys)], paperEntry.At);
+            PersonId[] named =
+            [
+                .. rows.SelectMany(row =>
+                        MergeFieldBuilder.PeopleIn(paper, row.State, row.Definition, editionData.Directory)
+                    )
+                    .Union(people.Keys),
+            ];
+            // they have the corrected values of their rows, and so the corrected names too
+            var subjects = rows.Select(row => row.State.Subject.Person).OfType<PersonId>();
+            if (draftRows is null && revision >= MergeFieldRevision.Namesakes)
+                namedAt = await namesakes.LastCorrectionAsync(named.Concat(subjects), namedAt) ?? namedAt;
+            people = await members.NamesAsync(named, namedAt);
             context = context with { Members = people };
         }
-        var revision = await editions.RevisionOfAsync(number);
-        var distinct = await DistinctNamesAsync(revision, people, state, rows, found, paperEntry.At);
+        if (draftRows is null && (rows.Length > 1 || namedAt != paperEntry.At))
+            rows = await WithNamesThenAsync(rows, paper, context with { Now = namedAt });
+        var distinct = await DistinctNamesAsync(revision, people, state, rows, found, namedAt);
         context = context with
         {
             Namesakes = revision < MergeFieldRevision.Namesakes ? NamesakeGroups.None : distinct.Groups,

@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Register.People;
+using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Shared.Viewing;
@@ -28,13 +29,15 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
     /// Tells the people on a paper apart from each other, and from the members of its case's cell. It uses what the
     /// register said when the paper was made, so a later correction does not change the paper.
     /// </summary>
+    /// <param name="context">whose page shows the names; null for a paper</param>
     internal async Task<DistinctNames> OnPaperAsync(
         IEnumerable<(PersonId Person, string Name)> people,
         OrganisationId organisation,
-        Instant madeAt
+        Instant madeAt,
+        ViewContext? context = null
     )
     {
-        var context = views.Context(views.ProvinceReader(), Language.Vietnamese);
+        context ??= views.Context(views.ProvinceReader(), Language.Vietnamese);
         var known = (await register.ListedAsync(organisation, madeAt)).ToDictionary(person => person.Id);
         var listed = people.Concat(known.Values.Select(person => (Person: person.Id, person.Name))).ToList();
         var namesakesToday = listed.SelectMany(entry => context.Namesakes.Of(entry.Person)).Distinct().ToArray();
@@ -63,6 +66,18 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
                 known[id] = person;
             return person;
         }
+    }
+
+    /// <summary>
+    /// Returns when a name or a date of birth of these people was last corrected; null if none was since that moment.
+    /// </summary>
+    internal async Task<Instant?> LastCorrectionAsync(IEnumerable<PersonId> people, Instant since)
+    {
+        var histories = await register.ChangedSinceAsync(people.Distinct(), since);
+        var rows = histories
+            .Select(history => CorrectedDetails.Since([.. history], since))
+            .SelectMany(details => new[] { details?.Renamed, details?.Redated });
+        return rows.OfType<MemberRow>().MaxBy(row => row.RecordedAt)?.RecordedAt;
     }
 
     /// <summary>Names the people on a paper from before <c>MergeFieldRevision.Namesakes</c> as it did then.</summary>

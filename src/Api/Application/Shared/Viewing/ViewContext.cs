@@ -27,6 +27,12 @@ public sealed record ViewContext(
     /// <summary>The names of members who hold no post and appear in the view.</summary>
     public IReadOnlyDictionary<PersonId, string> Members { get; init; } = FrozenDictionary<PersonId, string>.Empty;
 
+    /// <summary>
+    /// What the register calls the people of <see cref="UserNames"/> now. A task has the names from when it was opened.
+    /// </summary>
+    public IReadOnlyDictionary<PersonId, string> AssigneeNames { get; init; } =
+        FrozenDictionary<PersonId, string>.Empty;
+
     /// <summary>The people who share a name with somebody of their own cell.</summary>
     public NamesakeGroups Namesakes { get; init; } = NamesakeGroups.None;
 
@@ -140,7 +146,11 @@ public sealed record ViewContext(
     public AssigneeView Assignee(Assignee assignee) =>
         new(
             UserNames.GetValueOrDefault(assignee.Person),
-            Names().Of(assignee.Person, KnownNameOf(assignee.Person) ?? assignee.Name),
+            Names()
+                .Of(
+                    assignee.Person,
+                    KnownNameOf(assignee.Person) ?? AssigneeNames.GetValueOrDefault(assignee.Person, assignee.Name)
+                ),
             Role(assignee.Role),
             OrganisationName(assignee.Organisation),
             assignee.How,

@@ -35,6 +35,7 @@ public sealed class ViewContexts(
         var userNames = found.ToDictionary(account => account.Person, account => account.UserName);
         return Context(viewer, language, userNames) with
         {
+            AssigneeNames = found.ToDictionary(account => account.Person, account => account.Name),
             Unconfirmed =
             [
                 .. found.Where(account => account.Unconfirmed is not null).Select(account => account.Person),

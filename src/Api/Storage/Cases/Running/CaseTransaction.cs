@@ -14,6 +14,7 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
 {
     private readonly List<RunResult> results = [];
     private readonly List<(CaseId Meeting, FollowVotes Command)> toMeetings = [];
+    private readonly HashSet<CaseId> corrected = [];
     private IReadOnlyList<Call> unsent = [];
     private ReferenceData? referenceData;
     private byte[]? lastHead;
@@ -24,6 +25,8 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
     {
         if (unsent.Count > 0)
             await transaction.WriteAsync(unsent);
+        if (command is FollowVotes follow && corrected.Contains(id))
+            command = follow with { JoinsPrevious = true };
         var step = await planner.PlanAsync(transaction, id, command, results.Count, tries, referenceData, idempotency);
         unsent = step.Rows?.Calls ?? [];
         if (step.Rows is { } rows)
@@ -36,6 +39,8 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
             toMeetings.AddRange(done.Meetings);
             step = step with { Result = done with { Meetings = [] } };
         }
+        if (command is CorrectStep or AnswerCorrection && step.Result is RunResult.Done { Wrote: true })
+            corrected.Add(id);
         results.Add(step.Result);
         return step.Result;
     }

@@ -1,0 +1,20 @@
+using Procedures.Api.Storage.Register;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Shared.Viewing;
+
+/// <summary>A record as a paper knew it, and the rows that have corrected its name and its date of birth.</summary>
+internal sealed record CorrectedDetails(MemberRecord Was, MemberRow? Renamed, MemberRow? Redated)
+{
+    /// <summary>Null if neither was corrected.</summary>
+    public static CorrectedDetails? Since(MemberRow[] history, Instant madeAt)
+    {
+        if (MemberHistory.AsOf(history, madeAt.Day, madeAt) is not { } was)
+            return null;
+        var renamed = NameCorrections.Since(history, madeAt, row => RegisterRows.CaseOf(row.Cause) is not null);
+        var born = MemberHistory.Final(history)?.Born;
+        var redated =
+            born == was.Born ? null : Array.Find(history, row => row.RecordedAt > madeAt && row.Record.Born == born);
+        return (renamed ?? redated) is null ? null : new(was, renamed, redated);
+    }
+}
