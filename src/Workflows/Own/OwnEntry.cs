@@ -7,7 +7,7 @@ namespace Procedures.Own;
 /// the later one applies and the earlier one stays in the history.
 /// </summary>
 /// <param name="Number">the sequence number, in the order of entry</param>
-/// <param name="Kind">the id of an <see cref="OwnKind"/></param>
+/// <param name="Kind">the id of an <see cref="OwnKind"/>, or <see cref="OwnEdition.Kind"/></param>
 /// <param name="Key">the item within its kind: the id of a rule, a matter, a role, the name of a template</param>
 /// <param name="From">first day it holds</param>
 /// <param name="To">last day, after which the entry before it holds again; null: until the next one begins</param>

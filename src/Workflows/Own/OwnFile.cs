@@ -31,11 +31,12 @@ public static class OwnFile
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] JsonElement? Content = null
     );
 
-    /// <summary>Returns the export file, with all entries that have not been replaced.</summary>
+    /// <summary>Returns the export file, with all entries that have not been replaced, except regulations.</summary>
     public static string Write(OwnLayer layer, string office, DateOnly today)
     {
         var current = layer.Entries.Where(entry =>
-            layer.Standing(entry.Kind, entry.Key).Any(other => other.Number == entry.Number)
+            entry.Kind != OwnEdition.Kind
+            && layer.Standing(entry.Kind, entry.Key).Any(other => other.Number == entry.Number)
         );
         var entries = current.Select(entry => new Entry(
             entry.Kind,

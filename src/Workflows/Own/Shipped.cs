@@ -14,18 +14,17 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     private readonly Lazy<RuleBook> rules = new(() =>
         RuleBook.LoadWith(
             In(Files, "rules", ".json").Where(file => file.Name != "competence").Select(file => file.Text),
-            RegulationsIn(Files)
+            Regulations.Load(In(Files, "regulations", ".json").Select(file => file.Text))
         )
     );
     private readonly Lazy<CompetenceTable> competence = new(() => CompetenceTable.Load(Files["rules/competence.json"]));
-    private readonly Lazy<Regulations> regulations = new(() => RegulationsIn(Files));
 
     private readonly ConcurrentDictionary<OwnKind, IReadOnlyDictionary<string, ImmutableArray<Stretch>>> itemsByKind =
         new();
 
     public RuleBook Rules => rules.Value;
     public CompetenceTable Competence => competence.Value;
-    public Regulations Regulations => regulations.Value;
+    public Regulations Regulations => Rules.Regulations;
 
     private readonly Lazy<IReadOnlyDictionary<string, MailTemplate>> mails = new(() =>
         In(Files, "mails", ".json").ToDictionary(file => file.Name, file => MailTemplate.Read(file.Name, file.Text))
@@ -46,9 +45,6 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 
     /// <summary>The files of a folder by name, without their ending.</summary>
     public IEnumerable<(string Name, string Text)> In(string folder, string ending) => In(Files, folder, ending);
-
-    private static Regulations RegulationsIn(IReadOnlyDictionary<string, string> files) =>
-        Regulations.Load(In(files, "regulations", ".json").Select(file => file.Text));
 
     private static IEnumerable<(string Name, string Text)> In(
         IReadOnlyDictionary<string, string> files,

@@ -1,10 +1,20 @@
+using System.Text.Json.Serialization;
+using Procedures.Own;
+
 namespace Procedures.Rules;
 
 /// <summary>One edition of a regulation. A later edition replaces it.</summary>
 /// <param name="From">the first day in force; null: its date</param>
 public sealed record Generation(string Type, string Number, DateOnly Date, string Issuer, DateOnly? From)
 {
+    [JsonIgnore]
     public DateOnly FirstDay => From ?? Date;
+
+    /// <summary>The document that a basis cites. Its first day is not known.</summary>
+    public static Generation Of(LegalBasis basis) => new(basis.Type, basis.Number, basis.Date, basis.Issuer, null);
+
+    /// <summary>Whether both have the same number and date.</summary>
+    public bool Is(Generation? other) => Number == other?.Number && Date == other.Date;
 
     public LegalBasis AsBasis(string? article) => new(Type, Issuer, Number, Date, article, null);
 }
@@ -12,45 +22,88 @@ public sealed record Generation(string Type, string Number, DateOnly Date, strin
 /// <summary>Knows which text of a regulation replaced which.</summary>
 public sealed class Regulations
 {
-    public static readonly Regulations None = new([]);
+    public static readonly Regulations None = new([], []);
 
     /// <summary>The generations of each regulation, oldest first.</summary>
     private readonly Generation[][] regulations;
 
-    /// <summary>The same, by the number and date of each generation. Every lookup of a rule value asks.</summary>
-    private readonly Dictionary<(string Number, DateOnly Date), Generation[]> byGeneration = [];
+    /// <summary>By the number and date of each generation. Every lookup of a rule value asks.</summary>
+    private readonly Dictionary<(string Number, DateOnly Date), Place> places = [];
 
-    private Regulations(Generation[][] regulations)
+    /// <param name="FirstLater">the index of the first generation that replaces this one</param>
+    private sealed record Place(Generation Named, Generation[] Generations, int FirstLater);
+
+    private Regulations(Generation[][] regulations, IReadOnlyList<OwnEditionHistory> own)
     {
         this.regulations = regulations;
         foreach (var generations in regulations)
-        foreach (var generation in generations)
-            byGeneration.TryAdd((generation.Number, generation.Date), generations);
+        foreach (var (index, generation) in generations.Index())
+            places.TryAdd((generation.Number, generation.Date), new(generation, generations, index + 1));
+        // values may still cite a number or a date that the office has corrected since
+        foreach (var history in own)
+        {
+            var corrected = places[(history.Latest.Edition.Number, history.Latest.Edition.Date)];
+            foreach (var former in history.Versions.Select(version => version.Edition))
+                places.TryAdd(
+                    (former.Number, former.Date),
+                    new(former, corrected.Generations, corrected.FirstLater - 1)
+                );
+        }
     }
 
     /// <summary>Reads files that list the generations under the name of each regulation.</summary>
     public static Regulations Load(IEnumerable<string> jsonTexts) =>
-        new([
-            .. jsonTexts.SelectMany(json =>
-                JsonSerializer.Deserialize<Dictionary<string, Generation[]>>(json, JsonSerializerOptions.Web)!.Values
-            ),
-        ]);
+        new(
+            [
+                .. jsonTexts.SelectMany(json =>
+                    JsonSerializer
+                        .Deserialize<Dictionary<string, Generation[]>>(json, JsonSerializerOptions.Web)!
+                        .Values
+                ),
+            ],
+            own: []
+        );
+
+    /// <summary>Adds the office's editions. For a shipped edition, the office's first day counts.</summary>
+    public Regulations Over(OwnLayer layer)
+    {
+        var own = OwnEdition.In(layer);
+        if (own.Count == 0)
+            return this;
+        var all = regulations.Select(generations => generations.ToList()).ToList();
+        foreach (var (edition, named) in own.Select(history => history.Latest))
+        {
+            var isKnown = all.Exists(generations => generations.Exists(known => known.Is(named)));
+            var corrected = own.FirstOrDefault(history => history.WasCalled(named))?.Latest.Edition;
+            var replaced = isKnown ? named : corrected ?? named;
+            var first = replaced ?? edition;
+            if (!all.Exists(generations => generations.Exists(first.Is)))
+                all.Add([first]);
+            foreach (var generations in all.Where(known => known.Exists(first.Is) || known.Exists(edition.Is)))
+            {
+                generations.RemoveAll(edition.Is);
+                generations.Insert(generations.FindLastIndex(earlier => earlier.Date <= edition.Date) + 1, edition);
+            }
+        }
+        return new([.. all.Select(generations => generations.ToArray())], own);
+    }
 
     /// <summary>
     /// Finds the regulation with an edition that matches, and returns its edition in force on the date.
     /// </summary>
     /// <returns>Null if no regulation has such a generation, or none is in force yet.</returns>
     public Generation? InForce(Func<Generation, bool> isNamed, DateOnly day) =>
-        regulations
-            .FirstOrDefault(generations => generations.Any(isNamed))
-            ?.LastOrDefault(generation => generation.FirstDay <= day);
+        places
+            .Values.FirstOrDefault(place => isNamed(place.Named))
+            ?.Generations.LastOrDefault(generation => generation.FirstDay <= day);
 
     /// <summary>Returns the later text that is in force on the day in place of a basis, or null.</summary>
-    public Generation? Replacing(LegalBasis? basis, DateOnly day)
-    {
-        if (basis is null || !byGeneration.TryGetValue((basis.Number, basis.Date), out var generations))
-            return null;
-        var inForce = Array.FindLast(generations, generation => generation.FirstDay <= day);
-        return inForce?.Date > basis.Date ? inForce : null;
-    }
+    public Generation? Replacing(LegalBasis? basis, DateOnly day) =>
+        After(basis).LastOrDefault(generation => generation.FirstDay <= day);
+
+    /// <summary>The editions that replace a basis sooner or later, oldest first.</summary>
+    public IEnumerable<Generation> After(LegalBasis? basis) =>
+        basis is not null && places.TryGetValue((basis.Number, basis.Date), out var place)
+            ? place.Generations.Skip(place.FirstLater)
+            : [];
 }

@@ -11,11 +11,10 @@ public sealed class RuleBook
     private readonly FrozenDictionary<(string Id, string Scope), ImmutableArray<RuleValue>> values;
     private readonly FrozenDictionary<string, RuleValue> valuesByRecordedId;
     private readonly OwnLayer overrides;
-    private readonly Regulations regulations;
 
     private RuleBook(IEnumerable<RuleValue> all, Regulations? regulations = null)
     {
-        this.regulations = regulations ?? Regulations.None;
+        Regulations = regulations ?? Regulations.None;
         All = InOrder(all);
         values = All.GroupBy(value => (value.Id, value.Scope))
             .ToFrozenDictionary(
@@ -31,7 +30,7 @@ public sealed class RuleBook
     private RuleBook(RuleBook shipped, OwnLayer overrides)
     {
         values = shipped.values;
-        regulations = shipped.regulations;
+        Regulations = shipped.Regulations.Over(overrides);
         this.overrides = overrides;
         var overrideValues = overrides
             .Entries.Where(entry => entry is { Kind: RuleOverride.Kind, Content: not null })
@@ -52,6 +51,9 @@ public sealed class RuleBook
     /// <summary>All values, by id, scope and first day. Overrides that a later one replaced are left out.</summary>
     public IReadOnlyCollection<RuleValue> All { get; }
 
+    /// <summary>Which text replaced which, with those that the office has put in force.</summary>
+    public Regulations Regulations { get; }
+
     /// <summary>For each rule id, the ids of the rules that refer to it.</summary>
     private ILookup<string, string> Dependents =>
         field ??= All.SelectMany(value => value.Content.ReferencedRuleIds, (value, used) => (Used: used, value.Id))
@@ -70,7 +72,8 @@ public sealed class RuleBook
 
     /// <summary>Returns the book with the office's overrides. Where an override applies, it replaces the shipped value.</summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public RuleBook Over(OwnLayer layer) => layer.Keys(RuleOverride.Kind).Any() ? new(this, layer) : this;
+    public RuleBook Over(OwnLayer layer) =>
+        layer.Keys(RuleOverride.Kind).Any() || layer.Keys(OwnEdition.Kind).Any() ? new(this, layer) : this;
 
     /// <summary>Returns the value that a case recorded as "id@version", even if it was replaced. Null if it is unknown.</summary>
     public RuleValue? Find(string used) => valuesByRecordedId.GetValueOrDefault(used);
@@ -124,7 +127,7 @@ public sealed class RuleBook
     }
 
     private RuleValue WithSuccessor(RuleValue value, DateOnly on) =>
-        regulations.Replacing(value.Basis, on) is { } later
+        Regulations.Replacing(value.Basis, on) is { } later
             ? value with
             {
                 Basis = value.Basis! with { ReplacedBy = later.Number },

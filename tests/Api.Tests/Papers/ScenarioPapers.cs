@@ -18,7 +18,7 @@ internal static class ScenarioPapers
 {
     public static readonly string Folder = Repository.Workflows;
     public static readonly ShippedFiles Files = new(Folder, null);
-    public static readonly Citations Citations = new(Files.Shipped);
+    public static readonly Citations Citations = new(Files.Shipped.Rules);
     public static readonly TemplateSet Templates = new TemplateCatalogue(Files.Shipped).On(OwnLayer.Empty, default);
     private static readonly SimulationTables Tables = new(
         Files.Shipped.Competence,

@@ -12,11 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Prints the papers of simulated cases, which run in the built-in scene with the example values of their workflows.</summary>
-public sealed class SimulatedPapers(
-    Simulations simulations,
-    ReferenceDataCache referenceData,
-    TemplateCatalogue catalogue
-)
+public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData)
 {
     private const int MaxCacheSize = 60;
 
@@ -56,7 +52,7 @@ public sealed class SimulatedPapers(
             var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
             if (
                 simulation is not null
-                && Of(simulation.Run.Province, catalogue.Citations)
+                && Of(simulation.Run.Province, new Citations(simulation.Run.Province.Rules))
                     .Where(printed =>
                         printed.Procedure == definition.Id
                         && printed.Paper.Definition.Code == paper.Code

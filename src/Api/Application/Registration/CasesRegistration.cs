@@ -3,6 +3,7 @@ using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Cases.Corrections;
 using Procedures.Api.Application.Cases.Questions;
 using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared.Viewing;
 
@@ -14,6 +15,7 @@ internal static class CasesRegistration
     public static IServiceCollection AddCases(this IServiceCollection services) =>
         services
             .AddSingleton<ViewContexts>()
+            .AddSingleton<UploadParser>()
             .AddSingleton<PersonLookup>()
             .AddSingleton<AvailableActions>()
             .AddSingleton<CaseQueries>()

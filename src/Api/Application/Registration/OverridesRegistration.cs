@@ -25,6 +25,7 @@ internal static class OverridesRegistration
     {
         services.AddSingleton<EarlierRegulations>();
         services.AddHostedService(provider => provider.GetRequiredService<EarlierRegulations>());
+        services.AddSingleton<RegulationFiles>();
         services.AddSingleton<RegulationUploads>();
         services.AddSingleton<RegulationTexts>();
         services.AddSingleton<RegulationChecks>();

@@ -217,7 +217,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     )
     {
         var shown = item.Shown(today);
-        var replacing = referenceData.Current.Shipped.Regulations.Replacing(item.On(today)?.Basis, today);
+        var replacing = referenceData.Current.Rules.Regulations.Replacing(item.On(today)?.Basis, today);
         return new(
             item.Kind.Id,
             item.Key,

@@ -68,7 +68,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
     {
         var current = referenceData.Current;
         return current.Rules.TryAt(rule, clock.Today, out var value, current.Province)
-            ? current.Shipped.Regulations.Replacing(value.Basis, clock.Today)?.AsBasis(null).ToString()
+            ? current.Rules.Regulations.Replacing(value.Basis, clock.Today)?.AsBasis(null).ToString()
             : null;
     }
 
@@ -104,7 +104,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
 
     private static Outdated? OutdatedOf(OwnThing item, OwnLook context) =>
         item.On(context.Today) is { } period
-        && context.Shipped.Regulations.Replacing(period.Basis, context.Today) is { } inForce
+        && context.Rules.Regulations.Replacing(period.Basis, context.Today) is { } inForce
             ? new(item, period, inForce)
             : null;
 

@@ -8,6 +8,9 @@ public static class ParserCommand
     /// <summary>The first byte of the output. A failure before it is not the fault of the file.</summary>
     internal const byte Ready = (byte)'>';
 
+    /// <summary>The exit code after an exception. The output then is a <see cref="ParserFailure"/>.</summary>
+    internal const int Thrown = 2;
+
     /// <returns>the exit code</returns>
     public static int Run()
     {
@@ -24,10 +27,11 @@ public static class ParserCommand
             return 0;
         }
 #pragma warning disable CA1031 // the parsers throw exceptions of many types for a damaged file
-        catch (Exception)
+        catch (Exception thrown)
 #pragma warning restore CA1031
         {
-            return 1;
+            output.Write(JsonSerializer.SerializeToUtf8Bytes(ParserFailure.Of(thrown), ParserProcess.Json));
+            return Thrown;
         }
     }
 

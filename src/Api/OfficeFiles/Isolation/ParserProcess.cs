@@ -25,12 +25,14 @@ public static class ParserProcess
 
     private static readonly SemaphoreSlim Turns = new(MaxAtOnce);
 
-    /// <returns>null if the file cannot be read: the parser has thrown, crashed or exceeded a limit</returns>
     /// <exception cref="InvalidOperationException">The process could not start or was shut down, which says nothing about the file.</exception>
-    public static Task<TAnswer?> RunAsync<TAnswer>(ParserJob<TAnswer> job, CancellationToken cancel = default)
+    public static Task<ParserResult<TAnswer>> RunAsync<TAnswer>(
+        ParserJob<TAnswer> job,
+        CancellationToken cancel = default
+    )
         where TAnswer : class => RunAsync(job, ParserLimits.Usual, cancel);
 
-    internal static async Task<TAnswer?> RunAsync<TAnswer>(
+    internal static async Task<ParserResult<TAnswer>> RunAsync<TAnswer>(
         ParserJob<TAnswer> job,
         ParserLimits limits,
         CancellationToken cancel
@@ -41,10 +43,9 @@ public static class ParserProcess
         try
         {
             using var answer = new MemoryStream();
-            if (!await TryRunAsync(job, limits, answer, cancel))
-                return null;
-            answer.Position = 0;
-            return await JsonSerializer.DeserializeAsync<TAnswer>(answer, Json, cancel);
+            return await FailureOfAsync(job, limits, answer, cancel) is { } failure
+                ? new(Answer: null, failure)
+                : new(Read<TAnswer>(answer), Failure: null);
         }
         finally
         {
@@ -66,7 +67,11 @@ public static class ParserProcess
         return start;
     }
 
-    private static async Task<bool> TryRunAsync(
+    private static T? Read<T>(MemoryStream output) =>
+        JsonSerializer.Deserialize<T>(output.GetBuffer().AsSpan(0, (int)output.Length), Json);
+
+    /// <returns>null if the process has written its whole answer</returns>
+    private static async Task<ParserFailure?> FailureOfAsync(
         ParserJob job,
         ParserLimits limits,
         MemoryStream answer,
@@ -82,12 +87,20 @@ public static class ParserProcess
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
             timeout.CancelAfter(limits.Time);
             await using var killing = timeout.Token.Register(process.Kill);
-            var isWhole = await TryExchangeAsync(process, job, answer);
+            await ExchangeAsync(process, job, answer);
             await process.WaitForExitAsync(CancellationToken.None);
             cancel.ThrowIfCancellationRequested();
-            return process.ExitCode == EndedBySigterm
-                ? throw new InvalidOperationException("The process that reads uploaded files was shut down.")
-                : isWhole && process.ExitCode == 0;
+            return process.ExitCode switch
+            {
+                EndedBySigterm => throw new InvalidOperationException(
+                    "The process that reads uploaded files was shut down."
+                ),
+                _ when answer.Length > MaxAnswerBytes => new("The answer is too long.", IsOverLimit: true),
+                0 => null,
+                ParserCommand.Thrown => Read<ParserFailure>(answer),
+                _ when timeout.IsCancellationRequested => new("The time ran out.", IsOverLimit: true),
+                var code => new($"The process crashed with the exit code {code}."),
+            };
         }
         finally
         {
@@ -106,7 +119,7 @@ public static class ParserProcess
     }
 
     /// <summary>Standard input stays open, because the process ends when it closes.</summary>
-    private static async Task<bool> TryExchangeAsync(Process process, ParserJob job, MemoryStream answer)
+    private static async Task ExchangeAsync(Process process, ParserJob job, MemoryStream answer)
     {
         try
         {
@@ -115,7 +128,7 @@ public static class ParserProcess
         }
         catch (IOException)
         {
-            return false;
+            // the process has ended, and its exit code says why
         }
 
         var buffer = new byte[64 * 1024];
@@ -125,9 +138,8 @@ public static class ParserProcess
             if (answer.Length <= MaxAnswerBytes)
                 continue;
             process.Kill();
-            return false;
+            return;
         }
-        return true;
     }
 
     /// <summary>The package has its own runtime and an executable. Everywhere else, the "dotnet" of this runtime runs the program.</summary>

@@ -23,10 +23,9 @@ internal static class PdfText
     {
         using var pdf = UploadedPdf.Open(file, repairs: true, MaxUnpackedBytes);
         foreach (var page in DrawingBudget.CheckedPages(pdf))
-            yield return new(page.Number, pdf.NumberOfPages, TextLinesOf(LinesOn(page)))
-            {
-                IsMarkedSecret = PdfMarks.AreOn(page, pdf),
-            };
+            yield return PdfMarks.AreOn(page, pdf)
+                ? throw new TextFaultException(TextFault.MarkedSecret)
+                : new TextPage(page.Number, pdf.NumberOfPages, TextLinesOf(LinesOn(page)));
     }
 
     private static List<Line> LinesOn(Page page)

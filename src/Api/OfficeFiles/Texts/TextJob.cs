@@ -1,4 +1,5 @@
 using Procedures.Api.OfficeFiles.Isolation;
+using UglyToad.PdfPig.Exceptions;
 
 namespace Procedures.Api.OfficeFiles.Texts;
 
@@ -10,6 +11,16 @@ public enum TextFault
 
     /// <summary>The file is a scan.</summary>
     NoText,
+    HasPassword,
+
+    /// <summary>A Word file has another file in place of a part of its text.</summary>
+    HoldsOtherFile,
+}
+
+/// <summary>Ends the reading of a file.</summary>
+internal sealed class TextFaultException(TextFault fault) : Exception($"The text is of no use: {fault}.")
+{
+    public TextFault Fault => fault;
 }
 
 /// <param name="Pages">empty if there is a fault</param>
@@ -26,19 +37,33 @@ public sealed record TextJob(byte[] File, bool IsPdf) : ParserJob<DocumentText>
 
     internal override DocumentText Run()
     {
+        try
+        {
+            return new(Fault: null, Checked(IsPdf ? PdfText.Read(File) : WordText.Read(File)));
+        }
+        catch (TextFaultException unfit)
+        {
+            return new(unfit.Fault, []);
+        }
+        catch (PdfDocumentEncryptedException)
+        {
+            return new(TextFault.HasPassword, []);
+        }
+    }
+
+    private static List<TextPage> Checked(IEnumerable<TextPage> read)
+    {
         var pages = new List<TextPage>();
         var letters = 0;
-        foreach (var page in IsPdf ? PdfText.Read(File) : WordText.Read(File))
+        foreach (var page in read)
         {
-            if (page.IsMarkedSecret)
-                return new(TextFault.MarkedSecret, []);
             pages.Add(page);
             letters += LettersOn(page);
             if ((page.Total ?? pages.Count) > TextPage.MaxPages || letters > MaxLetters)
-                return new(TextFault.TooLong, []);
+                throw new TextFaultException(TextFault.TooLong);
         }
         var hasText = pages.Take(PagesToTry).Any(page => LettersOn(page) >= LeastLettersOnPage);
-        return hasText ? new(Fault: null, pages) : new(TextFault.NoText, []);
+        return hasText ? pages : throw new TextFaultException(TextFault.NoText);
     }
 
     private static int LettersOn(TextPage page) => page.Lines.Sum(line => line.Text.Length);

@@ -5,8 +5,6 @@ namespace Procedures.Api.OfficeFiles.Texts;
 public sealed record TextPage(int Number, int? Total, IReadOnlyList<TextLine> Lines)
 {
     public const int MaxPages = 1000;
-
-    public bool IsMarkedSecret { get; init; }
 }
 
 /// <param name="BeginsParagraph">the layout sets it off from the line before</param>

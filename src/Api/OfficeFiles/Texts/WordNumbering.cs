@@ -1,81 +1,130 @@
 using System.Text.RegularExpressions;
-using System.Xml.Linq;
-using static Procedures.Api.OfficeFiles.Texts.WordText;
+using DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Texts;
 
-/// <summary>Counts the numbers that Word puts before paragraphs by itself. They are not in the paragraphs' text.</summary>
-internal sealed partial class WordNumbering
+/// <summary>
+/// Counts the numbers that Word puts before paragraphs by itself (ISO 29500-1, 17.9). They are not in the paragraphs'
+/// text, and the Open XML library only reads their definitions.
+/// </summary>
+internal sealed partial class WordNumbering(Numbering? numbering, WordFormats formats)
 {
     private const int Levels = 9;
+    private const int Letters = 26;
     private static readonly string[] RomanOnes = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"];
 
-    private readonly Dictionary<string, NumberedList> lists = [];
-    private readonly Dictionary<string, XElement> numberingOfStyles = [];
+    private readonly Dictionary<int, NumberedList?> lists = [];
 
-    /// <param name="Counted">for each level, its paragraphs since the last one of a higher level</param>
-    private sealed record NumberedList(XElement Definition, int[] Counted);
+    /// <summary>The current number of each level, if any. Lists with one definition count together.</summary>
+    private readonly Dictionary<AbstractNum, int?[]> counters = [];
+    private readonly HashSet<StartOverrideNumberingValue> usedRestarts = [];
 
-    public WordNumbering(IEnumerable<XElement> numbering, IEnumerable<XElement> styles)
+    private sealed record NumberedList(NumberingInstance Instance, AbstractNum Definition)
     {
-        var definitions = new Dictionary<string, NumberedList>();
-        foreach (var element in numbering)
-            if (element.Name.LocalName == "abstractNum")
-                definitions[AttributeOf(element, "abstractNumId")] = new(element, new int[Levels]);
-            else if (definitions.TryGetValue(ValueOf(element, "abstractNumId"), out var shared))
-                lists[AttributeOf(element, "numId")] = element.Descendants(W + "startOverride").Any()
-                    ? shared with
-                    {
-                        Counted = new int[Levels],
-                    }
-                    : shared;
-        foreach (var style in styles)
-            if (style.Element(W + "pPr")?.Element(W + "numPr") is { } inherited)
-                numberingOfStyles[AttributeOf(style, "styleId")] = inherited;
+        public Level? LevelAt(int level) =>
+            OverrideAt(level)?.Level
+            ?? Definition.Elements<Level>().FirstOrDefault(found => found.LevelIndex?.Value == level);
+
+        public StartOverrideNumberingValue? RestartAt(int level) => OverrideAt(level)?.StartOverrideNumberingValue;
+
+        public int StartAt(int level) =>
+            RestartAt(level)?.Val?.Value ?? LevelAt(level)?.StartNumberingValue?.Val?.Value ?? 0;
+
+        private LevelOverride? OverrideAt(int level) =>
+            Instance.Elements<LevelOverride>().FirstOrDefault(found => found.LevelIndex?.Value == level);
     }
 
-    /// <summary>Counts a paragraph and returns its number, such as "4.3."; empty if it has none.</summary>
-    public string Next(XElement paragraph)
+    /// <summary>Counts a paragraph, and returns its text after its number, such as "4.3.".</summary>
+    public string Next(Paragraph paragraph, string text)
     {
-        var format = paragraph.Element(W + "pPr");
-        var numbering = format?.Element(W + "numPr") ?? numberingOfStyles.GetValueOrDefault(ValueOf(format, "pStyle"));
-        if (!lists.TryGetValue(ValueOf(numbering, "numId"), out var list))
-            return "";
-        var level = Math.Clamp(NumberOf(numbering, "ilvl") ?? 0, 0, Levels - 1);
-        list.Counted[level]++;
-        list.Counted.AsSpan(level + 1).Clear();
-        var definition = LevelOf(list, level);
-        return ValueOf(definition, "numFmt") == "bullet"
-            ? "-"
-            : Placeholder().Replace(ValueOf(definition, "lvlText"), found => Written(list, found.Value[1] - '1'));
+        if (PlaceOf(paragraph) is not var (list, level) || list.LevelAt(level) is not { } definition)
+            return text;
+        var numbers = Count(list, level);
+        if (definition.NumberingFormat?.Val?.InnerText == "bullet")
+            return $"- {text}";
+        var hasOnlyFigures = definition.IsLegalNumberingStyle is { } legal && legal.Val?.Value != false;
+        var number = Placeholder().Replace(definition.LevelText?.Val?.Value ?? "", found => At(found.Value[1] - '1'));
+        // without a full stop, "Điều 5" could be the beginning of a sentence
+        var needsStop =
+            number is [.., >= '0' and <= '9'] && text.TrimStart() is [var first, ..] && char.IsLetter(first);
+        return needsStop ? $"{number}. {text}" : $"{number} {text}";
+
+        string At(int shown) =>
+            Written(
+                numbers[shown] ?? list.StartAt(shown),
+                hasOnlyFigures ? null : list.LevelAt(shown)?.NumberingFormat?.Val?.InnerText
+            );
     }
 
-    private static string Written(NumberedList list, int level)
+    private int?[] Count(NumberedList list, int level)
     {
-        var definition = LevelOf(list, level);
-        var start = Math.Clamp(NumberOf(definition, "start") ?? 1, 1, short.MaxValue);
-        var number = start + Math.Max(0, list.Counted[level] - 1);
-        return ValueOf(definition, "numFmt") switch
+        if (!counters.TryGetValue(list.Definition, out var numbers))
+            counters[list.Definition] = numbers = new int?[Levels];
+        for (var upper = 0; upper <= level; upper++)
         {
-            "lowerLetter" when number <= 26 => $"{(char)('a' + number - 1)}",
-            "upperLetter" when number <= 26 => $"{(char)('A' + number - 1)}",
-            "upperRoman" when number < 40 => new string('X', number / 10) + RomanOnes[number % 10],
-            _ => number.ToString(CultureInfo.InvariantCulture),
-        };
+            var restarts = upper == level && list.RestartAt(level) is { } restart && usedRestarts.Add(restart);
+            if (restarts || numbers[upper] is null)
+                numbers[upper] = list.StartAt(upper);
+            else if (upper == level)
+                numbers[upper]++;
+        }
+        // clauses may be counted through all chapters
+        for (var lower = level + 1; lower < Levels; lower++)
+            if (level < (list.LevelAt(lower)?.LevelRestart?.Val?.Value ?? lower))
+                numbers[lower] = null;
+        return numbers;
     }
 
-    private static XElement? LevelOf(NumberedList list, int level) =>
-        list
-            .Definition.Elements(W + "lvl")
-            .Take(Levels)
-            .FirstOrDefault(found => AttributeOf(found, "ilvl") == $"{level}");
+    /// <summary>A paragraph's own properties come before those of its styles.</summary>
+    private (NumberedList List, int Level)? PlaceOf(Paragraph paragraph)
+    {
+        var styles = formats.StylesOf(paragraph).ToArray();
+        NumberingProperties?[] sources =
+        [
+            paragraph.ParagraphProperties?.NumberingProperties,
+            .. styles.Select(style => style.StyleParagraphProperties?.NumberingProperties),
+        ];
+        if (ListOf(sources.Select(source => source?.NumberingId).FirstOrDefault(id => id is not null)) is not { } list)
+            return null;
+        var ofStyle = styles.SelectMany(style =>
+            list.Definition.Elements<Level>()
+                .Where(level => level.ParagraphStyleIdInLevel?.Val?.Value == style.StyleId?.Value)
+        );
+        var index = sources[0]?.NumberingLevelReference?.Val?.Value
+            ?? ofStyle.FirstOrDefault()?.LevelIndex?.Value
+            ?? sources.Select(source => source?.NumberingLevelReference?.Val?.Value).FirstOrDefault(found => found > 0);
+        return (list, Math.Clamp(index ?? 0, 0, Levels - 1));
+    }
 
-    private static int? NumberOf(XElement? parent, string child) =>
-        int.TryParse(ValueOf(parent, child), CultureInfo.InvariantCulture, out var number) ? number : null;
+    private NumberedList? ListOf(NumberingId? reference)
+    {
+        if (reference?.Val?.Value is not { } id)
+            return null;
+        if (lists.TryGetValue(id, out var known))
+            return known;
+        var instance = numbering?.Elements<NumberingInstance>().FirstOrDefault(found => found.NumberID?.Value == id);
+        var definitions = numbering?.Elements<AbstractNum>() ?? [];
+        var definition = definitions.FirstOrDefault(found =>
+            found.AbstractNumberId?.Value == instance?.AbstractNumId?.Val?.Value
+        );
+        // a definition may only name a list style, which another one defines
+        if (definition?.NumberingStyleLink?.Val?.Value is { } style)
+            definition = definitions.FirstOrDefault(found => found.StyleLink?.Val?.Value == style);
+        return lists[id] = instance is null || definition is null ? null : new(instance, definition);
+    }
 
-    private static string ValueOf(XElement? parent, string child) => AttributeOf(parent?.Element(W + child), "val");
-
-    private static string AttributeOf(XElement? element, string name) => element?.Attribute(W + name)?.Value ?? "";
+    private static string Written(int number, string? format) =>
+        format switch
+        {
+            "none" => "",
+            "lowerLetter" or "lowerRoman" => Written(number, $"upper{format["lower".Length..]}").ToLowerInvariant(),
+            "upperLetter" when number is > 0 and <= 3 * Letters => new(
+                (char)('A' + (number - 1) % Letters),
+                (number - 1) / Letters + 1
+            ),
+            "upperRoman" when number is > 0 and < 40 => new string('X', number / 10) + RomanOnes[number % 10],
+            _ => number.ToString(format == "decimalZero" ? "00" : "0", CultureInfo.InvariantCulture),
+        };
 
     [GeneratedRegex("%[1-9]")]
     private static partial Regex Placeholder();

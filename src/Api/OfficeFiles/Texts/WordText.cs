@@ -1,90 +1,133 @@
-using System.IO.Compression;
 using System.Text.RegularExpressions;
-using System.Xml;
-using System.Xml.Linq;
-using Procedures.Api.OfficeFiles.Excel;
+using DocumentFormat.OpenXml;
+using DocumentFormat.OpenXml.Packaging;
+using DocumentFormat.OpenXml.Wordprocessing;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.OfficeFiles.Secrecy;
+using WordArt = DocumentFormat.OpenXml.Vml.TextPath;
 
 namespace Procedures.Api.OfficeFiles.Texts;
 
-/// <summary>Reads a Word file as one line for each paragraph. Its pages are those that Word has noted when it saved the file.</summary>
-internal static partial class WordText
+/// <summary>
+/// Reads a Word file as one line for each paragraph: with its tracked changes accepted, and without hidden or
+/// struck-out text. Its pages are those that Word has noted when it saved the file.
+/// </summary>
+internal sealed partial class WordText
 {
-    internal static readonly XNamespace W = "http://schemas.openxmlformats.org/wordprocessingml/2006/main";
-
-    private static readonly XNamespace Vml = "urn:schemas-microsoft-com:vml";
-
     private const int MaxPartBytes = 48 * 1024 * 1024;
+
+    private readonly WordFormats formats;
+    private readonly WordNumbering numbering;
+
+    private WordText(MainDocumentPart main)
+    {
+        formats = new(main.StyleDefinitionsPart?.Styles);
+        numbering = new(main.NumberingDefinitionsPart?.Numbering, formats);
+    }
 
     /// <summary>For a damaged file, the parser throws exceptions of many types.</summary>
     public static IEnumerable<TextPage> Read(byte[] file)
     {
-        using var package = new ZipArchive(new MemoryStream(file));
-        var numbering = new WordNumbering(
-            ElementsOf(package, "word/numbering.xml", "abstractNum", "num"),
-            ElementsOf(package, "word/styles.xml", "style")
-        );
+        var settings = new OpenSettings { AutoSave = false, MaxCharactersInPart = MaxPartBytes };
+        using var package = WordprocessingDocument.Open(new MemoryStream(file), isEditable: false, settings);
+        var main = package.MainDocumentPart ?? throw new InvalidDataException("The file has no document.");
+        using (var content = main.GetStream(FileMode.Open, FileAccess.Read))
+            if (content.Length > MaxPartBytes)
+                throw new TextFaultException(TextFault.TooLong);
+
+        var body = main.Document?.Body ?? throw new InvalidDataException("The document has no body.");
+        var text = new WordText(main);
+        OpenXmlPart[] margins = [.. main.HeaderParts, .. main.FooterParts];
+        if (margins.Select(part => part.RootElement).OfType<OpenXmlElement>().Append(body).Any(text.HasSecrecyMark))
+            throw new TextFaultException(TextFault.MarkedSecret);
+        if (body.Descendants<AltChunk>().Any())
+            throw new TextFaultException(TextFault.HoldsOtherFile);
+        return [.. text.PagesOf(body)];
+    }
+
+    private IEnumerable<TextPage> PagesOf(Body body)
+    {
         var lines = new List<TextLine>();
         var page = 1;
-        var isMarked = MarginsOf(package).Any(HasSecrecyMark);
-        foreach (var paragraph in ElementsOf(package, "word/document.xml", "p"))
+        var text = "";
+        foreach (var paragraph in body.Descendants<Paragraph>().Where(IsInFinalText))
         {
-            isMarked |= HasSecrecyMark(paragraph);
-            var text = string.Concat(paragraph.Descendants(W + "r").Elements().Select(TextOf)).Replace('\t', ' ');
-            var numbered = $"{numbering.Next(paragraph)} {text}";
-            lines.AddRange(numbered.Split('\n').Select(line => new TextLine(line, BeginsParagraph: true)));
-            foreach (var _ in paragraph.Descendants(W + "lastRenderedPageBreak"))
+            var runs = paragraph.Descendants<Run>().Where(run => ParagraphOf(run) == paragraph).ToArray();
+            text += string.Concat(runs.Where(run => IsInFinalText(run) && formats.Counts(run)).Select(TextOf));
+            // a paragraph whose end is deleted continues in the next one, and has no number of its own
+            var continues =
+                IsEndDeleted(paragraph) && (text.Length == 0 || paragraph.NextSibling<Paragraph>() is not null);
+            if (!continues)
             {
-                yield return new(page++, Total: null, lines) { IsMarkedSecret = isMarked };
+                var numbered = numbering.Next(paragraph, text);
+                var isRemoved = string.IsNullOrWhiteSpace(text) && runs.Any(run => run.InnerText.Trim().Length > 0);
+                if (!isRemoved && !formats.IsOfContents(paragraph))
+                    lines.AddRange(numbered.Replace('\t', ' ').Split('\n').Select(ParagraphLine));
+                text = "";
+            }
+            foreach (var _ in runs.SelectMany(run => run.Elements<LastRenderedPageBreak>()))
+            {
+                yield return new(page++, Total: null, lines);
                 lines = [];
             }
         }
-        yield return new(page, Total: null, lines) { IsMarkedSecret = isMarked };
+        yield return new(page, Total: null, lines);
+
+        static TextLine ParagraphLine(string line) => new(line, BeginsParagraph: true);
     }
 
-    /// <summary>The paragraphs of all headers and footers.</summary>
-    private static IEnumerable<XElement> MarginsOf(ZipArchive package) =>
-        package
-            .Entries.Where(part => MarginPart().IsMatch(part.FullName))
-            .SelectMany(part => ElementsOf(package, part.FullName, "p"));
+    /// <summary>A text box is stored twice, the second time for older programs.</summary>
+    private static bool IsInFinalText(OpenXmlElement element) =>
+        !element
+            .Ancestors()
+            .Any(above =>
+                above is DeletedRun or MoveFromRun or AlternateContentFallback
+                || (above is TableRow row && row.TableRowProperties?.GetFirstChild<Deleted>() is not null)
+            );
 
-    /// <summary>A text box has paragraphs of its own within a paragraph, and a watermark has its text in an attribute.</summary>
-    private static bool HasSecrecyMark(XElement outermost)
+    private static bool IsEndDeleted(Paragraph paragraph) =>
+        paragraph.ParagraphProperties?.ParagraphMarkRunProperties?.Any(format => format is Deleted or MoveFrom) == true;
+
+    /// <summary>A text box has paragraphs of its own within a paragraph.</summary>
+    private static Paragraph? ParagraphOf(Run run) => run.Ancestors<Paragraph>().FirstOrDefault();
+
+    /// <summary>A mark counts even if it is hidden or struck out. A watermark has its text in an attribute.</summary>
+    private bool HasSecrecyMark(OpenXmlElement part)
     {
-        var paragraphs = outermost
-            .Descendants(W + "r")
-            .GroupBy(run => run.Ancestors(W + "p").First())
-            .Select(runs => string.Concat(runs.Elements().Select(TextOf)));
-        var watermarks = outermost.Descendants(Vml + "textpath").Attributes("string").Select(text => text.Value);
+        var paragraphs = part.Descendants<Run>()
+            .GroupBy(ParagraphOf)
+            .Select(runs => string.Concat(runs.Select(TextOf)));
+        var watermarks = part.Descendants<WordArt>().Select(art => art.String?.Value ?? "");
         return paragraphs.Concat(watermarks).SelectMany(text => WideGap().Split(text)).Any(SecrecyMarks.IsMark);
     }
 
-    private static string TextOf(XElement part) =>
-        part.Name.LocalName switch
-        {
-            "t" => part.Value,
-            "tab" or "ptab" => "\t",
-            "br" or "cr" => "\n",
-            "noBreakHyphen" => "-",
-            _ => "",
-        };
-
-    private static IEnumerable<XElement> ElementsOf(ZipArchive package, string path, params string[] names)
+    /// <summary>The fonts from before Unicode draw Vietnamese letters in place of other characters.</summary>
+    private string TextOf(Run run)
     {
-        if (package.GetEntry(path) is not { } part)
-            yield break;
-        if (part.Length > MaxPartBytes)
-            throw new InvalidDataException("The file is too large when uncompressed.");
-        using var reader = BoundedXml.Open(part);
-        while (!reader.EOF)
-            if (reader.NodeType == XmlNodeType.Element && reader.NamespaceURI == W && names.Contains(reader.LocalName))
-                yield return (XElement)XNode.ReadFrom(reader);
-            else
-                reader.Read();
-    }
+        var font = formats.FontOf(run);
+        if (font.StartsWith("VNI", StringComparison.OrdinalIgnoreCase))
+            return OldFonts.Decode(Typed(softHyphen: ""), FontEncoding.Vni);
+        if (!font.StartsWith(".Vn", StringComparison.OrdinalIgnoreCase))
+            return Typed(softHyphen: "");
+        var text = OldFonts.Decode(Typed(softHyphen: "\u00AD"), FontEncoding.Tcvn3);
+        var hasOnlyCapitals = font.EndsWith('H');
+        return hasOnlyCapitals ? text.ToUpperInvariant() : text;
 
-    [GeneratedRegex(@"^word/(header|footer)[^/]*\.xml$")]
-    private static partial Regex MarginPart();
+        string Typed(string softHyphen) =>
+            string.Concat(
+                run.Select(part =>
+                    part switch
+                    {
+                        DocumentFormat.OpenXml.Wordprocessing.Text letters => letters.Text,
+                        TabChar or PositionalTab => "\t",
+                        Break or CarriageReturn => "\n",
+                        NoBreakHyphen => "-",
+                        SoftHyphen => softHyphen,
+                        _ => "",
+                    }
+                )
+            );
+    }
 
     [GeneratedRegex(@"[\t\n]|\s{4,}")]
     private static partial Regex WideGap();

@@ -12,6 +12,7 @@ public static class OverrideStore
     private static readonly Statement Read = new(
         "select number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by_name, at from own_entries where number > $1:int order by number"
     );
+    private static readonly Statement ReadLast = new("select coalesce(max(number), 0) from own_entries");
     private static readonly Statement Add = new(
         """
         insert into own_entries (number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by, entered_by_name, at)
@@ -33,6 +34,8 @@ public static class OverrideStore
                     At = row.Instant(11),
                 }
             ));
+
+    internal static Query ReadingLast(Action<int> found) => new(ReadLast.With(), row => found(row.Int(0)));
 
     public static Call Adding(OwnEntry entry, PersonId by) =>
         Add.With(

@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Own;
 using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Rules;
@@ -59,6 +60,13 @@ public sealed class RegulationStore(IDatabase database)
         values ($1:text, $2:text, $3:text, $4:day, $5:text, $6:day, $7:text, $8:day, 'reading', 0, 0)
         """
     );
+    private static readonly Statement Correct = new(
+        """
+        update regulations set type = $2:text, number = $3:text, issued_on = $4:day, issuer = $5:text,
+            first_day = $6:day, replaces_number = $7:text, replaces_date = $8:day
+        where id = $1:text
+        """
+    );
     private static readonly Statement Update = new(
         """
         update regulations set state = $2:text, pages_read = $3:int, pages = $3, blank_pages = $4:int, clauses = $5:text
@@ -92,10 +100,32 @@ public sealed class RegulationStore(IDatabase database)
     /// <summary>Deletes the clauses of a text, and records the reason as its state.</summary>
     public static Call[] Refusing(string id, string state) => [Update.With(id, state, 0, 0, null)];
 
-    public static Call Adding(StoredRegulation regulation)
+    public static Call Adding(StoredRegulation regulation) => Describing(Add, regulation);
+
+    public static Call[] Correcting(StoredRegulation regulation) =>
+        [Describing(Correct, regulation), ReferenceDataCache.Invalidating()];
+
+    /// <summary>Records for papers what is known of a text from now on. Hold the lock of the audit log.</summary>
+    /// <param name="edition">null: the text is withdrawn</param>
+    public static async Task<Call> PuttingInForceAsync(
+        ITransaction transaction,
+        string id,
+        OwnEdition? edition,
+        PersonId by,
+        Instant at
+    )
+    {
+        var last = 0;
+        await transaction.ReadAsync(OverrideStore.ReadingLast(found => last = found));
+        var from = edition?.Edition.FirstDay ?? at.Day;
+        var entry = new OwnEntry(last + 1, OwnEdition.Kind, id, from, To: null, edition?.ToJson()) { At = at };
+        return OverrideStore.Adding(entry, by);
+    }
+
+    private static Call Describing(Statement statement, StoredRegulation regulation)
     {
         var (id, edition, replaces) = regulation;
-        return Add.With(
+        return statement.With(
             id,
             edition.Type,
             edition.Number,

@@ -51,27 +51,51 @@ internal static class MadeFiles
         return Stream(Encoding.Latin1.GetString(packed.ToArray()), "/Filter/FlateDecode");
     }
 
-    /// <summary>A Word file whose body ends with a sound paragraph.</summary>
-    public static byte[] Word(string body, string header = "")
+    /// <summary>A Word file whose body ends with a sound paragraph. Its main part is named as by Word Online.</summary>
+    public static byte[] Word(string body, string header = "", string numbering = "", string styles = "")
     {
+        const string Schemas = "http://schemas.openxmlformats.org";
+        (string Name, string Type, string Root, string Content)[] parts =
+        [
+            ("document2", "document.main", "document", $"<w:body>{body}{Paragraph(Sentences)}</w:body>"),
+            ("header", "header", "hdr", header),
+            ("numbering", "numbering", "numbering", numbering),
+            ("styles", "styles", "styles", styles),
+        ];
+        var types = parts.Select(part =>
+            $"<Override PartName='/word/{part.Name}.xml' "
+            + $"ContentType='application/vnd.openxmlformats-officedocument.wordprocessingml.{part.Type}+xml'/>"
+        );
         using var file = new MemoryStream();
         using (var package = new ZipArchive(file, ZipArchiveMode.Create))
         {
             Add(
-                package,
-                "document",
-                $"<w:document {Namespaces}><w:body>{body}{Paragraph(Sentences)}</w:body></w:document>"
+                "[Content_Types].xml",
+                $"<Types xmlns='{Schemas}/package/2006/content-types'><Default Extension='rels' "
+                    + "ContentType='application/vnd.openxmlformats-package.relationships+xml'/>"
+                    + $"{string.Concat(types)}</Types>"
             );
-            Add(package, "header1", $"<w:hdr {Namespaces}>{header}</w:hdr>");
+            Add("_rels/.rels", Links([("officeDocument", "document2")]));
+            Add("word/_rels/document2.xml.rels", Links(parts.Skip(1).Select(part => (part.Type, part.Name))));
+            foreach (var (name, _, root, content) in parts)
+                Add($"word/{name}.xml", $"<w:{root} {Namespaces}>{content}</w:{root}>");
+
+            void Add(string path, string xml)
+            {
+                using var writer = new StreamWriter(package.CreateEntry(path, CompressionLevel.Fastest).Open());
+                writer.Write(xml);
+            }
         }
         return file.ToArray();
 
-        static void Add(ZipArchive package, string part, string xml)
+        static string Links(IEnumerable<(string Type, string Part)> targets)
         {
-            using var writer = new StreamWriter(
-                package.CreateEntry($"word/{part}.xml", CompressionLevel.Fastest).Open()
+            var links = targets.Select(target =>
+                $"<Relationship Id='{target.Part}' Target='/word/{target.Part}.xml' "
+                + $"Type='{Schemas}/officeDocument/2006/relationships/{target.Type}'/>"
             );
-            writer.Write(xml);
+            return $"<Relationships xmlns='{Schemas}/package/2006/relationships'>"
+                + $"{string.Concat(links)}</Relationships>";
         }
     }
 

@@ -15,9 +15,22 @@ public sealed class ParserProcessTests
     {
         var usual = ParserLimits.Usual;
 
-        (await ParserProcess.RunAsync(Long, usual, default)).ShouldNotBeNull().Pages.Count.ShouldBe(1);
-        (await ParserProcess.RunAsync(Long, usual with { Time = TimeSpan.Zero }, default)).ShouldBeNull();
-        (await ParserProcess.RunAsync(Long, usual with { HeapBytes = 24 << 20 }, default)).ShouldBeNull();
+        (await ParserProcess.RunAsync(Long, usual, default)).Answer.ShouldNotBeNull().Pages.Count.ShouldBe(1);
+        foreach (var limits in new[] { usual with { Time = TimeSpan.Zero }, usual with { HeapBytes = 24 << 20 } })
+        {
+            var failure = (await ParserProcess.RunAsync(Long, limits, default)).Failure.ShouldNotBeNull();
+            failure.IsOverLimit.ShouldBeTrue(failure.Cause);
+        }
+    }
+
+    [Fact]
+    public async Task An_exception_of_the_parser_is_reported_without_the_words_of_the_file()
+    {
+        var result = await ParserProcess.RunAsync(new TextJob(Word("<confidential>"), IsPdf: false));
+
+        var cause = result.Failure.ShouldNotBeNull().Cause;
+        cause.ShouldStartWith("System.Xml.XmlException");
+        cause.ShouldNotContain("confidential");
     }
 
     [Fact]

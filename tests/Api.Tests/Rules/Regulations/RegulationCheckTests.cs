@@ -25,16 +25,55 @@ public sealed class RegulationCheckTests(LivedInHost host) : IClassFixture<Lived
         var address = UploadAddress("901-QĐ/TW", "2025-09-01");
         await ShouldRefuseAsync(client, address, Pdf(["1"]), "bản quét");
         await ShouldRefuseAsync(client, address, "%PDF-1.7 x"u8.ToArray(), "bị hỏng");
-        var id = await UploadAsync(client, address, Pdf(Lines(daysToDecide: 5, age: 20)));
+        await ShouldRefuseAsync(client, address, MadeFiles.Word(""), "không đọc ra tiếng Việt");
+        var earlierPaper = await IssueADecisionAsync("Lê Văn Trước");
+        var file = Pdf(Lines(daysToDecide: 5, age: 20));
+        var id = await UploadAsync(client, address, file);
+        (await client.GetByteArrayAsync($"/api/regulations/{id}/file")).ShouldBe(file);
+        var byOfficial = await (await host.AsAsync("bithu.thon1")).GetAsync($"/api/regulations/{id}/file");
+        byOfficial.StatusCode.ShouldBe(HttpStatusCode.Forbidden);
         await ShouldRefuseAsync(client, address, Word(Lines()), "đã được tải lên");
+
+        var laterPaper = await IssueADecisionAsync("Lê Văn Sau");
+        (await CitedOnAsync(earlierPaper)).ShouldBe(["294-QĐ/TW"]);
 
         await DecideOnThePageAsync(id);
         await ShouldListAffectedCasesAsync(id);
         await ShouldCompareTheSuccessorAsync(client);
+        await ShouldCorrectTheDatesAsync(id);
 
         (await client.DeleteAsync($"/api/regulations/{id}")).StatusCode.ShouldBe(HttpStatusCode.NoContent);
         (await client.GetAsync($"/api/regulations/{id}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await host.GetAsync(Administrator, $"/api/rules/rule/{Decide}")).GetRawText().ShouldContain("901-QĐ/TW");
+        (await CitedOnAsync(laterPaper)).ShouldBe(["901-QĐ/TW"]);
+    }
+
+    /// <returns>its address. Nobody has read the paper, so it is not stored yet</returns>
+    private async Task<string> IssueADecisionAsync(string name)
+    {
+        var robot = new Robot(host);
+        var id = (
+            await robot.OpenAsync(
+                "admission",
+                new
+                {
+                    kind = "applicant",
+                    name,
+                    birthDate = "1998-05-17",
+                }
+            )
+        ).Text("id");
+        var papers = (await robot.DriveAsync(id, until: "ceremony")).Items("papers");
+        await robot.MoveClockAsync(new { advance = "PT1M" });
+        return $"/cases/{id}/papers/{papers.Last(paper => paper.Text("step") == "decision").Text("id")}";
+    }
+
+    private async Task<string[]> CitedOnAsync(string paper)
+    {
+        var page = await Visitor.AtAsync(host, "bithu.tinh", paper);
+        var grounds = page.Texts("p").Where(line => line.Contains("Căn cứ Quy định số", StringComparison.Ordinal));
+        string[] editions = ["294-QĐ/TW", "901-QĐ/TW", "902-QĐ/TW"];
+        return [.. editions.Where(number => grounds.Any(line => line.Contains(number, StringComparison.Ordinal)))];
     }
 
     private async Task DecideOnThePageAsync(string id)
@@ -54,12 +93,27 @@ public sealed class RegulationCheckTests(LivedInHost host) : IClassFixture<Lived
         await page.OpenAsync($"/regulations/{id}?tab=different&value={Decide}");
         page.Texts(".clause.main mark").ShouldBe(["5 ngày làm việc"]);
         page.Text.ShouldContain("việc đã làm sẽ bị đánh giá khác");
-        await page.PostAsync("decide", ("item", Decide), ("decision", "take"));
+        page.Values($"[name='clause-{Decide}']").ShouldBe(["điểm 2.2"]);
+        await page.PostAsync(
+            "decide",
+            ("item", Decide),
+            ("decision", "take"),
+            ($"clause-{Decide}", "điểm 2.2, đoạn đầu")
+        );
         await page.PostAsync("decide", ("item", "age.min"), ("decision", "take"));
         await page.PostAsync("decide", ("item", "complaint.settle"), ("decision", "keep"));
-        await page.PostAsync("decide", ("together", "readmit.after"), ("together", "recognition.decide"));
+        await page.PostAsync(
+            "decide",
+            ("together", "readmit.after"),
+            ("together", "recognition.decide"),
+            ("clause-readmit.after", "điểm 2.3a")
+        );
+        await page.PostAsync("decide", ("together", "readmit.after"));
 
         values = await ValuesAsync(id);
+        values[Decide].Text("basis").ShouldBe("điểm 2.2, đoạn đầu, 901-QĐ/TW, 1-9-2025");
+        values["readmit.after"].Text("basis").ShouldBe("điểm 2.3a, 901-QĐ/TW, 1-9-2025", "no other clause was sent");
+        values["recognition.decide"].Text("basis").ShouldBe("901-QĐ/TW, 1-9-2025", "a guess is not stored");
         string[] decided = [Decide, "age.min", "complaint.settle", "readmit.after", "recognition.decide"];
         decided
             .Select(rule => values[rule].Text("decision"))
@@ -148,6 +202,23 @@ public sealed class RegulationCheckTests(LivedInHost host) : IClassFixture<Lived
         await page.OpenAsync($"/regulations/{id}?tab=same");
         page.Values("[name=together]").ShouldContain("readmit.after");
         page.Values("[name=together]").ShouldNotContain("recognition.decide", "its passage was reworded");
+    }
+
+    private async Task ShouldCorrectTheDatesAsync(string id)
+    {
+        await StaleFormTests.ShouldShowAChangeInBetweenAsync(
+            await host.ScreenAsync(Administrator, $"/regulations/{id}")
+        );
+        var page = await Visitor.AtAsync(host, Administrator, $"/regulations/{id}");
+        (string, string)[] kept = [("number", "901-QĐ/TW"), ("date", "01/09/2025"), ("replaces", Replaced)];
+
+        await page.PostAsync("correct", [.. kept, ("firstDay", "01/08/2025")]);
+        page.Text.ShouldContain("không được trước ngày văn bản");
+        await page.PostAsync("correct", [.. kept, ("firstDay", "01/10/2025")]);
+
+        page.Text.ShouldContain("Có hiệu lực từ 01/10/2025");
+        var early = (await ValuesAsync(id)).Where(value => value.Value.GetProperty("beginsEarly").GetBoolean());
+        early.Select(value => value.Key).ShouldBe([Decide, "age.min"], ignoreOrder: true);
     }
 
     private static async Task ShouldRefuseAsync(HttpClient client, string address, byte[] file, string words) =>

@@ -62,8 +62,13 @@ public sealed class SecrecyMarkTests
     [Theory]
     [InlineData("<w:p><w:r><w:t>TỐI </w:t></w:r><w:r><w:t>MẬT</w:t></w:r></w:p>")]
     [InlineData("<w:p><w:r><w:t>MẬT</w:t><w:tab/><w:t>Ngày 5 tháng 1</w:t></w:r></w:p>")]
-    [InlineData("<w:p><w:r><w:t>Số 1</w:t><w:pict><w:p><w:r><w:t>MẬT</w:t></w:r></w:p></w:pict></w:r></w:p>")]
-    [InlineData("<w:p><w:r><w:pict><v:textpath string='TUYỆT MẬT'/></w:pict></w:r></w:p>")]
+    [InlineData(
+        "<w:p><w:r><w:t>Số 1</w:t><w:pict><v:shape><v:textbox><w:txbxContent><w:p><w:r><w:t>MẬT</w:t></w:r></w:p>"
+            + "</w:txbxContent></v:textbox></v:shape></w:pict></w:r></w:p>"
+    )]
+    [InlineData("<w:p><w:r><w:rPr><w:vanish/></w:rPr><w:t>MẬT</w:t></w:r></w:p>")]
+    [InlineData("<w:p><w:r><w:rPr><w:rFonts w:ascii='.VnTimeH'/></w:rPr><w:t>Tèi mËt</w:t></w:r></w:p>")]
+    [InlineData("<w:p><w:r><w:pict><v:shape><v:textpath string='TUYỆT MẬT'/></v:shape></w:pict></w:r></w:p>")]
     public void A_mark_in_Word_is_found_in_a_column_a_text_box_a_watermark_and_a_header(string paragraph)
     {
         IsRefused(Word(paragraph), isPdf: false).ShouldBeTrue();

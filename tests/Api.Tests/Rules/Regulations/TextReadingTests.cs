@@ -1,4 +1,4 @@
-using System.IO.Compression;
+using Procedures.Api.Application.Rules.Regulations;
 using Procedures.Api.Application.Rules.Regulations.Matching;
 using Procedures.Api.Application.Rules.Regulations.Texts;
 using Procedures.Api.OfficeFiles.Texts;
@@ -63,7 +63,7 @@ public sealed class TextReadingTests
     }
 
     [Fact]
-    public void Any_lines_are_split_into_clauses_with_unique_labels()
+    public void No_label_has_a_number_that_its_text_lacks()
     {
         string[] pieces =
         [
@@ -71,6 +71,8 @@ public sealed class TextReadingTests
             "1.1.",
             "Điều 2.",
             "a)",
+            "(1)",
+            "Lưu ý:",
             "II-",
             "Chương I",
             "Mục 1",
@@ -95,7 +97,7 @@ public sealed class TextReadingTests
 
             var text = new RegulationText(ClauseSplitter.Split([new(1, 1, lines)]));
 
-            text.Clauses.Select(clause => clause.Label).ShouldBeUnique($"seed {seed}");
+            text.Clauses.ShouldAllBe(clause => !clause.Label.Any("345678".Contains), $"seed {seed}");
         }
     }
 
@@ -144,46 +146,39 @@ public sealed class TextReadingTests
     }
 
     [Fact]
-    public void Numbers_that_Word_counts_by_itself_make_clauses()
+    public void Items_are_nested_in_their_order_and_a_note_is_cited_as_the_clause_that_holds_them()
     {
-        using var file = new MemoryStream();
-        using (var package = new ZipArchive(file, ZipArchiveMode.Create, leaveOpen: true))
-        {
-            var levels = Level(0, "decimal", "Điều %1.") + Level(1, "decimal", "%2.") + Level(2, "lowerLetter", "%3)");
-            Add(
-                package,
-                "numbering",
-                $"<w:abstractNum w:abstractNumId='0'>{levels}</w:abstractNum><w:num w:numId='1'><w:abstractNumId w:val='0'/></w:num>"
-            );
-            Add(package, "document", string.Concat("012201".Select(Paragraph)));
-        }
+        (string Line, string Label)[] clauses =
+        [
+            ("3.1- Cách xếp tủ", "điểm 3.1"),
+            ("(1) Ngăn trên:", "điểm 3.1(1)"),
+            ("a) Sổ họp.", "điểm 3.1(1)a"),
+            ("Chú ý: Sổ phải có bìa.", "điểm 3.1"),
+            ("b) Sổ thu.", "điểm 3.1(1)b"),
+            ("(2) Ngăn dưới.", "điểm 3.1(2)"),
+            ("Lưu ý: Khóa tủ khi về.", "điểm 3.1"),
+            ("3.2- Chìa khóa", "điểm 3.2"),
+            ("a) Người giữ:", "điểm 3.2a"),
+            ("(1) Bí thư.", "điểm 3.2a(1)"),
+            ("b) Nơi cất.", "điểm 3.2b"),
+        ];
 
-        var text = new RegulationText(ClauseSplitter.Split(WordText.Read(file.ToArray())));
+        var split = ClauseSplitter.Split([
+            new(1, null, [.. clauses.Select(clause => new TextLine(clause.Line, true))]),
+        ]);
 
-        text.Clauses.Skip(1)
-            .Select(clause => clause.Label)
-            .ShouldBe([
-                "Điều 1",
-                "khoản 1 Điều 1",
-                "điểm a khoản 1 Điều 1",
-                "điểm b khoản 1 Điều 1",
-                "Điều 2",
-                "khoản 1 Điều 2",
-            ]);
-        text.Cited("Điều 1, khoản 1, điểm b").ShouldBe([4]);
-
-        static string Level(int level, string format, string text) =>
-            $"<w:lvl w:ilvl='{level}'><w:numFmt w:val='{format}'/><w:lvlText w:val='{text}'/></w:lvl>";
-        static string Paragraph(char level) =>
-            $"<w:p><w:pPr><w:numPr><w:ilvl w:val='{level}'/><w:numId w:val='1'/></w:numPr></w:pPr><w:r><w:t>Nội dung.</w:t></w:r></w:p>";
-        static void Add(ZipArchive package, string part, string xml)
-        {
-            using var writer = new StreamWriter(package.CreateEntry($"word/{part}.xml").Open());
-            writer.Write(
-                $"<w:{part} xmlns:w='http://schemas.openxmlformats.org/wordprocessingml/2006/main'>{xml}</w:{part}>"
-            );
-        }
+        split.Skip(1).Select(clause => clause.Label).ShouldBe(clauses.Select(clause => clause.Label));
     }
+
+    [Theory]
+    [InlineData("Chi bộ gửi hồ sơ lên cấp trên trong năm ngày, kể từ ngày họp xét và ra nghị quyết đề nghị.", true)]
+    [InlineData(
+        "Chi bé göi hå s¬ lªn cÊp trªn trong n¨m ngµy, kÓ tõ ngµy häp xÐt vµ ra nghÞ quyÕt ®Ò nghÞ cña chi bé.",
+        false
+    )]
+    [InlineData("Chi bo gui ho so len cap tren trong nam ngay, ke tu ngay hop xet va ra nghi quyet de nghi.", false)]
+    public void A_text_in_garbled_letters_is_not_compared(string line, bool isRead) =>
+        RegulationFiles.IsVietnamese([new(1, 1, [new("QUY ĐỊNH MẪU"), new(line)])]).ShouldBe(isRead);
 
     [Fact]
     public void A_value_is_not_the_same_when_an_equally_good_passage_disagrees()

@@ -51,6 +51,8 @@ public sealed class UnfitFileTests(AHost host)
         var damaged = await StoreAsEarlierAsync(services, DamagedFiles.OverflowingTheStack, "reading");
         var regulations = host.Get<RegulationStore>();
         (await regulations.ClausesAsync(secret, default)).ShouldBeNull();
+        var client = await host.AdministratorAsync();
+        (await client.GetAsync($"/api/regulations/{secret}/file")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
 
         await host.Get<EarlierRegulations>().ReadAllAsync();
 
@@ -59,7 +61,7 @@ public sealed class UnfitFileTests(AHost host)
         (await host.Get<FileStore>().OfRegisterAsync(secret)).ShouldBeNull();
         var withClauses = $"select count(*) from regulations where id = '{secret}' and clauses is not null";
         (await FaultHost.CountAsync(host.Get<IStore>(), withClauses)).ShouldBe(0);
-        var client = await host.AdministratorAsync();
+        OwnEdition.In(host.Get<ReferenceDataCache>().Current.Overrides).Select(text => text.Key).ShouldBe([sound]);
         foreach (var id in new[] { sound, secret, damaged })
             (await client.DeleteAsync($"/api/regulations/{id}")).EnsureSuccessStatusCode();
     }

@@ -20,6 +20,9 @@ public sealed partial class StaleFormTests(LivedInHost host)
     /// <summary>The demo has no campaign with milestones.</summary>
     private const string VisitedByCampaignTests = "MoveMilestonePage";
 
+    /// <summary>The demo has no uploaded regulation.</summary>
+    private const string VisitedByRegulationTests = "RegulationPage";
+
     private static readonly string Portal = Path.Combine(Repository.Root, "src", "Api", "Portal");
 
     /// <summary>For each file with <c>OpenedOn</c>: who opens it, where, and the links that lead on from there.</summary>
@@ -75,7 +78,7 @@ public sealed partial class StaleFormTests(LivedInHost host)
         byCarrying[true]
             .Select(form => form.File)
             .Distinct()
-            .ShouldBe(Visits.Keys.Append(VisitedByCampaignTests), ignoreOrder: true);
+            .ShouldBe([.. Visits.Keys, VisitedByCampaignTests, VisitedByRegulationTests], ignoreOrder: true);
     }
 
     [Theory, MemberData(nameof(Editors))]

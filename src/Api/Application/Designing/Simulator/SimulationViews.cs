@@ -214,7 +214,7 @@ public sealed class SimulationViews(
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {
         var printed = SimulatedPapers
-            .Of(Province, catalogue.Citations, @case)
+            .Of(Province, new Citations(Province.Rules), @case)
             .ToLookup(entry => (entry.Paper.Step, entry.Paper.Number, entry.Paper.Date));
         var issued = @case.State.Papers.Select(paper =>
         {

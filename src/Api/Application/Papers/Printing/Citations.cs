@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Procedures.Own;
 using Procedures.Rules;
 
 namespace Procedures.Api.Application.Papers.Printing;
@@ -8,7 +7,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// Writes the legal grounds of a paper. A rule value names its source text, and often stays valid after that text is replaced. A paper
 /// cites the generation of the regulation that is in force on the paper's date.
 /// </summary>
-public sealed partial class Citations(Shipped shipped)
+public sealed partial class Citations(RuleBook rules)
 {
     /// <summary>Returns the texts that a legal basis names, without the remarks that are meant for the screen.</summary>
     /// <param name="on">the day whose texts are cited; null: the texts that the basis names</param>
@@ -35,7 +34,7 @@ public sealed partial class Citations(Shipped shipped)
     /// </summary>
     private string InForce(string text, DateOnly day)
     {
-        var inForce = shipped.Regulations.InForce(IsNamed, day);
+        var inForce = rules.Regulations.InForce(IsNamed, day);
         return inForce is null || IsNamed(inForce)
             ? text
             : $"{inForce.Type} {NumberAndDate(inForce)} của {inForce.Issuer}";

@@ -253,7 +253,8 @@ public sealed class PaperPrinter(
         var printsQuotas = paper.Definition.List && templates.Contains(paper.Definition.Template, "{{#each quotas}}");
         // today's engine may need rule values that an earlier edition lacks
         var forEngine = dataAtEntry with { Competence = editionData.Competence };
-        var builder = new MergeFieldBuilder(paper, state, paperEntry, definition, context, people, catalogue.Citations)
+        var citations = new Citations(editionData.Rules);
+        var builder = new MergeFieldBuilder(paper, state, paperEntry, definition, context, people, citations)
         {
             Comments = MergeFieldBuilder.CommentsIn(found.Entries, paper.Entry),
             WrittenVotes = WrittenVoteRequest.In(found.Entries, paper.Entry),
@@ -300,7 +301,7 @@ public sealed class PaperPrinter(
                 row.Definition,
                 context,
                 people,
-                catalogue.Citations
+                citations
             )
             {
                 Namesakes = distinct,

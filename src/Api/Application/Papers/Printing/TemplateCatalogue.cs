@@ -32,10 +32,10 @@ public sealed class TemplateCatalogue
         shippedTemplates = CompiledShipped.GetValue(shipped, _ =>
             new(TemplateTexts.On(shipped, OwnLayer.Empty, default), null)
         );
-        Citations = new Citations(shipped);
     }
 
-    public Citations Citations { get; }
+    /// <summary>Without the texts that the office has put in force.</summary>
+    public Citations Citations => new(shipped.Rules);
 
     /// <summary>Returns the templates that are valid on a day.</summary>
     public TemplateSet On(OwnLayer layer, DateOnly day)

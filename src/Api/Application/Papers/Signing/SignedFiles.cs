@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
@@ -16,6 +17,7 @@ public sealed class SignedFiles(
     SigningRoots roots,
     SigningRemarks remarks,
     UploadAllowances allowances,
+    UploadParser parser,
     CaseRunner runner,
     CaseClock clock
 )
@@ -75,7 +77,7 @@ public sealed class SignedFiles(
             Original = original,
             SignatureBlocks = PaperText.SignatureBlocks(found.Printed.Html),
         };
-        var holders = await SignedUpload.CheckAsync(job);
+        var holders = await SignedUpload.CheckAsync(job, parser);
         return holders.IsRefused ? holders.Refusal : await StoreAsync(viewer, found, content.Value, holders.Value);
     }
 

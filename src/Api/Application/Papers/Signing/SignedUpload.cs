@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.OfficeFiles.Isolation;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
@@ -20,9 +20,9 @@ internal static class SignedUpload
     }
 
     /// <returns>the signers, in the order of signing</returns>
-    public static async Task<Result<CertificateHolder[]>> CheckAsync(SignatureJob job)
+    public static async Task<Result<CertificateHolder[]>> CheckAsync(SignatureJob job, UploadParser parser)
     {
-        var verdict = await ParserProcess.RunAsync(job) ?? new(SignatureFault.Unreadable, []);
+        var verdict = (await parser.RunAsync(job)).Answer ?? new(SignatureFault.Unreadable, []);
         return verdict.Fault is { } fault
             ? SignatureWords.RefusalOf(fault, verdict.Holders.SingleOrDefault())
             : verdict.Holders.ToArray();

@@ -1,7 +1,9 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
+using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
@@ -9,8 +11,10 @@ namespace Procedures.Api.Application.Rules.Regulations;
 public sealed class EarlierRegulations(
     IDatabase database,
     RegulationStore regulations,
+    RegulationFiles reader,
     FileStore files,
     ReferenceDataCache referenceData,
+    CaseClock clock,
     ILogger<EarlierRegulations> log
 ) : RepeatedWork("Reading stored regulations", Timeout.InfiniteTimeSpan, log)
 {
@@ -23,12 +27,56 @@ public sealed class EarlierRegulations(
         foreach (var regulation in await regulations.AllAsync(cancel))
             if (regulation.State == StoredRegulation.Reading)
             {
-                await database.WriteAsync(await ReadAsync(regulation.Id, cancel), cancel);
+                var (calls, isReady) = await ReadAsync(regulation.Id, cancel);
+                await database.RunAsync(
+                    transaction => StoreAsync(transaction, regulation, calls, isReady),
+                    alone: true,
+                    cancel
+                );
                 await referenceData.RefreshAsync(cancel);
             }
     }
 
-    private async Task<Call[]> ReadAsync(string id, CancellationToken cancel)
+    /// <summary>Papers cite a text that is ready from now on, so earlier ones stay as they are.</summary>
+    /// <returns>false if the text was removed or read by another host meanwhile</returns>
+    private async Task<bool> StoreAsync(
+        ITransaction transaction,
+        StoredRegulation regulation,
+        Call[] calls,
+        bool isReady
+    )
+    {
+        if (!(await RegulationUploads.LockedAsync(transaction)).Contains(regulation))
+            return false;
+        if (isReady)
+        {
+            var own = new OwnEdition(regulation.Edition, ReplacedBy(regulation));
+            calls =
+            [
+                .. calls,
+                await RegulationStore.PuttingInForceAsync(transaction, regulation.Id, own, by: default, clock.Now),
+            ];
+        }
+        await transaction.CommitAsync(calls);
+        return true;
+    }
+
+    /// <summary>Only its number and date were stored. An unknown text gets the type of its successor.</summary>
+    private Generation? ReplacedBy(StoredRegulation regulation)
+    {
+        if (regulation.Replaces is not { } name)
+            return null;
+        return KnownDocuments.All(referenceData.Current, clock.Today).FirstOrDefault(name.Is) is { } known
+            ? Generation.Of(known)
+            : regulation.Edition with
+            {
+                Number = name.Number,
+                Date = name.Date,
+                From = null,
+            };
+    }
+
+    private async Task<(Call[] Calls, bool IsReady)> ReadAsync(string id, CancellationToken cancel)
     {
         using var file = new MemoryStream();
         try
@@ -38,14 +86,14 @@ public sealed class EarlierRegulations(
         }
         catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
         {
-            return RegulationStore.Refusing(id, StoredRegulation.Unreadable);
+            return (RegulationStore.Refusing(id, StoredRegulation.Unreadable), false);
         }
 
-        var content = await RegulationFiles.ReadAsync(file.ToArray(), cancel);
+        var content = await reader.ReadAsync(file.ToArray(), cancel);
         if (!content.IsRefused)
-            return RegulationStore.Finishing(id, content.Value);
-        return content.Refusal == RegulationFiles.Secret
-            ? [.. RegulationStore.Refusing(id, StoredRegulation.Secret), .. FileStore.Dropping(id)]
-            : RegulationStore.Refusing(id, StoredRegulation.Unreadable);
+            return (RegulationStore.Finishing(id, content.Value), true);
+        if (content.Refusal == RegulationFiles.Secret)
+            return ([.. RegulationStore.Refusing(id, StoredRegulation.Secret), .. FileStore.Dropping(id)], false);
+        return (RegulationStore.Refusing(id, StoredRegulation.Unreadable), false);
     }
 }

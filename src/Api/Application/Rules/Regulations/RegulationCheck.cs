@@ -15,6 +15,10 @@ internal sealed record RegulationCheck(
 )
 {
     public CheckedValue? Find(string? item) => Values.FirstOrDefault(value => value.Item == item);
+
+    /// <summary>The clause that a value cites already in this text; null if it cites none, or another text.</summary>
+    public string? ArticleOf(CheckedValue value) =>
+        Regulation.Name.Is(value.Held.Basis) ? value.Held.Basis!.Article : null;
 }
 
 /// <summary>A value as it is on the first day on which the regulation concerns it.</summary>
@@ -30,6 +34,9 @@ internal sealed record CheckedValue(OwnThing Thing, Stretch Held, DateOnly From,
 
     /// <summary>Null while nobody has decided.</summary>
     public string? Decision { get; init; }
+
+    /// <summary>It was changed according to the regulation, but from a day before that is in force.</summary>
+    public bool BeginsEarly { get; init; }
 
     public int? Passage => Match.Passages is [var best, ..] ? best : null;
 }

@@ -40,7 +40,7 @@ public sealed class RegulationChecks(
         {
             var procedures = await uses.OfAsync(value.Thing.Kind, value.Thing.Key, cancel);
             var isDecided = value.Held.Entry is not null && regulation.Name.Is(value.Held.Basis);
-            int? pinned = isDecided && text.Cited(value.Sought.Citation) is [var cited, ..] ? cited : null;
+            int? pinned = isDecided && text.Cited(value.Sought.Citation) is [var cited] ? cited : null;
             int? passage =
                 chosen.TryGetValue(value.Item, out var index) && index >= 0 && index < text.Clauses.Length
                     ? index
@@ -51,6 +51,7 @@ public sealed class RegulationChecks(
                 {
                     Sought = sought with { Chosen = passage },
                     Procedures = [.. procedures.Select(use => use.Definition)],
+                    BeginsEarly = IsChangedBeforeFirstDay(value, regulation, data),
                     Decision =
                         isDecided ? DecisionOf(value, data)
                         : kept.Contains(value.Item) ? CheckedValue.Kept
@@ -95,7 +96,6 @@ public sealed class RegulationChecks(
     private static IEnumerable<CheckedValue> ValuesOf(StoredRegulation regulation, ReferenceData data)
     {
         var firstDay = regulation.Edition.FirstDay;
-        var isEdition = KnownDocuments.EditionsOf(regulation, data);
         foreach (var thing in data.ContextOn(firstDay).All(OwnKinds.Find(OwnKinds.Rule)!))
         {
             var held = thing.Shown(firstDay);
@@ -105,7 +105,7 @@ public sealed class RegulationChecks(
             if (!held.Covers(from) || !data.Rules.TryAt(thing.Kind.CountsBy(thing.Key)!, from, out var rule, province))
                 continue;
             var quantity = RuleQuantities.Of(rule);
-            if (isEdition(held.Basis) || (held.Basis is null && quantity is not null))
+            if (data.IsEditionOf(regulation, held.Basis) || (held.Basis is null && quantity is not null))
                 yield return new(thing, held, from, rule, new(rule.Vi, quantity, held.Basis?.Article));
         }
     }
@@ -135,6 +135,15 @@ public sealed class RegulationChecks(
                 Earlier = earlier.Clauses[likeliest],
             }
             : value.Sought;
+    }
+
+    /// <summary>That happens if the first day is corrected to a later one after the value was changed.</summary>
+    private static bool IsChangedBeforeFirstDay(CheckedValue value, StoredRegulation regulation, ReferenceData data)
+    {
+        var dayBefore = regulation.Edition.FirstDay.AddDays(-1);
+        return value.Thing.On(dayBefore) is { Entry: not null, Basis: { } basis } held
+            && OwnEdition.In(data.Overrides).Any(own => own.Key == regulation.Id && own.WasCalled(Generation.Of(basis)))
+            && DecisionOf(value with { Held = held, From = dayBefore }, data) == CheckedValue.Changed;
     }
 
     /// <summary>Compares a decided value with what held on that day before the regulation was used.</summary>

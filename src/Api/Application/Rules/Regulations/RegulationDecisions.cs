@@ -53,6 +53,10 @@ public sealed class RegulationDecisions(
         "Không tự đổi được theo con số này. Đề nghị chọn “Tự nhập giá trị”.",
         "This number cannot be used as it is. Choose “Enter a value”."
     );
+    private static readonly Refusal UnfitClause = Invalid(
+        $"Điều, khoản ghi trên một dòng, tối đa {RuleReviews.MaxArticleLength} ký tự.",
+        $"Enter the clause on one line, with at most {RuleReviews.MaxArticleLength} characters."
+    );
 
     /// <summary>Stores all decisions or none.</summary>
     public async Task<Refusal?> DecideAsync(
@@ -103,7 +107,7 @@ public sealed class RegulationDecisions(
     {
         if (decision.Decision is not (ValueDecision.Confirm or ValueDecision.Take))
             return UnknownDecision;
-        if (value.Passage is not { } passage)
+        if (value.Passage is null)
             return NoPassage;
         var stated = QuantityOf(check.Text, value, decision.Quantity)?.Quantity;
         var differs = stated is not null && value.Sought.Quantity?.Means(stated) == false;
@@ -114,7 +118,11 @@ public sealed class RegulationDecisions(
         if ((differs ? ContentWith(stated!, value) : value.Held.Content) is not { } content)
             return Unfit;
 
-        var basis = check.Regulation.Edition.AsBasis(check.Text.Clauses[passage].Label);
+        // the label of a passage is only a guess, so it is stored only if the person sends it
+        var article = decision.Clause is { } typed ? Spelling.Of(typed).TrimOrNull() : check.ArticleOf(value);
+        if (article is not null && (article.Length > RuleReviews.MaxArticleLength || article.Any(char.IsControl)))
+            return UnfitClause;
+        var basis = check.Regulation.Edition.AsBasis(article);
         var change = differs ? $"đổi {value.Sought.Quantity!.Words.Vi} thành {stated!.Words.Vi}" : "giá trị không đổi";
         var number = referenceData.Current.Overrides.Last + 1;
         var entry = new OwnEntry(

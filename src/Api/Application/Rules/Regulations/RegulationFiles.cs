@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Rules.Regulations.Texts;
-using Procedures.Api.OfficeFiles.Isolation;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Api.OfficeFiles.Texts;
 using Procedures.Api.Storage.Cases;
@@ -9,43 +9,78 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules.Regulations;
 
 /// <summary>Reads the file of a regulation into its clauses.</summary>
-internal static class RegulationFiles
+public sealed class RegulationFiles(UploadParser parser)
 {
     private const string Pdf = "application/pdf";
 
-    public static readonly Refusal Secret = SecrecyMarks.RefusalAt("file");
+    /// <summary>A Vietnamese line of this length has a letter that no other language has.</summary>
+    private const int LongLine = 60;
+    private const double MaxShareOfForeignLines = 0.2;
+
+    internal static readonly Refusal Secret = SecrecyMarks.RefusalAt("file");
 
     private static readonly Refusal WrongType = Refused(
-        "Chỉ nhận tệp PDF hoặc Word (.docx). Với tệp .doc, đề nghị mở bằng Word và lưu lại thành .docx.",
-        "Only PDF and Word (.docx) files are accepted. Open a .doc file in Word and save it as .docx."
+        "Chỉ nhận tệp PDF hoặc Word (.docx) không có mật khẩu. Với tệp .doc, đề nghị mở bằng Word và lưu thành .docx.",
+        "Only PDF and Word (.docx) files without a password are accepted. Save a .doc file as .docx in Word."
     );
     private static readonly Refusal NoText = Refused(
-        "Tệp này là bản chụp hoặc bản quét, không có chữ để đọc. Đề nghị gửi bản Word, hoặc bản PDF chọn được chữ.",
-        "This file is a scan and has no text to read. Upload the Word file, or a PDF in which text can be selected."
+        "Tệp này hầu như không có chữ để đọc, có thể là bản quét. Đề nghị gửi bản Word hoặc PDF chọn được chữ.",
+        "This file has almost no text, and may be a scan. Upload a Word or PDF file in which text can be selected."
     );
     private static readonly Refusal Damaged = Refused(
-        "Không đọc được tệp này: có thể tệp bị hỏng hoặc có mật khẩu. Đề nghị tải lên bản khác.",
-        "This file cannot be read. It may be damaged or protected by a password. Upload another copy."
+        "Không đọc được tệp này: có thể tệp bị hỏng. Đề nghị tải lên bản khác.",
+        "This file cannot be read. It may be damaged. Upload another copy."
     );
     private static readonly Refusal TooLong = Refused(
         $"Chỉ nhận văn bản đến {TextPage.MaxPages} trang.",
         $"A text cannot have more than {TextPage.MaxPages} pages."
     );
 
-    public static async Task<Result<RegulationContent>> ReadAsync(byte[] file, CancellationToken cancel)
+    private static readonly Refusal OverLimit = Refused(
+        "Không đọc hết được tệp này vì tệp quá lớn hoặc quá phức tạp. Đề nghị bỏ phụ lục, hình ảnh rồi tải lên lại.",
+        "This file is too large or too complex to read. Remove its annexes and pictures, and upload it again."
+    );
+    private static readonly Refusal HasPassword = Refused(
+        "Tệp này có mật khẩu. Đề nghị tải lên bản không có mật khẩu.",
+        "This file is protected by a password. Upload a copy without one."
+    );
+    private static readonly Refusal HoldsOtherFile = Refused(
+        "Một phần nội dung nằm trong tệp khác được chèn vào. Đề nghị mở bằng Word, lưu lại rồi tải lên.",
+        "Part of this text is in an inserted file. Open it in Word, save it, and upload it again."
+    );
+    private static readonly Refusal NotVietnamese = Refused(
+        "Chữ trong tệp không đọc ra tiếng Việt có dấu, có thể do phông chữ cũ. Đề nghị gửi bản Word hoặc bản Unicode.",
+        "This text does not read as Vietnamese, perhaps because of an old font. Upload a Word or Unicode copy."
+    );
+
+    internal async Task<Result<RegulationContent>> ReadAsync(byte[] file, CancellationToken cancel)
     {
         var type = FileTypes.Of(file);
         if (type is not (Pdf or FileTypes.Docx))
             return WrongType;
-        if (await ParserProcess.RunAsync(new TextJob(file, IsPdf: type == Pdf), cancel) is not { } text)
-            return Damaged;
+        var (text, failure) = await parser.RunAsync(new TextJob(file, IsPdf: type == Pdf), cancel);
+        if (text is null)
+            return failure is { IsOverLimit: true } ? OverLimit : Damaged;
         if (text.Fault is { } fault)
             return RefusalOf(fault);
+        if (!IsVietnamese(text.Pages))
+            return NotVietnamese;
 
         // only a PDF's pages are exact
         var blankPages = text.Pages.Count(page => page is { Total: not null, Lines.Count: <= 1 });
         var clauses = JsonSerializer.Serialize(ClauseSplitter.Split(text.Pages));
         return new RegulationContent(clauses, text.Pages.Count, blankPages);
+    }
+
+    /// <summary>In garbled letters no quantity would be found, and so no difference.</summary>
+    internal static bool IsVietnamese(IEnumerable<TextPage> pages)
+    {
+        string[] lines = [.. pages.SelectMany(page => page.Lines).Select(line => Spelling.Of(line.Text))];
+        var longLines = Array.FindAll(lines, line => line.Count(char.IsLetter) >= LongLine);
+        var foreign = longLines.Count(line => !HasOwnLetter(line));
+        return lines.Any(HasOwnLetter) && foreign <= MaxShareOfForeignLines * longLines.Length;
+
+        static bool HasOwnLetter(string line) => line.AsSpan().ContainsAnyInRange('Ạ', 'ỹ');
     }
 
     private static Refusal RefusalOf(TextFault fault) =>
@@ -54,6 +89,8 @@ internal static class RegulationFiles
             TextFault.MarkedSecret => Secret,
             TextFault.TooLong => TooLong,
             TextFault.NoText => NoText,
+            TextFault.HasPassword => HasPassword,
+            TextFault.HoldsOtherFile => HoldsOtherFile,
         };
 
     private static Refusal Refused(string vi, string en) => Refusal.Invalid("file", vi, en);

@@ -85,6 +85,13 @@ public sealed class RegulationQueries(
             ? [.. value.Match.Passages.Skip(1)]
             : PassageMatcher.Search(text, search, SearchResults);
         var view = ViewOf(value, stated, check, views.Context(viewer, language));
+        // whoever chooses a passage outside the cited clause asks for another citation
+        if (
+            choice.Passage is not null
+            && value.Passage is { } picked
+            && !CitedPaths.Of(view.ProposedClause).Any(text.Clauses[picked].IsWithin)
+        )
+            view = view with { ProposedClause = view.Clause };
         var open = new OpenValueView(
             view,
             [],
@@ -140,6 +147,9 @@ public sealed class RegulationQueries(
             clause?.Label
         )
         {
+            Basis = value.Held.Basis?.Citation,
+            ProposedClause = check.ArticleOf(value) ?? clause?.Label,
+            BeginsEarly = value.BeginsEarly,
             Decision = value.Decision,
             Procedures = [.. value.Procedures.Select(procedure => context.Say(procedure.Name))],
             IsInUse = context.InUse.AnyWithin(

@@ -12,11 +12,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules.Regulations;
 
-/// <summary>Adds and removes the texts of regulations. Neither changes a value.</summary>
+/// <summary>Adds, corrects and removes regulations. That changes what later papers cite, but no value.</summary>
 public sealed class RegulationUploads(
     IDatabase database,
     RegulationStore regulations,
+    RegulationFiles reader,
     FileCommands files,
+    FileStore storedFiles,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -26,6 +28,15 @@ public sealed class RegulationUploads(
 
     private static readonly AuditAct Uploaded = new("regulation-uploaded", (row, _) =>
         new($"Tải lên văn bản {row.OtherName}", $"Uploaded the regulation {row.OtherName}")
+    )
+    {
+        ConcernsAllCommittees = true,
+    };
+    private static readonly AuditAct Corrected = new("regulation-corrected", (row, _) =>
+        new(
+            $"Sửa thông tin văn bản {row.OtherName}: {row.Detail}",
+            $"Corrected the regulation {row.OtherName}: {row.Detail}"
+        )
     )
     {
         ConcernsAllCommittees = true,
@@ -69,7 +80,7 @@ public sealed class RegulationUploads(
             return errors.ToRefusal()!;
         if (await BytesOfAsync(content, cancel) is not { } bytes)
             return Refusals.TooLarge(files.MaxBytes);
-        var text = await RegulationFiles.ReadAsync(bytes, cancel);
+        var text = await reader.ReadAsync(bytes, cancel);
         if (text.IsRefused)
             return text.Refusal;
 
@@ -77,15 +88,14 @@ public sealed class RegulationUploads(
         var file = await files.SaveAsync(viewer, buffered, described.Edition.Number.Replace('/', '-'), cancel);
         if (file.IsRefused)
             return file.Refusal;
-        var regulation = described with
+        var regulation = RowOf(file.Value.Id, described) with
         {
-            Id = file.Value.Id,
             State = StoredRegulation.Ready,
             Pages = text.Value.Pages,
             BlankPages = text.Value.BlankPages,
         };
         var refusal = await database.RunAsync(
-            transaction => CommitAsync(transaction, viewer, regulation, text.Value),
+            transaction => CommitAsync(transaction, viewer, regulation, described, text.Value),
             alone: true,
             cancel
         );
@@ -93,7 +103,37 @@ public sealed class RegulationUploads(
         return refusal is null ? RegulationView.Of(regulation) : refusal;
     }
 
-    /// <summary>Deletes a text and its file. The values that cite it stay as they are.</summary>
+    /// <summary>Corrects what was entered about a text. Decided values and issued papers stay as they are.</summary>
+    /// <param name="request">what is null stays as it is</param>
+    public async Task<Refusal?> CorrectAsync(
+        Viewer viewer,
+        string id,
+        RegulationRequest request,
+        CancellationToken cancel = default
+    )
+    {
+        if (!viewer.MayEditRules())
+            return Refusal.NotAllowed;
+        await referenceData.RefreshAsync(cancel);
+        var refusal = await database.RunAsync(
+            transaction => CorrectAsync(transaction, viewer, id, request),
+            alone: true,
+            cancel
+        );
+        await referenceData.RefreshAsync(cancel);
+        return refusal;
+    }
+
+    /// <summary>The uploaded file; null unless it has passed the check for secrecy marks.</summary>
+    public async Task<StoredFile?> FileAsync(Viewer viewer, string id, CancellationToken cancel = default)
+    {
+        var data = await referenceData.RefreshAsync(cancel);
+        return viewer.MayEditRules() && data.Regulations.Any(uploaded => uploaded.Id == id)
+            ? await storedFiles.OfRegisterAsync(id, cancel)
+            : null;
+    }
+
+    /// <summary>Withdraws a text and deletes its file. The values that cite it stay as they are.</summary>
     public async Task<Refusal?> RemoveAsync(Viewer viewer, string id, CancellationToken cancel = default)
     {
         if (!viewer.MayEditRules())
@@ -104,7 +144,12 @@ public sealed class RegulationUploads(
             async transaction =>
             {
                 var logging = await LoggingAsync(transaction, viewer, Removed, regulation);
-                await transaction.CommitAsync([logging, .. RegulationStore.Removing(id), .. FileStore.Dropping(id)]);
+                await transaction.CommitAsync([
+                    logging,
+                    await RegulationStore.PuttingInForceAsync(transaction, id, edition: null, viewer.Person, clock.Now),
+                    .. RegulationStore.Removing(id),
+                    .. FileStore.Dropping(id),
+                ]);
                 return true;
             },
             alone: true,
@@ -118,12 +163,11 @@ public sealed class RegulationUploads(
         ITransaction transaction,
         Viewer viewer,
         StoredRegulation regulation,
+        OwnEdition described,
         RegulationContent content
     )
     {
-        await AuditLog.LockAsync(transaction);
-        var others = new List<StoredRegulation>();
-        await transaction.ReadAsync(RegulationStore.Reading(others.Add));
+        var others = await LockedAsync(transaction);
         if (others.Exists(other => other.Name.Is(regulation.Edition.Number, regulation.Edition.Date)))
             return AlreadyThere;
         if (others.Count >= MaxTexts)
@@ -131,18 +175,78 @@ public sealed class RegulationUploads(
         await transaction.CommitAsync([
             RegulationStore.Adding(regulation),
             .. RegulationStore.Finishing(regulation.Id, content),
+            await RegulationStore.PuttingInForceAsync(transaction, regulation.Id, described, viewer.Person, clock.Now),
             await LoggingAsync(transaction, viewer, Uploaded, regulation),
         ]);
         return null;
+    }
+
+    private async Task<Refusal?> CorrectAsync(
+        ITransaction transaction,
+        Viewer viewer,
+        string id,
+        RegulationRequest request
+    )
+    {
+        var all = await LockedAsync(transaction);
+        if (all.Find(stored => stored.Id == id) is not { State: StoredRegulation.Ready } before)
+            return Refusals.NotFound;
+        var errors = new FieldErrors();
+        if (Read(Completed(request, before), errors) is not { } described)
+            return errors.ToRefusal();
+        var after = RowOf(id, described);
+        if (all.Exists(other => other.Id != id && other.Name.Is(after.Edition.Number, after.Edition.Date)))
+            return AlreadyThere;
+        if ((after.Edition, after.Replaces) == (before.Edition, before.Replaces))
+            return null;
+        await transaction.CommitAsync([
+            .. RegulationStore.Correcting(after),
+            await RegulationStore.PuttingInForceAsync(transaction, id, described, viewer.Person, clock.Now),
+            await LoggingAsync(transaction, viewer, Corrected, after, $"{InWords(before)} → {InWords(after)}"),
+        ]);
+        return null;
+    }
+
+    /// <summary>Makes other writers wait, and reads all texts.</summary>
+    internal static async Task<List<StoredRegulation>> LockedAsync(ITransaction transaction)
+    {
+        await AuditLog.LockAsync(transaction);
+        var all = new List<StoredRegulation>();
+        await transaction.ReadAsync(RegulationStore.Reading(all.Add));
+        return all;
+    }
+
+    private static RegulationRequest Completed(RegulationRequest request, StoredRegulation stored) =>
+        new(
+            request.Number ?? stored.Edition.Number,
+            request.Date ?? stored.Edition.Date.ToIso(),
+            request.FirstDay ?? stored.Edition.FirstDay.ToIso(),
+            request.Replaces ?? stored.Replaces?.ToString(),
+            request.Type ?? stored.Edition.Type,
+            request.Issuer ?? stored.Edition.Issuer
+        );
+
+    private static StoredRegulation RowOf(string id, OwnEdition described) =>
+        new(id, described.Edition, described.Replaces is { } replaced ? new(replaced.Number, replaced.Date) : null);
+
+    private static string InWords(StoredRegulation regulation)
+    {
+        var edition = regulation.Edition;
+        var replaces = regulation.Replaces is { } name ? $", thay thế {name}" : "";
+        return $"{edition.AsBasis(null).InFull}, hiệu lực từ {edition.FirstDay.Print()}{replaces}";
     }
 
     private Task<Call> LoggingAsync(
         ITransaction transaction,
         Viewer viewer,
         AuditAct act,
-        StoredRegulation regulation
-    ) =>
-        AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, new(Other: $"{regulation.Name}"));
+        StoredRegulation regulation,
+        string? change = null
+    )
+    {
+        var entry = new AuditLogEntry(Other: $"{regulation.Name}", Detail: change);
+        return AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, entry);
+    }
 
     /// <returns>null if the file is too large</returns>
     private async Task<byte[]?> BytesOfAsync(Stream content, CancellationToken cancel)
@@ -154,7 +258,7 @@ public sealed class RegulationUploads(
         return bytes.Length <= files.MaxBytes ? bytes.ToArray() : null;
     }
 
-    private StoredRegulation? Read(RegulationRequest request, FieldErrors errors)
+    private OwnEdition? Read(RegulationRequest request, FieldErrors errors)
     {
         var known = Replaceable();
         var number = Required(
@@ -199,9 +303,9 @@ public sealed class RegulationUploads(
             "Đề nghị ghi cơ quan ban hành.",
             "Enter the issuer."
         );
-        var replaces = replaced is null || name.Is(replaced) ? null : DocumentName.Of(replaced);
+        var replaces = replaced is null || name.Is(replaced) ? null : Generation.Of(replaced);
         return errors.ToRefusal() is null
-            ? new(Id: "", new(type, itself?.Number ?? number, date, issuer, firstDay), replaces)
+            ? new(new(type, itself?.Number ?? number, date, issuer, firstDay), replaces)
             : null;
 
         string Required(string field, string? typed, string vi, string en)

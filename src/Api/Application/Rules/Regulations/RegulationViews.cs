@@ -33,6 +33,10 @@ public sealed record RegulationView(
     int BlankPages
 )
 {
+    /// <summary>Such as "Quy định".</summary>
+    public string Type { get; init; } = "";
+    public string Issuer { get; init; } = "";
+
     internal static RegulationView Of(StoredRegulation stored)
     {
         var (id, edition, replaces) = stored;
@@ -46,7 +50,11 @@ public sealed record RegulationView(
             stored.Pages,
             stored.State == StoredRegulation.Ready ? stored.Pages : null,
             stored.BlankPages
-        );
+        )
+        {
+            Type = edition.Type,
+            Issuer = edition.Issuer,
+        };
     }
 }
 
@@ -63,7 +71,7 @@ public sealed record RegulationCheckView(
 /// <param name="Now">its quantity in words; null if it is not a number</param>
 /// <param name="InText">the quantity that its passage seems to give it</param>
 /// <param name="Passage">the index of the suggested clause</param>
-/// <param name="Clause">how that clause is cited</param>
+/// <param name="Clause">how that clause seems to be cited, going by the numbers in the text</param>
 public sealed record CheckedValueView(
     string Item,
     string Words,
@@ -74,6 +82,15 @@ public sealed record CheckedValueView(
     string? Clause
 )
 {
+    /// <summary>Its present legal basis: "điểm 4.3.1, 294-QĐ/TW, 26-5-2025".</summary>
+    public string? Basis { get; init; }
+
+    /// <summary>For a decision: the clause that it cites already in this text, or else the suggested one.</summary>
+    public string? ProposedClause { get; init; }
+
+    /// <summary>It was changed according to this text, but from a day before the text is in force.</summary>
+    public bool BeginsEarly { get; init; }
+
     /// <summary>confirmed, changed or kept; null while nobody has decided.</summary>
     public string? Decision { get; init; }
 
@@ -116,6 +133,12 @@ public sealed record ValueDecision(string? Item, string? Decision, int? Passage 
     public const string Confirm = "confirm",
         Take = "take",
         Keep = "keep";
+
+    /// <summary>
+    /// The clause that the value will cite: "điểm 4.3.1". Empty: the text as a whole. Null: the clause that it cites
+    /// already in this text, if any.
+    /// </summary>
+    public string? Clause { get; init; }
 }
 
 public sealed record DecisionsRequest([Required] IReadOnlyList<ValueDecision?>? Decisions);

@@ -1,5 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Rules.Regulations;
+using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
 
@@ -18,6 +20,9 @@ internal static class RegulationEndpoints
             .WithMetadata(new NoServerLimit())
             .Accepts<Stream>("application/octet-stream");
         regulations.MapGet("{id}", Check).Describe("CheckRegulation", "Compare the rule values with a regulation");
+        regulations.MapPut("{id}", Correct).Describe("CorrectRegulation", "Correct the details of a regulation");
+        regulations.MapGet("{id}/file", Download).Describe("DownloadRegulation", "Download the file of a regulation");
+        routes.MapGet("/regulations/{id}/file", Download).RequireAuthorization(Policies.Rules).ExcludeFromDescription();
         regulations.MapPost("{id}/decisions", Decide).Describe("DecideRuleValues", "Confirm, change or keep values");
         regulations.MapDelete("{id}", Remove).Describe("RemoveRegulation", "Remove an uploaded regulation");
         routes
@@ -56,7 +61,22 @@ internal static class RegulationEndpoints
         RegulationQueries queries
     ) => caller.OkOrNotFound(await queries.CheckAsync(caller.Viewer, id, caller.Language, caller.Http.RequestAborted));
 
-    /// <summary>All decisions are stored, or none. A confirmed or changed value becomes an override that cites its passage.</summary>
+    /// <summary>What is left out stays as it is. An empty "replaces" means that the text replaces none.</summary>
+    private static async Task<Results<NoContent, ProblemHttpResult>> Correct(
+        string id,
+        RegulationRequest request,
+        Caller caller,
+        RegulationUploads uploads
+    ) => caller.NoContentOrRefuse(await uploads.CorrectAsync(caller.Viewer, id, request));
+
+    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Download(
+        string id,
+        Caller caller,
+        RegulationUploads uploads,
+        FileCommands files
+    ) => FileEndpoints.Send(await uploads.FileAsync(caller.Viewer, id, caller.Aborted), files, caller.Http);
+
+    /// <summary>All decisions are stored, or none. A confirmed or changed value becomes an override.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Decide(
         string id,
         DecisionsRequest request,

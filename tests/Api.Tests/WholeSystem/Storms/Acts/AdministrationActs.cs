@@ -210,6 +210,7 @@ internal static class AdministrationActs
         var text = $"/api/regulations/{upload.ShouldBeDone().Text("id")}";
         var decision = new { item = "admission.decide", decision = turn.Dice.OneOf("take", "confirm", "keep") };
         await turn.AdministerAsync($"{text}/decisions", new { decisions = new[] { decision } });
+        await turn.SendAsync(administrator, HttpMethod.Put, text, new { firstDay = turn.Today.AddDays(1).ToIso() });
         await turn.GetAsync(turn.Anybody, "/api/rules/affected-cases?rule=admission.decide");
         await turn.SendAsync(administrator, HttpMethod.Delete, text);
     }

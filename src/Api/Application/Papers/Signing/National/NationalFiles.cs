@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.History;
@@ -16,6 +17,7 @@ public sealed class NationalFiles(
     SignedFileStore files,
     SigningRoots roots,
     UploadAllowances allowances,
+    UploadParser parser,
     TextDigests digests,
     CaseClock clock
 )
@@ -36,7 +38,7 @@ public sealed class NationalFiles(
         if (contentResult.IsRefused)
             return contentResult.Refusal;
         var content = contentResult.Value;
-        var holders = await SignedUpload.CheckAsync(roots.JobFor(content, clock.Real.InVietnam));
+        var holders = await SignedUpload.CheckAsync(roots.JobFor(content, clock.Real.InVietnam), parser);
         if (holders.IsRefused)
             return holders.Refusal;
         var id = Convert.ToHexStringLower(SHA256.HashData(content));

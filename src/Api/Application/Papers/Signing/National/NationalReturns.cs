@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.OfficeFiles.Isolation;
 using Procedures.Api.OfficeFiles.Secrecy;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases.Running;
@@ -21,6 +21,7 @@ public sealed class NationalReturns(
     NationalFiles files,
     PaperDrafts drafts,
     SigningRemarks remarks,
+    UploadParser parser,
     CaseRunner runner,
     IDatabase database
 )
@@ -87,7 +88,7 @@ public sealed class NationalReturns(
         string? reason
     )
     {
-        if (await ParserProcess.RunAsync(new WordsJob(file.Content)) is not var (words, isMarkedSecret))
+        if ((await parser.RunAsync(new WordsJob(file.Content))).Answer is not var (words, isMarkedSecret))
             return SignatureWords.RefusalOf(SignatureFault.Unreadable);
         if (isMarkedSecret)
             return SecrecyMarks.RefusalAt("file");

@@ -13,6 +13,7 @@ internal static partial class CitedPaths
     {
         if (citation is null)
             return [];
+        citation = Bracketed().Replace(citation, "");
         if (Article().Matches(citation) is [var article] && Paragraph().Match(citation) is { Success: true } paragraph)
         {
             var letter = Letter().Match(citation) is { Success: true } found ? $".{found.Value}" : "";
@@ -20,6 +21,10 @@ internal static partial class CitedPaths
         }
         return [.. Numbered().Matches(citation).Select(match => match.Result("$1.$2").TrimEnd('.'))];
     }
+
+    /// <summary>An item such as "(2)c" counts as the clause that holds it.</summary>
+    [GeneratedRegex(@"\([0-9]+\)(\p{Ll}\b)?")]
+    private static partial Regex Bracketed();
 
     [GeneratedRegex("(?<=điều )[0-9]+", AnyCase)]
     private static partial Regex Article();

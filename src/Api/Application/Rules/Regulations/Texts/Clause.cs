@@ -1,7 +1,7 @@
 namespace Procedures.Api.Application.Rules.Regulations.Texts;
 
 /// <summary>A numbered part of a regulation, without the parts below it. Clauses are stored as JSON.</summary>
-/// <param name="Label">how it is cited, unique in its text: "điểm 3.5.1b", "khoản 2 Điều 5"</param>
+/// <param name="Label">how it seems to be cited: "điểm 3.5.1b", "khoản 2 Điều 5"</param>
 /// <param name="Path">its numbers from the top: "3.5.1.b", "5.2"; empty for a chapter and for the preamble</param>
 /// <param name="Marker">its number as the text writes it: "b)"</param>
 /// <param name="Text">what follows the marker, with a line for each paragraph</param>

@@ -10,6 +10,9 @@ internal enum MarkerKind
     Article,
     Number,
     Letter,
+
+    /// <summary>"(2)", which may be above or below a letter.</summary>
+    Bracketed,
 }
 
 /// <summary>What a line begins with if it begins a clause.</summary>
@@ -21,6 +24,11 @@ internal sealed partial record ClauseMarker(MarkerKind Kind, string Name, string
 
     public int Depth => Name.Count('.') + 1;
 
+    public bool IsItem => Kind >= MarkerKind.Letter;
+
+    /// <summary>Its part of a citation, such as "điểm 2.2(2)c".</summary>
+    public string Cited => Kind == MarkerKind.Bracketed ? $"({Name})" : Name;
+
     public static ClauseMarker? At(string line)
     {
         var match = Pattern().Match(line);
@@ -30,11 +38,11 @@ internal sealed partial record ClauseMarker(MarkerKind Kind, string Name, string
         return new(kind, match.Groups[$"{kind}"].Value, match.Value.TrimEnd());
     }
 
-    /// <summary>Whether a clause with this marker can hold the other one.</summary>
+    /// <summary>Whether a clause with this marker can hold the other one. Items are nested by their order.</summary>
     public bool Holds(ClauseMarker other) =>
         Kind == MarkerKind.Number && other.Kind == MarkerKind.Number
             ? other.Name.StartsWith($"{Name}.", StringComparison.Ordinal)
-            : Kind < other.Kind;
+            : !IsItem && Kind < other.Kind;
 
     [GeneratedRegex(
         $$"""
@@ -45,6 +53,7 @@ internal sealed partial record ClauseMarker(MarkerKind Kind, string Name, string
                | (?<Number>[0-9]{1,4}(?:\.[0-9]{1,2}){1,5}) (?:\ ?[.–-]\ ?|\ ) {{Capital}}
                | (?<Number>[0-9]{1,4}) \ ?[.–-]\ ? {{Capital}}
                | (?<Letter>[a-zđ]) (?:\)\ ?|[./]\ {{Capital}})
+               | \(? (?<Bracketed>[0-9]{1,2}) \)\ ? {{Capital}}
             )
             """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture

@@ -14,10 +14,13 @@ public sealed partial class ClauseSplitter
 
     private ClauseSplitter() { }
 
+    /// <param name="Marker">null for the preamble and for a note</param>
     private sealed record Draft(ClauseMarker? Marker, int Page, int? Parent)
     {
         public StringBuilder Text { get; } = new();
     }
+
+    private sealed record OpenClause(int Index, ClauseMarker Marker);
 
     public static ImmutableArray<Clause> Split(IEnumerable<TextPage> pages)
     {
@@ -42,10 +45,18 @@ public sealed partial class ClauseSplitter
     private void Add(TextLine line, int page)
     {
         var followsSentence = lineBefore is "" or [.., '.' or ':' or ';'];
-        if (ClauseMarker.At(line.Text) is { } marker && BeginsClause(marker, line.BeginsParagraph || followsSentence))
+        var isSetOff = line.BeginsParagraph || followsSentence;
+        if (ClauseMarker.At(line.Text) is { } marker && BeginsClause(marker, isSetOff))
         {
             drafts.Add(new(marker, page, ParentOf(marker)));
             drafts[^1].Text.Append(line.Text[marker.Written.Length..].TrimStart());
+        }
+        else if (isSetOff && Note().IsMatch(line.Text) && Open().FirstOrDefault() is { Marker.IsItem: true })
+        {
+            // a note may be about the whole list, so it is cited as the clause that holds the list
+            var holder = Open().FirstOrDefault(open => !open.Marker.IsItem);
+            drafts.Add(new(Marker: null, page, holder?.Index));
+            drafts[^1].Text.Append(line.Text);
         }
         else
         {
@@ -66,7 +77,7 @@ public sealed partial class ClauseSplitter
     {
         if (isSetOff)
             return true;
-        if (EndsBeforeReference().IsMatch(lineBefore))
+        if (marker.Kind == MarkerKind.Bracketed || EndsBeforeReference().IsMatch(lineBefore))
             return false;
         // a heading has no full stop, and is followed by its first clause
         var isFirst = marker.Name is "1" or "a" or "I" || marker.Name.EndsWith(".1", StringComparison.Ordinal);
@@ -74,35 +85,41 @@ public sealed partial class ClauseSplitter
         return isFirst || followsCapitals || marker.Depth > 1 || marker.Kind == MarkerKind.Letter;
     }
 
-    private int? ParentOf(ClauseMarker marker) =>
-        PathTo(drafts.Count - 1)
-            .Where(index => drafts[index].Marker?.Holds(marker) == true)
-            .Cast<int?>()
-            .FirstOrDefault();
-
-    /// <summary>A clause and those above it, from the bottom up.</summary>
-    private IEnumerable<int> PathTo(int index)
+    private int? ParentOf(ClauseMarker marker)
     {
-        for (int? next = index; next is { } current; next = drafts[current].Parent)
-            yield return current;
+        var items = Open().TakeWhile(open => open.Marker.IsItem).ToArray();
+        if (!marker.IsItem || items.Length == 0)
+            return Open().FirstOrDefault(open => open.Marker.Holds(marker))?.Index;
+        // an item continues the list of its kind, or else begins a list below the last item
+        return Array.Find(items, item => item.Marker.Kind == marker.Kind) is { } sibling
+            ? drafts[sibling.Index].Parent
+            : items[0].Index;
+    }
+
+    /// <summary>The last numbered clause and those above it, from the bottom up.</summary>
+    private IEnumerable<OpenClause> Open() => MarkedUpFrom(drafts.FindLastIndex(draft => draft.Marker is not null));
+
+    private IEnumerable<OpenClause> MarkedUpFrom(int index)
+    {
+        for (int? next = index; next is >= 0 and { } current; next = drafts[current].Parent)
+            if (drafts[current].Marker is { } marker)
+                yield return new(current, marker);
     }
 
     private ImmutableArray<Clause> ToClauses()
     {
-        var uses = new Dictionary<string, int>();
+        var used = new HashSet<string>();
         var clauses = ImmutableArray.CreateBuilder<Clause>();
         foreach (var (index, draft) in drafts.Index())
         {
-            var markers = PathTo(index).Select(above => drafts[above].Marker).OfType<ClauseMarker>().ToArray();
+            ClauseMarker[] markers = [.. MarkedUpFrom(index).Select(above => above.Marker)];
             var (label, path) = NameOf(markers);
+            if (draft is { Marker: null, Parent: { } holder })
+                label = clauses[holder].Label;
             // the numbers may begin again in each section or annex
-            if (uses.ContainsKey(label) && markers.Skip(1).FirstOrDefault(IsHeading) is { } heading)
+            else if (!used.Add(label) && markers.Skip(1).FirstOrDefault(IsHeading) is { } heading)
                 label = $"{label} {LabelOf(heading)}";
-            var use = uses[label] = uses.GetValueOrDefault(label) + 1;
-            var unique = use == 1 ? label : $"{label} ({use})";
-            clauses.Add(
-                new(unique, path, draft.Marker?.Written ?? "", draft.Text.ToString(), draft.Page, draft.Parent)
-            );
+            clauses.Add(new(label, path, draft.Marker?.Written ?? "", draft.Text.ToString(), draft.Page, draft.Parent));
         }
         return clauses.ToImmutable();
     }
@@ -114,14 +131,16 @@ public sealed partial class ClauseSplitter
             return (Preamble, "");
         if (IsHeading(markers[0]))
             return (LabelOf(markers[0]), "");
-        var (article, number, letter) = (Of(MarkerKind.Article), Of(MarkerKind.Number), Of(MarkerKind.Letter));
-        var path = string.Join('.', new[] { article, number, letter }.OfType<string>());
+        var article = Of(MarkerKind.Article);
+        var number = Of(MarkerKind.Number);
+        string[] items = [.. markers.Where(marker => marker.IsItem).Select(marker => marker.Cited).Reverse()];
+        var path = string.Join('.', new[] { article, number }.OfType<string>().Concat(items));
         if (article is null)
-            return ($"điểm {number}{letter}", path);
+            return ($"điểm {number}{string.Concat(items)}", path);
         var label = $"Điều {article}";
         if (number is not null)
             label = $"{(number.Contains('.') ? "điểm" : "khoản")} {number} {label}";
-        return (letter is null ? label : $"điểm {letter} {label}", path);
+        return (items is [] ? label : $"điểm {string.Concat(items)} {label}", path);
 
         string? Of(MarkerKind kind) => Array.Find(markers, marker => marker.Kind == kind)?.Name;
     }
@@ -130,6 +149,9 @@ public sealed partial class ClauseSplitter
 
     private static string LabelOf(ClauseMarker heading) =>
         heading.Kind == MarkerKind.Section ? $"mục {heading.Name}" : heading.Name;
+
+    [GeneratedRegex(@"^[*(]? ?(lưu ý|chú ý|ghi chú) ?:", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Note();
 
     [GeneratedRegex(@"[\s\p{Cc}]+")]
     private static partial Regex Spaces();
