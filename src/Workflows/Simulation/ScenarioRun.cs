@@ -352,7 +352,8 @@ public sealed partial class ScenarioRun
         var reason = step.Reason ?? ExampleWork.Reason;
         var on = step.On ?? Province.Today;
         var data = step.Data is { } given ? JsonSerializer.SerializeToElement(ResolveNames(given)) : (JsonElement?)null;
-        var by = By(step) ?? (step.Do == "extend" ? Post("committee-secretary@decider") : Post("cell-secretary@cell"));
+        var usualPost = step.Do == "extend" ? "committee-secretary@decider" : "cell-secretary@cell";
+        var by = By(step) ?? WhoTakesOver(step) ?? Post(usualPost);
         return step.Do switch
         {
             "tick" => new TickDossier(
@@ -379,6 +380,14 @@ public sealed partial class ScenarioRun
             _ => throw new InvalidOperationException($"There is no step “{step.Do}”."),
         };
     }
+
+    /// <summary>Returns the first person whom a takeover names, because nobody else may raise it. Null for other steps.</summary>
+    private Actor? WhoTakesOver(ScenarioStep step) =>
+        Current.Definition.Interrupts.FirstOrDefault(interrupt => interrupt.TakesOver && interrupt.Id == step.Interrupt)
+            is { } takeover
+        && Province.Evaluate(Current, run => run.Routing.Assignees(takeover.Who).FirstOrDefault()) is { } named
+            ? new Actor(named.Person, named.Name, named.Role, named.Organisation)
+            : null;
 
     private void ChangeCalendar(ScenarioStep step)
     {

@@ -32,7 +32,9 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
         foreach (var interrupt in offered.Interrupts)
         {
             var raise = new RaiseInterrupt(interrupt.Id, DummyReason, today) { By = by };
-            if (await IsApplicableAsync(raise, found) && (mayManageCase || await HasPermissionAsync(raise, found)))
+            var takesOver = found.Definition.Interrupts.Any(named => named.Id == interrupt.Id && named.TakesOver);
+            var isPermitted = mayManageCase && !takesOver;
+            if (await IsApplicableAsync(raise, found) && (isPermitted || await HasPermissionAsync(raise, found)))
                 interrupts.Add(interrupt);
         }
         if (mayManageCase)

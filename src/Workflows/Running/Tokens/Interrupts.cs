@@ -105,9 +105,9 @@ internal sealed class Interrupts(Run run) : RunPart(run)
     {
         RequireReason(command.Reason);
         RequirePast(command.On);
+        // a takeover is recorded as the act of the named post, so no other handler may raise it
         RefuseUnless(
-            Run.Rights.IsHandler()
-                || Run.Routing.Assignees(interrupt.Who).Any(assignee => assignee.Person == By.Person),
+            !interrupt.TakesOver && Run.Rights.IsHandler() || Run.Rights.IsActorAmong(interrupt.Who),
             Refusal.NotAllowed
         );
         var form = new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields };
