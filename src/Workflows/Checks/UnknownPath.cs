@@ -29,6 +29,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             "helper",
             "inCommittee",
             "committees",
+            "lastUnsanctioned",
             "heldOffices",
             "heldOffices.name",
             "posts",

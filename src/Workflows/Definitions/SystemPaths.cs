@@ -70,6 +70,11 @@ public static class SystemPaths
             "repeat",
             new("Các cấp ủy mà người được xét tham gia", "Committees on which the person concerned sits")
         ),
+        new(
+            "subject.lastUnsanctioned",
+            "organisation",
+            new("Cấp ủy có mọi người khác đang bị kỷ luật", "Committees whose other members are all sanctioned")
+        ),
         new("subject.heldOffices", "repeat", new("Các chức vụ trong Đảng đang giữ", "Party offices held")),
         new("subject.posts", "text", new("Chức danh đang giữ", "Posts held")),
         new(

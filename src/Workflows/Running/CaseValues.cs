@@ -283,6 +283,10 @@ internal sealed class CaseValues(
                 ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))])
                 : Value.Empty,
             "committees" => person is { } seatHolder ? run.RegisterValues.CommitteesOf(seatHolder, on) : Value.Empty,
+            // the sanctions of other people are known only to a review
+            "lastUnsanctioned" => person is { } last && run.Access.IsReview
+                ? run.RegisterValues.CommitteesOtherwiseSanctioned(last, on)
+                : Value.Empty,
             "heldOffices" => person is { } officer ? run.RegisterValues.OfficesOf(officer, on) : Value.Empty,
             "heldOffices.name" => Value.Of([
                 .. Subject("heldOffices").Items.OfType<ObjectValue>().Select(office => Value.At(office.Json, "name")),

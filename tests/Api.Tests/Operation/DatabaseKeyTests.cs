@@ -179,7 +179,9 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
             new
             {
                 fullName = Denouncer,
+                address = "12 đường Kín",
                 named = true,
+                severalSigners = false,
                 letterKeptAt = "Két số 3",
             }
         );

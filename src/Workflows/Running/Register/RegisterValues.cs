@@ -48,6 +48,22 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                 ),
         ]);
 
+    /// <summary>Returns the organisations whose committee has a sanction in force against every member but this person.</summary>
+    internal Value CommitteesOtherwiseSanctioned(PersonId person, DateOnly on)
+    {
+        var organisations = Facts.Organisations.SeatsOf(person, on).Select(seat => seat.Organisation).Distinct();
+        return Value.Of([.. organisations.Where(AreOthersSanctioned).Select(at => Value.Of(at.Value))]);
+
+        bool AreOthersSanctioned(OrganisationId organisation)
+        {
+            var members = Committee(organisation, on).Select(seat => seat.Person).ToHashSet();
+            return members.Remove(person) && members.Count > 0 && members.All(IsSanctioned);
+        }
+
+        bool IsSanctioned(PersonId member) =>
+            Run.PendingRegister.Records(RecordKinds.Sanction, member, null).Any(row => Sanctions.IsInForce(row, on));
+    }
+
     /// <summary>A person's elected offices, as rows from which <c>post-ended</c> can take its terms.</summary>
     internal Value OfficesOf(PersonId person, DateOnly on) =>
         Value.Of([

@@ -84,6 +84,7 @@ public sealed class DenouncerTests
                 fullName = Name,
                 address = "12 đường Kín",
                 named = true,
+                severalSigners = false,
                 letterKeptAt = "Két số 3",
             }
         );
