@@ -32,6 +32,10 @@ const optionSources = [
     id: 'cell-candidates',
     label: { vi: 'Đảng viên được ứng cử vào cấp ủy chi bộ', en: 'Cell members eligible for election' },
   },
+  {
+    id: 'cell-sponsors',
+    label: { vi: 'Đảng viên được giới thiệu người vào Đảng', en: 'Cell members who may sponsor an applicant' },
+  },
   { id: 'neighbour-cells', label: { vi: 'Các chi bộ khác cùng đảng bộ', en: 'Other cells of the same committee' } },
   { id: 'cell-members', label: { vi: 'Đảng viên của chi bộ', en: 'Members of the cell' } },
   { id: 'committee-members', label: { vi: 'Cấp ủy viên', en: 'Members of the committee' } },

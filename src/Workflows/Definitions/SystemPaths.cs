@@ -90,6 +90,7 @@ public static class SystemPaths
             "text",
             new("Tình trạng kèm theo (đình chỉ, miễn sinh hoạt…)", "Additional status (suspended, exempt…)")
         ),
+        new("subject.notRated", "text", new("Lý do không thuộc diện xếp loại", "Ground for not being rated")),
         new(MemberPaths.Name, "text", new("Người được xét: họ và tên", "Candidate: name")),
         new(MemberPaths.Age, "number", new("Người được xét: tuổi", "Candidate: age")),
         new(MemberPaths.BirthDate, "date", new("Người được xét: ngày sinh", "Candidate: date of birth")),

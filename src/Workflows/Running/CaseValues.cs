@@ -294,6 +294,9 @@ internal sealed class CaseValues(
             "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
                 ? Value.Of([.. record.Marks.Select(Value.Of)])
                 : Value.Empty,
+            "notRated" => person is { } rated && (member ?? run.Facts.Member(rated, on)) is { } row
+                ? Value.Of(run.Bars.WhyNotRated(row, on))
+                : Value.Empty,
             _ => Value.Empty,
         };
     }
@@ -317,7 +320,8 @@ internal sealed class CaseValues(
             MemberPaths.BirthText => Value.Of(record.Born?.ToString()),
             MemberPaths.HasLeft => Value.Of(MemberStates.HasLeft(record.State)),
             MemberPaths.IsWoman => Value.Of(record.Sex == "female"),
-            MemberPaths.Barred => Value.Of(run.Bars.IsBarredFromPromotion(record.Id)),
+            // always as of today, because by trying other dates an officer could work out the sanction
+            MemberPaths.Barred => Value.Of(run.Bars.IsBarred(Votes.Purpose.Promotion, record.Id, run.Today)),
             _ => Value.Empty,
         };
     }

@@ -61,6 +61,6 @@ internal abstract class RunPart(Run run)
     protected static void RefuseOn(Errors errors)
     {
         if (!errors.IsEmpty)
-            throw new RefusedException(errors.ToRefusal());
+            throw new RefusedException(errors.ToRefusal()) { Barred = errors.Barred };
     }
 }

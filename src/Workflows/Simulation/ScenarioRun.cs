@@ -162,7 +162,7 @@ public sealed partial class ScenarioRun
                 opened.AddRange(Province.AdvanceTo(day).Opened);
             if (opened.LastOrDefault() is { } newCase)
                 current = newCase;
-            if (step.Case is { } procedure)
+            if (step is { Do: not "open", Case: { } procedure })
                 current = Province.Cases.LastOrDefault(@case => @case.State.Procedure == procedure)
                     ?? throw new InvalidOperationException($"There is no case of {procedure}.");
             if (step is { Do: not "open", Period: { } period })
@@ -260,18 +260,21 @@ public sealed partial class ScenarioRun
 
     private void Open(ScenarioStep step)
     {
+        var procedure = step.Case ?? scenario.Procedure;
+        var other = step.Case is null ? null : Province.DefinitionOf(step.Case);
+        var ofOrganisation = other is null ? isAboutOrganisation : other.SubjectKind == Subject.OrganisationKind;
         var caseSubject =
-            isAboutOrganisation ? new Subject(Subject.OrganisationKind, null, subjectOrganisation, "")
+            ofOrganisation ? new Subject(Subject.OrganisationKind, null, subjectOrganisation, "")
             : ground.Subject is { } member ? new Subject(Subject.Member, member, null, "")
             : new Subject(Subject.Applicant, null, null, subject.Name ?? "Người xin vào Đảng 001")
             {
                 Facts = new SubjectFacts { BirthDate = subject.BirthDate },
             };
         var found = Province.Open(
-            scenario.Procedure,
-            isAboutOrganisation ? subjectOrganisation : ground.Cell,
+            procedure,
+            ofOrganisation ? subjectOrganisation : ground.Cell,
             caseSubject,
-            By(step) ?? Post(opener),
+            By(step) ?? Post(other is null ? opener : OpenerOf(other)),
             step.Data is { } data ? JsonSerializer.SerializeToElement(ResolveNames(data)) : null,
             period: step.Period
         );

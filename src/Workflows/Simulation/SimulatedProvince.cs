@@ -92,6 +92,8 @@ public sealed partial class SimulatedProvince
     /// <summary>Limits automatic opening by period to the scenario's procedure and place. Null means all procedures in all places.</summary>
     public (string Procedure, OrganisationId Place)? Recurring { get; set; }
 
+    internal Definition DefinitionOf(string procedure) => definitions[procedure];
+
     /// <summary>Who is competent for a cell on a day in the matter of a procedure.</summary>
     /// <exception cref="NobodyCompetent">No row of the table fits.</exception>
     public Competence CompetentIn(string procedure, OrganisationId cell, DateOnly on) =>

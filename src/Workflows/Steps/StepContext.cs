@@ -134,8 +134,8 @@ internal sealed record StepContext
     public VoteBase Base(VotingBody body, Attendance attendance, string by, bool everybody) =>
         run.Bodies.BaseOf(body, On, attendance, by, everybody);
 
-    /// <summary>Whether a sanction keeps somebody from every post and seat on that day.</summary>
-    public bool IsBarredFromPosts(PersonId person) => run.Bars.IsBarredFromPosts(person, On);
+    /// <summary>Whether something confidential keeps a person from standing on that day.</summary>
+    public bool IsBarredFromStanding(PersonId person, DateOnly day) => run.Bars.IsBarred(Purpose.Election, person, day);
 
     /// <summary>Grades that are not open on <see cref="On"/>, each with the reason: by a rule of gates, or by the points at a path.</summary>
     public ImmutableSortedDictionary<string, Text> BarredGrades(string gates) =>

@@ -117,31 +117,10 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
         DateOnly on,
         Attendance attendance,
         PersonId? concerned = null
-    )
-    {
-        return Of(roll, attendance, ReasonFor);
-
-        string? ReasonFor(RollMember member, bool absent) =>
-            member switch
-            {
-                { TemporaryHere: true } => ExclusionReasons.TemporaryHere,
-                { State: "probationary" } => ExclusionReasons.Probationary,
-                { State: not "official" } => ExclusionReasons.NotAMember,
-                _ when member.Person == concerned && !rule.WithPersonConcerned => ExclusionReasons.PersonConcerned,
-                _ when rule.OnlyWithRightToVote && (member.VotingFrom is not { } first || first > on) =>
-                    ExclusionReasons.NotYetVoting,
-                { Suspended: true } when rule.WithoutSuspended => ExclusionReasons.Suspended,
-                { Prosecuted: true } when rule.WithoutProsecuted => ExclusionReasons.Suspended,
-                { TemporaryElsewhere: true } when rule.WithoutElsewhere || rule.WithoutElsewhereAndAbsent && absent =>
-                    ExclusionReasons.TemporaryElsewhere,
-                { Exempt: true } when rule.WithoutExemptAndAbsent && absent => ExclusionReasons.ExemptAndAbsent,
-                _ when rule.WithoutExcused && absent && attendance.Excused.Contains(member.Person) =>
-                    ExclusionReasons.Excused,
-                _ when rule.WithoutAbsentDelegates && absent && attendance.IsOfDelegates =>
-                    ExclusionReasons.AbsentDelegate,
-                _ => null,
-            };
-    }
+    ) =>
+        Of(roll, attendance, (member, absent) =>
+            Eligibility.WhyNotCountedInCell(member, rule, on, attendance, absent, concerned)
+        );
 
     /// <param name="reasonFor">why a member is left out when absent (true) or present (false); null: the member counts</param>
     private static VoteBase Of(
@@ -198,17 +177,10 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
         PersonId? concerned
     )
     {
-        return Of(members, attendance, ReasonFor) with { Committee = true };
-
-        string? ReasonFor(RollMember member, bool absent) =>
-            member switch
-            {
-                { Suspended: true } when rule.WithoutSuspended => ExclusionReasons.Suspended,
-                _ when member.Person == concerned && !rule.WithPersonConcerned => ExclusionReasons.PersonConcerned,
-                { TemporaryElsewhere: true } when rule.WithoutElsewhereAndAbsent && absent =>
-                    ExclusionReasons.TemporaryElsewhere,
-                _ => null,
-            };
+        var @base = Of(members, attendance, (member, absent) =>
+            Eligibility.WhyNotCountedInCommittee(member, rule, absent, concerned)
+        );
+        return @base with { Committee = true };
     }
 
     /// <summary>Returns the members of the base who came. They are the base when the threshold says <see cref="WhoCounts.Present"/>.</summary>

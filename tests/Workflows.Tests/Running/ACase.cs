@@ -350,7 +350,10 @@ internal sealed class ACase
                 "kinh",
                 member.Person == Subject.Person ? SubjectState : MemberStates.Official,
                 ATree.Id(6)
-            ),
+            )
+            {
+                VotingFrom = Roll.FirstOrDefault(row => row.Person == member.Person)?.VotingFrom,
+            },
             MemberNumberFact => NumberedMembers,
             RecordsFact => ImmutableArray<RegisterRecord>.Empty,
             LaunchedFact launched => Events

@@ -165,7 +165,7 @@ public sealed class UserCommands(
                     return UserActResult.Refused(Refusal.OwnGrant);
                 if (
                     act is GivePost given
-                    && await changes.IsBarredAsync(given.Person, given.From, referenceData.Current)
+                    && await changes.IsBarredFromPostAsync(given.Person, given.From, referenceData.Current)
                 )
                     return UserActResult.Refused(Refusal.SpeakFirst);
                 var change = UserAccess.ChangeOf(act, person.Name, person.Cell, guard);

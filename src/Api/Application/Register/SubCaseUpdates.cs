@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Votes;
 
 namespace Procedures.Api.Application.Register;
 
@@ -66,11 +67,5 @@ public sealed class SubCaseUpdates(
 
     /// <summary>Returns why the member's cases cannot continue; null if they can.</summary>
     private static string? GroundOf(MemberRecord before, MemberRecord after) =>
-        (before, after) switch
-        {
-            ({ IsMember: true }, { IsMember: false }) => "gone",
-            ({ Suspended: false }, { Suspended: true }) => "suspended",
-            ({ Exempt: false }, { Exempt: true }) => "exempt",
-            _ => null,
-        };
+        Eligibility.WhyNotRated(after) is { } ground && ground != Eligibility.WhyNotRated(before) ? ground : null;
 }

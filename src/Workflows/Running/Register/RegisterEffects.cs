@@ -20,7 +20,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 throw new RefusedException(
                     failed.At is { } path
                         ? Refusal.At(path, Refusal.SpeakFirst.Code, failed.Sentence)
-                        : Refusal.SpeakFirst
+                        : Refusal.SpeakFirst with
+                        {
+                            Sentence = failed.Effect is TreeEffect ? failed.Sentence : Refusal.SpeakFirst.Sentence,
+                        }
                 )
                 {
                     Barred = barred,
@@ -71,7 +74,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 Term[] lacking = [.. effect.Values.Values.Where(term => effect.Each is null && term.Of(row).IsEmpty)];
                 return ([], new(null, MissingValueError(effect, row), null, null, lacking));
             }
-            if (Resolve(unresolved) is not { } resolved)
+            if (Run.Bars.WithoutRemoved(Resolve(unresolved)) is not { } resolved)
                 continue;
             // the death may have been recorded in the register before it was entered in the case
             if (
@@ -84,7 +87,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 ? DoubleMoveError(resolved, effects)
                     ?? SuccessorError(resolved)
                     ?? Run.PendingRegister.Apply(resolved, day)
-                : BarredSentence;
+                : BarredSentence(resolved, barred.Value);
             if (reason is not null)
             {
                 var wrong = barred is null ? Run.PendingRegister.FaultOfValues(resolved) : null;
@@ -151,8 +154,13 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         );
     }
 
-    private Text BarredSentence =>
-        State.Subject.Kind == Subject.OrganisationKind ? SpeakWithInspection : Refusal.SpeakFirst.Sentence;
+    /// <summary>Names only somebody who was chosen for an office. A merger moves everybody, so a name would reveal a case.</summary>
+    private Text BarredSentence(RegisterEffect effect, PersonId person)
+    {
+        if (effect is TreeEffect && person != Concerned)
+            return Votes.Causes.Barred(Run.Names.NameOf(person));
+        return State.Subject.Kind == Subject.OrganisationKind ? SpeakWithInspection : Refusal.SpeakFirst.Sentence;
+    }
 
     private Text MissingValueError(Effect effect, IValues row)
     {

@@ -32,13 +32,27 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             ? options.RemoveAll(option => option.Id == run.Concerned?.ToString())
             : options;
 
+    public Text? WhyNotOffered(string optionsFrom, PersonId id) =>
+        PurposeOf(optionsFrom) is { } purpose
+        && Roll().FirstOrDefault(member => member.Person == id) is { } unfit
+        && !Eligibility.IsFitOnRoll(purpose, unfit, Day)
+            ? run.Bars.WhyNotOffered(unfit, purpose, Day)
+            : null;
+
+    private static Purpose? PurposeOf(string optionsFrom) =>
+        optionsFrom switch
+        {
+            "cell-candidates" => Purpose.Election,
+            "cell-sponsors" => Purpose.Sponsorship,
+            _ => null,
+        };
+
     private ImmutableArray<FieldOption> List(string optionsFrom) =>
         optionsFrom switch
         {
             "cell-officials" => Members(Roll().Where(member => member.State == MemberStates.Official)),
-            "cell-candidates" => Members(
-                Roll()
-                    .Where(member => member is { State: MemberStates.Official, VotingFrom: not null, Suspended: false })
+            _ when PurposeOf(optionsFrom) is { } purpose => Members(
+                Roll().Where(member => Eligibility.IsFitOnRoll(purpose, member, Day))
             ),
             "cell-members" => Members(Roll()),
             // a committee has no roll of its own

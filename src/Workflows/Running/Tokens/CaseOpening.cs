@@ -98,6 +98,9 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         )
             throw new RefusedException(Refusal.At("subject", "kept-elsewhere", elsewhere));
         RefuseUnless(Definition.Start.Daily is not { } daily || daily.Members.Holds(Values()), PersonNotEligible);
+        // a campaign has asked on its own counting day
+        if (open.Parent is null)
+            Run.Bars.RequireSubjectEligible();
     }
 
     /// <summary>Returns a new case number, or the number of the asking case followed by a serial number.</summary>

@@ -27,9 +27,19 @@ internal sealed class Errors(IEnumerable<KeyValuePair<string, ImmutableArray<Tex
     public void Add(string path, Text sentence) =>
         byPath = byPath.SetItem(path, [.. byPath.GetValueOrDefault(path, []), sentence]);
 
+    /// <summary>The first person whom the form names although they are barred.</summary>
+    public PersonId? Barred { get; private set; }
+
+    public void AddBar(string path, PersonId person, Text sentence)
+    {
+        Add(path, sentence);
+        Barred ??= person;
+    }
+
     public void Add(Errors others) => byPath = byPath.SetItems(others.byPath);
 
     public Errors Without(Func<string, bool> isIgnored) => new(byPath.Where(error => !isIgnored(error.Key)));
 
-    public Refusal ToRefusal() => Refusal.Invalid(byPath);
+    public Refusal ToRefusal() =>
+        Barred is null ? Refusal.Invalid(byPath) : Refusal.Invalid(byPath) with { Code = Refusal.SpeakFirst.Code };
 }

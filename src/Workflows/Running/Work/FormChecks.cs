@@ -161,10 +161,14 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                 Merge.Fill(check.Sentence, check.That.WhereItFails(values))
             );
         }
+        var goesOn = outcome is { Unfinished: false, ReturnsTo.IsEmpty: true, CommentRequired: false };
+        if (goesOn)
+            Run.Bars.CheckNominations(step, data, errors);
         if (
             errors.IsEmpty
             && step.Foresees is { } later
-            && outcome is { Unfinished: false, Computed: false, ReturnsTo.IsEmpty: true, CommentRequired: false }
+            && goesOn
+            && !outcome.Computed
             && Run.Effects.Preview(later, values).Trouble is { } error
         )
             throw new RefusedException(new Refusal("register-refuses", error.Vi, error.En));

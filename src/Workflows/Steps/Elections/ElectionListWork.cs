@@ -39,7 +39,7 @@ internal sealed class ElectionListWork : IElectionWork
             Among = among.IsEmpty ? null : among.ToImmutableHashSet(),
             Posts = alreadyElected.Select(winner => winner.Member).ToImmutableHashSet(),
             NameElsewhere = day.NameOf,
-            Barred = nominees.Where(context.IsBarredFromPosts).ToImmutableHashSet(),
+            Barred = nominees.Where(person => context.IsBarredFromStanding(person, day.On)).ToImmutableHashSet(),
         };
         rules = new(threshold.Threshold.Threshold)
         {
@@ -69,14 +69,19 @@ internal sealed class ElectionListWork : IElectionWork
 
     private bool IsReopened => !before.Course.Rounds.IsEmpty;
 
-    /// <summary>Everybody among whom the meeting elects has a post already. The seat stays vacant.</summary>
-    private bool IsNobodyLeft => electorate.Among is { } among && among.All(electorate.Posts.Contains);
+    /// <summary>Everybody among whom the meeting elects has a post already, or may not stand. The seat stays vacant.</summary>
+    private bool IsNobodyLeft => electorate.Among?.All(person => electorate.Rejection(person) is not null) == true;
 
     private Text NobodyLeft =>
-        new(
-            $"Không còn ai để bầu làm {Office}: những người bầu được đều đã nhận chức danh khác. Chức danh này để khuyết.",
-            "All eligible candidates already hold another post, so this post remains vacant."
-        );
+        electorate.Among!.All(electorate.Posts.Contains)
+            ? new(
+                $"Không còn ai để bầu làm {Office}: những người bầu được đều đã nhận chức danh khác. Chức danh này để khuyết.",
+                "All eligible candidates already hold another post, so this post remains vacant."
+            )
+            : new(
+                $"Không còn ai để bầu làm {Office}. Chức danh này để khuyết.",
+                "No eligible candidate is left, so this post remains vacant."
+            );
 
     public ImmutableArray<Field> CurrentFields(ImmutableArray<Field> allFields)
     {
@@ -160,12 +165,12 @@ internal sealed class ElectionListWork : IElectionWork
             .Members.Where(member =>
                 names.All(name => name.Member != member.Person)
                 && day.Here.Contains(member.Person)
-                && Standing.ReasonsAgainst(member.Person, member, day.On).IsEmpty
+                && Eligibility.IsFitOnRoll(Purpose.Election, member, day.On)
             )
             .Select(member => member.Person)
             .ToArray();
         var added = available
-            .Where(person => electorate.ReasonsAgainst(person).IsEmpty && !electorate.Committee.Contains(person))
+            .Where(person => electorate.Rejection(person) is null && !electorate.Committee.Contains(person))
             .OrderBy(HasWonAPost)
             .Take(Math.Max(0, namesNeeded - names.Length))
             .ToArray();

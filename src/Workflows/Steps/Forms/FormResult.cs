@@ -19,8 +19,11 @@ public interface IFormDirectory
     bool IsFile(string id);
 
     /// <summary>
-    /// What may be chosen for a source that is no path of the case: <c>cell-officials</c>, <c>cell-candidates</c>, <c>cell-members</c>, <c>committee-members</c>, <c>organisations</c>, <c>cells</c>, <c>neighbour-cells</c>, <c>dossier-codes</c>,
-    /// and <c>members</c> for any member within reach. Ids as text; the first is a fitting example. Empty when the source is unknown.
+    /// What may be chosen for a source that is no path of the case, such as <c>cell-officials</c>. The ids are text, and
+    /// the first is a fitting example. Empty when the source is unknown.
     /// </summary>
     ImmutableArray<FieldOption> Options(string optionsFrom);
+
+    /// <summary>Why a source leaves a member out; null: there is nothing to tell.</summary>
+    Text? WhyNotOffered(string optionsFrom, PersonId id) => null;
 }

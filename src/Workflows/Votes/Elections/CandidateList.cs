@@ -81,10 +81,10 @@ public sealed record CandidateList(
 
     private static bool MayStand(PersonId person, Electorate electorate, ImmutableArray<TurnedAway>.Builder rejected)
     {
-        var reasons = electorate.ReasonsAgainst(person);
-        if (!reasons.IsEmpty)
-            rejected.Add(Standing.Reject(electorate.Named(person), reasons, electorate.On, electorate.Organisation));
-        return reasons.IsEmpty;
+        if (electorate.Rejection(person) is not { } rejection)
+            return true;
+        rejected.Add(rejection);
+        return false;
     }
 
     /// <summary>Returns why a nomination from the floor is not put to the meeting at all; null if it is.</summary>
@@ -210,9 +210,7 @@ public sealed record CandidateList(
                     $"{who.Name} có tên trong danh sách bầu cử nên không được kiểm phiếu.",
                     $"{who.Name} is a candidate and cannot count votes."
                 );
-            else if (
-                Standing.ReasonsAgainst(who.Member, electorate.Find(who.Member), electorate.On) is { IsEmpty: false }
-            )
+            else if (!Eligibility.IsFitOnRoll(Purpose.Election, electorate.Find(who.Member), electorate.On))
                 yield return new(
                     $"board[{i}].member",
                     $"{who.Name} không phải đảng viên chính thức của {electorate.Organisation} ngày đó nên không được kiểm phiếu.",

@@ -70,7 +70,7 @@ public sealed record Electorate(
     /// <summary>The people whom this meeting has already elected to another post, or to the same body. Nobody is elected twice.</summary>
     public IReadOnlySet<PersonId> Posts { get; init; } = ImmutableHashSet<PersonId>.Empty;
 
-    /// <summary>The people who are temporarily barred from posts. The meeting is not told why.</summary>
+    /// <summary>The people who are barred from standing. The meeting is not told why.</summary>
     public IReadOnlySet<PersonId> Barred { get; init; } = ImmutableHashSet<PersonId>.Empty;
 
     /// <summary>Names of people who are not on the roll.</summary>
@@ -78,13 +78,24 @@ public sealed record Electorate(
 
     public RollMember? Find(PersonId person) => Members.FirstOrDefault(member => member.Person == person);
 
-    /// <summary>Returns every reason why a person may not stand here. Empty: the person may stand.</summary>
-    public ImmutableArray<string> ReasonsAgainst(PersonId person) =>
+    /// <summary>Returns why a person may not stand here; null: the person may. Age and health are not checked.</summary>
+    public TurnedAway? Rejection(PersonId person)
+    {
+        var member = Find(person);
+        string?[] found =
         [
-            .. Standing.ReasonsAgainst(person, Find(person), On, Among),
-            .. Posts.Contains(person) ? [Standing.HoldsPost] : ImmutableArray<string>.Empty,
-            .. Barred.Contains(person) ? [Standing.Barred] : ImmutableArray<string>.Empty,
+            Eligibility.CauseAgainst(Purpose.Election, member, On),
+            Among?.Contains(person) == false ? Causes.NotElected : null,
+            Posts.Contains(person) ? Causes.HoldsPost : null,
         ];
+        string[] causes = [.. found.OfType<string>()];
+        if (causes.Length == 0 && Eligibility.IsFitOnRoll(Purpose.Election, member, On) && !Barred.Contains(person))
+            return null;
+        var name = Named(person).Name;
+        var why =
+            causes.Length > 0 ? Causes.Sentence(name, Purpose.Election, causes, On, Organisation) : Causes.Barred(name);
+        return new(person, name, why.Vi, why.En);
+    }
 
     public Candidate Named(PersonId person) =>
         new(person, Find(person)?.Name ?? NameElsewhere(person) ?? $"({person})");

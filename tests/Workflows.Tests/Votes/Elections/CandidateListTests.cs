@@ -106,25 +106,29 @@ public sealed class CandidateListTests
     }
 
     [Theory]
-    [InlineData("probationary", false, "đảng viên dự bị")]
-    [InlineData("official", true, "đang bị đình chỉ, khởi tố hoặc tạm giam")]
-    [InlineData("elsewhere", false, "không thuộc Chi bộ thôn 3 ngày đó")]
-    public void An_ineligible_nominee_is_left_out_with_the_reason(string state, bool suspended, string why) =>
-        new ACongress { Others = [Official(21) with { State = state, Suspended = suspended }] }
+    [InlineData("probationary", "đảng viên dự bị")]
+    [InlineData("elsewhere", "không thuộc Chi bộ thôn 3 ngày đó")]
+    public void An_ineligible_nominee_is_left_out_with_the_reason(string state, string why) =>
+        new ACongress { Others = [Official(21) with { State = state }] }
             .List(3, [1, 2, 3, 4, 21])
             .Away.Single()
             .Vi.ShouldBe($"Người 21 không được ứng cử, nhận đề cử: {why}.");
 
     [Fact]
+    public void The_minutes_do_not_say_that_a_nominee_is_suspended() =>
+        new ACongress { Others = [Official(21) with { Suspended = true }] }
+            .List(3, [1, 2, 3, 4, 21])
+            .Away.Single()
+            .Vi.ShouldBe("Người 21: cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.");
+
+    [Fact]
     public void A_nominee_who_is_ineligible_on_several_grounds_gets_every_reason()
     {
-        var congress = new ACongress { Among = [1, 2, 3], Others = [Official(21) with { Suspended = true }] };
+        var congress = new ACongress { Among = [1, 2, 3], Others = [Official(21) with { State = "probationary" }] };
         congress
             .List(3, [21])
             .Away.Single()
-            .Vi.ShouldBe(
-                "Người 21 không được ứng cử, nhận đề cử: đang bị đình chỉ, khởi tố hoặc tạm giam; không trúng cử cấp ủy."
-            );
+            .Vi.ShouldBe("Người 21 không được ứng cử, nhận đề cử: đảng viên dự bị; không trúng cử cấp ủy.");
     }
 
     [Fact]

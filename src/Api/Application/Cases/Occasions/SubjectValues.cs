@@ -4,6 +4,7 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
+using Procedures.Votes;
 
 namespace Procedures.Api.Application.Cases.Occasions;
 
@@ -13,13 +14,16 @@ internal sealed class SubjectValues(Subject subject, ReferenceData referenceData
     public static Subject Of(MemberRecord record) =>
         new(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) };
 
-    /// <summary>The member's marks. Callers that need only dates leave this empty.</summary>
-    public ImmutableArray<string> Marks { get; init; } = [];
+    /// <summary>The member's whole record. Callers that need only dates leave this out.</summary>
+    public MemberRecord? Record { get; init; }
 
     public Value At(string path) =>
         path switch
         {
-            "subject.marks" => Value.Of([.. Marks.Select(Value.Of)]),
+            "subject.marks" => Value.Of([.. (Record?.Marks ?? []).Select(Value.Of)]),
+            "subject.notRated" when Record is not null => Value.Of(
+                Eligibility.WhyNotRated(Record, today, Rule(Eligibility.MonthsBeforeRating).Whole ?? 0)
+            ),
             "today" => Value.Of(today),
             "subject.name" => Value.Of(subject.Name),
             "subject.person" => subject.Person is { } person ? Value.Of(person.Value) : Value.Empty,

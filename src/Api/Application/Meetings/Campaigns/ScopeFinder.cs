@@ -132,7 +132,7 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
             foreach (var member in page)
             {
                 var values = new GivenValues(
-                    new SubjectValues(SubjectValues.Of(member), referenceData, launch.On) { Marks = member.Marks },
+                    new SubjectValues(SubjectValues.Of(member), referenceData, launch.On) { Record = member },
                     launch.Given
                 );
                 if (referenceData.Directory.Find(member.Cell) is not null && condition.Holds(values))

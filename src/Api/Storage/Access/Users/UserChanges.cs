@@ -9,6 +9,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Votes;
 
 namespace Procedures.Api.Storage.Access.Users;
 
@@ -152,19 +153,22 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     public async Task<int> ClaimedAsync(PersonId person, PersonId? viewer) =>
         await transaction.OneAsync(Claimed.With(person, viewer), row => (int)row.Long(0));
 
-    /// <summary>Checks whether a restricted case or a recent removal from a post bars a person from a new post.</summary>
-    public async Task<bool> IsBarredAsync(PersonId person, DateOnly from, ReferenceData current)
+    public async Task<bool> IsBarredFromPostAsync(PersonId person, DateOnly from, ReferenceData current)
     {
         var facts = new FactLoader(transaction.ReadAsync, clock.Now);
-        if ((bool)(await facts.LoadAsync(new UnderReviewFact(person, default)))!)
-            return true;
+        var day = from < clock.Today ? from : clock.Today;
+        var member = (MemberRecord?)await facts.LoadAsync(new MemberFact(person, day));
+        var isUnderReview = (bool)(await facts.LoadAsync(new UnderReviewFact(person, default)))!;
         var sanctions =
             (ImmutableArray<RegisterRecord>)
                 (await facts.LoadAsync(new RecordsFact(RecordKinds.Sanction, person, null)))!;
-        return from
-            <= Sanctions.NoPostUntil(sanctions, (rule, on) =>
-                current.Rules.At(rule, on, current.Province).Duration.Duration.Amount
-            );
+        var bars = new BarFacts(
+            () => member,
+            () => isUnderReview,
+            () => sanctions,
+            (rule, on) => current.Rules.At(rule, on, current.Province).Duration.Duration.Amount
+        );
+        return Eligibility.IsBarred(Purpose.Post, from, bars);
     }
 
     public async Task<Dictionary<PersonId, Contact>> ContactsAsync(IEnumerable<PersonId> people)

@@ -44,7 +44,13 @@ internal sealed class MemberFieldKind() : IdFieldKind("members", new("cần ch�
         if (!input.Form.Directory.IsMember(new PersonId(id)))
             input.Refuse("không có đảng viên này.", "member not found.");
         else if (!IsOffered(id, input))
-            input.Refuse("không thuộc danh sách được chọn.", "choose a member from the list.");
+        {
+            var why = input.Form.Directory.WhyNotOffered(input.Field.OptionsFrom!, new PersonId(id));
+            if (why is null)
+                input.Refuse("không thuộc danh sách được chọn.", "choose a member from the list.");
+            else
+                input.Form.Refuse(input.Path, why);
+        }
     }
 }
 
