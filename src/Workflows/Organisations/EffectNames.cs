@@ -56,6 +56,7 @@ public static class EffectNames
         ["mark"] = new("Tình trạng kèm theo", "Additional status"),
         ["until"] = new("Đến hết ngày", "Until"),
         ["place"] = new("Nơi đến", "Destination"),
+        ["host"] = new("Chi bộ nơi sinh hoạt tạm thời", "Host cell"),
         ["role"] = new("Chức danh", "Post"),
         ["body"] = new("Tập thể", "Body"),
         ["reason"] = new("Lý do", "Reason"),

@@ -19,6 +19,7 @@ internal static class ActualValues
             "decisionNo" => row.RecognitionDecisionNo ?? row.AdmissionDecisionNo,
             "memberNumber" => row.MemberNumber,
             "cell" => row.Cell.ToString(),
+            "host" => row.Host?.ToString(),
             "helper" => row.Helper?.ToString(),
             _ => throw new InvalidOperationException($"The register has no {property}."),
         };
@@ -27,7 +28,7 @@ internal static class ActualValues
         property switch
         {
             "state" => MemberStates.NameOf(value),
-            "cell" when Value.Of(value).Whole is { } cell => organisations.NameOf(new OrganisationId(cell)),
+            "cell" or "host" when Value.Of(value).Whole is { } cell => organisations.NameOf(new OrganisationId(cell)),
             _ => ScenarioNames.Value(value),
         };
 

@@ -424,11 +424,11 @@ public sealed partial class ScenarioRun
                         $"Mục {ScenarioNames.RegisterField(property.Name)} của đảng viên"
                     )
                     {
-                        IsConverted = property.Name == "cell",
+                        IsConverted = property.Name is "cell" or "host",
                         NameOf = value => ActualValues.RegisteredName(property.Name, value, Province.Organisations),
                     },
                     property.Value.ValueKind == JsonValueKind.Null ? null
-                        : property.Name == "cell" ? Place(property.Value.GetString()!)?.ToString()
+                        : property.Name is "cell" or "host" ? Place(property.Value.GetString()!)?.ToString()
                         : property.Value.ToString(),
                     row is null ? null : ActualValues.RegisterValue(row, property.Name)
                 );

@@ -66,9 +66,8 @@ public sealed class SimulatedRegister
         if (rolls.TryGetValue((cell, on, known), out var roll))
             return roll;
         var members = rows
-            .Keys.Select(person => Member(person, on, known))
-            .OfType<MemberRecord>()
-            .Where(record => record.IsMember && record.Cell == cell);
+            .Keys.Select(person => Member(person, on, known)?.ListedIn(cell))
+            .OfType<MemberRecord>();
         return rolls[(cell, on, known)] = [.. members];
     }
 

@@ -2025,6 +2025,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnName("cause")
                         .UseCollation("C");
 
+                    b.Property<int?>("Host")
+                        .HasColumnType("integer")
+                        .HasColumnName("host");
+
                     b.Property<int>("Organisation")
                         .HasColumnType("integer")
                         .HasColumnName("organisation");
@@ -2067,6 +2071,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.HasIndex("Cause")
                         .HasDatabaseName("ix_member_rows_cause")
                         .HasFilter("cause <> 'import'");
+
+                    b.HasIndex("Host")
+                        .HasDatabaseName("ix_member_rows_host")
+                        .HasFilter("host is not null");
 
                     b.HasIndex("Person")
                         .HasDatabaseName("ix_member_rows_person");

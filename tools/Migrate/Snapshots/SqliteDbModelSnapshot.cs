@@ -1874,6 +1874,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("cause");
 
+                    b.Property<int?>("Host")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("host");
+
                     b.Property<int>("Organisation")
                         .HasColumnType("INTEGER")
                         .HasColumnName("organisation");
@@ -1914,6 +1918,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.HasIndex("Cause")
                         .HasDatabaseName("ix_member_rows_cause")
                         .HasFilter("cause <> 'import'");
+
+                    b.HasIndex("Host")
+                        .HasDatabaseName("ix_member_rows_host")
+                        .HasFilter("host is not null");
 
                     b.HasIndex("Person")
                         .HasDatabaseName("ix_member_rows_person");

@@ -203,8 +203,9 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     "state",
                     "voting_from",
                     "record",
+                    "host",
                 ],
-                [Int, Int, Day, Day, Long, Str, Str, Day, Str],
+                [Int, Int, Day, Day, Long, Str, Str, Day, Str, Int],
                 seed.Members().Select(row => Array.ConvertAll(RegisterRows.MemberCall(row).Values, Stored))
             ),
         ];

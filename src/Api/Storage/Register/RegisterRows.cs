@@ -172,7 +172,8 @@ public static class RegisterRows
             Concealed.Cause(row.Cause),
             Concealed.State(row.Record.State),
             row.Record.VotingFrom,
-            MemberJson.Stored(row.Record)
+            MemberJson.Stored(row.Record),
+            row.Record.Host
         );
 
     internal static Call PersonCall(MemberRecord record, OrganisationDirectory directory, DateOnly today) =>

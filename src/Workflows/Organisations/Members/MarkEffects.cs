@@ -34,7 +34,7 @@ public sealed record MemberMark(
             "temporary-elsewhere",
             new("Sinh hoạt tạm thời nơi khác", "Temporarily transferred out"),
             record => record.TemporaryElsewhere,
-            (record, on) => record with { TemporaryElsewhere = on }
+            (record, on) => record with { TemporaryElsewhere = on, Host = on ? record.Host : null }
         ),
         new(
             "temporary-here",
@@ -54,11 +54,13 @@ public sealed record MemberMark(
 }
 
 /// <summary>Sets a mark on a member from a given date. If a last day is given, the mark ends automatically.</summary>
+/// <param name="Host">the cell that lists a member on temporary transfer as its guest</param>
 public sealed record Marked(
     [property: JsonRequired] string Mark,
     [property: JsonRequired] DateOnly From,
     DateOnly? Until = null,
-    string? Place = null
+    string? Place = null,
+    OrganisationId? Host = null
 ) : MemberEffect
 {
     [JsonIgnore]
@@ -73,6 +75,7 @@ public sealed record Marked(
         MemberMark.Find(Mark)!.Set(record, true) with
         {
             Place = Place ?? record.Place,
+            Host = Host ?? record.Host,
         };
 }
 

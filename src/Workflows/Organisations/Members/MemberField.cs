@@ -117,7 +117,12 @@ public sealed record MemberField(
             "temporaryElsewhere",
             new("Đang sinh hoạt tạm thời nơi khác", "Temporarily transferred out"),
             member => member.TemporaryElsewhere,
-            (member, from) => member with { TemporaryElsewhere = from.TemporaryElsewhere }
+            (member, from) => 
+                member with
+                {
+                    TemporaryElsewhere = from.TemporaryElsewhere,
+                    Host = from.TemporaryElsewhere ? member.Host : null,
+                }
         )
         {
             Becomes = true,

@@ -20,6 +20,7 @@ namespace Procedures.Organisations;
 /// <param name="CommitteeSuspended">Suspended from the committee alone; still a member of the cell like any other.</param>
 /// <param name="Place">The place outside the province to which the member has moved, or where they are temporarily active.</param>
 /// <param name="JoinKnown">How much of <paramref name="JoinDate"/> is known.</param>
+/// <param name="Host">The cell of the province in which a member is temporarily active, once it has received them.</param>
 public sealed record MemberRecord(
     PersonId Id,
     string Name,
@@ -47,7 +48,8 @@ public sealed record MemberRecord(
     KnownPart BirthKnown = KnownPart.Day,
     KnownPart JoinKnown = KnownPart.Day,
     bool CommitteeSuspended = false,
-    string? Place = null
+    string? Place = null,
+    OrganisationId? Host = null
 )
 {
     /// <summary>The date of birth as far as it is known; printed "1961" or "4/1988".</summary>
@@ -63,6 +65,22 @@ public sealed record MemberRecord(
     public ImmutableArray<string> Marks => [.. MemberMark.All.Where(mark => mark.IsOn(this)).Select(mark => mark.Id)];
 
     public bool IsMember => MemberStates.IsMember(State);
+
+    /// <summary>The member as a cell lists them: a guest in their host cell. Null if they are not on its list.</summary>
+    public MemberRecord? ListedIn(OrganisationId cell)
+    {
+        if (!IsMember)
+            return null;
+        if (cell == Cell)
+            return this;
+        return TemporaryElsewhere && cell == Host
+            ? this with
+            {
+                TemporaryElsewhere = false,
+                TemporaryHere = true,
+            }
+            : null;
+    }
 
     /// <summary>Whether the person has the right to vote on that day: official, recognised by a signed decision, not suspended.</summary>
     public bool MayVote(DateOnly on) =>

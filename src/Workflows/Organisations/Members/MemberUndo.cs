@@ -10,6 +10,7 @@ public static class MemberUndo
     [
         .. MemberField.All,
         new("helper", Unnamed, record => record.Helper, (record, from) => record with { Helper = from.Helper }),
+        new("host", Unnamed, record => record.Host, (record, from) => record with { Host = from.Host }),
         new("place", Unnamed, record => record.Place, (record, from) => record with { Place = from.Place }),
         new(
             "exitDecisionNo",

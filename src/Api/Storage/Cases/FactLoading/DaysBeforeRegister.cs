@@ -21,14 +21,22 @@ internal static class DaysBeforeRegister
         valid_from, case when cause like '{MemberRow.ActPrefix}%' then 1 else 0 end, person, id
         """;
 
+    private const string StillHolds = """
+        (valid_to is null or valid_to >= $2)
+          and not exists (select 1 from member_rows n where n.person = r.person and n.id > r.id and n.valid_from <= $2 and (n.valid_to is null or n.valid_to >= $2))
+        """;
+
     /// <summary>
-    /// The cell's rows of a day, and the first day's rows of the people on its first list whose history begins later.
+    /// The rows of the cell and its guests on a day, and the first day's rows of the people on its first list whose
+    /// history begins later.
     /// </summary>
     private static readonly Statement ReadRoll = new(
         $"""
         select {Columns} from member_rows r
-        where organisation = $1:int and valid_from <= $2:day and (valid_to is null or valid_to >= $2)
-          and not exists (select 1 from member_rows n where n.person = r.person and n.id > r.id and n.valid_from <= $2 and (n.valid_to is null or n.valid_to >= $2))
+        where organisation = $1:int and valid_from <= $2:day and {StillHolds}
+        union all
+        select {Columns} from member_rows r
+        where host = $1 and organisation <> $1 and valid_from <= $2 and {StillHolds}
         union all
         select {Columns} from member_rows r
         where person in (select m.person from member_rows m
@@ -66,8 +74,8 @@ internal static class DaysBeforeRegister
                     first.From <= day
                         ? first.Record
                         : Backdated(AsListed([.. ofPerson.Select(row => (row.Record, row.IsAct))]), day);
-                if (record is { IsMember: true } && record.Cell == cell)
-                    yield return (record, first.HasMail);
+                if (record?.ListedIn(cell) is { } member)
+                    yield return (member, first.HasMail);
             }
         }
     }

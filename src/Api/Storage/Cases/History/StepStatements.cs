@@ -397,7 +397,7 @@ internal static class StepStatements
     );
 
     public static readonly Statement AddMemberRow = new(
-        "insert into member_rows (person, organisation, valid_from, valid_to, recorded_at, cause, state, voting_from, record) values ($1:int, $2:int, $3:day, $4:day, $5:long, $6:text, $7:text, $8:day, $9:text)"
+        "insert into member_rows (person, organisation, valid_from, valid_to, recorded_at, cause, state, voting_from, record, host) values ($1:int, $2:int, $3:day, $4:day, $5:long, $6:text, $7:text, $8:day, $9:text, $10:int)"
     );
 
     public static readonly Statement PutPerson = new(

@@ -66,6 +66,9 @@ internal sealed class MemberHistoryRow
     public required string State { get; init; }
     public DateOnly? VotingFrom { get; init; }
 
+    /// <summary>The cell that lists the person as a guest.</summary>
+    public OrganisationId? Host { get; init; }
+
     /// <summary>The whole record as JSON.</summary>
     public required string Record { get; init; }
 
@@ -77,6 +80,7 @@ internal sealed class MemberHistoryRow
             builder.Property(row => row.Id).ValueGeneratedOnAdd();
             builder.HasIndex(row => new { row.Organisation, row.ValidFrom });
             builder.HasIndex(row => row.Person);
+            builder.HasIndex(row => row.Host).HasFilter("host is not null");
             builder.HasIndex(row => row.Cause).HasFilter("cause <> 'import'");
         }
     }

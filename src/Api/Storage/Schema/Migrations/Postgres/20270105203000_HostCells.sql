@@ -1,0 +1,3 @@
+ALTER TABLE member_rows ADD host integer;
+
+CREATE INDEX ix_member_rows_host ON member_rows (host) WHERE host is not null;
