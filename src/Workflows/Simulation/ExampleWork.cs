@@ -132,7 +132,11 @@ public sealed record ExampleWork
                 && field.Id != step.Deadline?.BreachReason
                 && @case.Definition.Spans.All(span => span.BreachReason != field.Id)
             )
+            {
                 data.Remove(field.Id);
+                // a later field may be required because this one is empty
+                form = JsonSerializer.SerializeToElement(data);
+            }
         }
     }
 

@@ -121,6 +121,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
                 toPlace = "Đảng bộ phường Hải Châu, Đà Nẵng",
                 feesPaidTo = "10/2026",
                 portalNo = "G22-2026-0018",
+                letterDate = "2026-10-19",
             }
         );
     }

@@ -203,8 +203,10 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             {
                 cvDate = today,
                 stampedOn = today,
-                family = new[]
+                married = false,
+                family = new object[]
                 {
+                    new { relation = "mother", fullName = "Trần Thị Mẫu 9002" },
                     new
                     {
                         relation = "father",

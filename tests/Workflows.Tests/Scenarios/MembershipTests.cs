@@ -74,6 +74,29 @@ public sealed class MembershipTests
     }
 
     [Fact]
+    public void A_guest_is_on_the_list_of_the_host_but_counted_at_home()
+    {
+        var province = new AProvince("2027-01-11", null, "transfer");
+        var transfer = province.About("transfer", Fifth);
+        var stay = new
+        {
+            kind = "temporary",
+            toCell = SceneTree.OtherCell.Value,
+            until = "2027-06-30",
+        };
+        var before = province.MembersOf(SceneTree.OtherCell, "2027-01-11");
+
+        province
+            .Does(transfer, "request", data: stay)
+            .Does(transfer, "self-review")
+            .Does(transfer, "letter")
+            .Does(transfer, "reception");
+
+        province.MembersOf(SceneTree.OtherCell, "2027-01-11").ShouldBe(before + 1);
+        province.CountedBy(Fifth, "2027-01-11").ShouldBe([SceneTree.Cell]);
+    }
+
+    [Fact]
     public void A_member_who_transfers_away_and_back_is_counted_by_one_cell_on_each_day()
     {
         var province = new AProvince("2027-01-11", null, "transfer");

@@ -118,6 +118,38 @@ public sealed class FirstPageTests(AHost host)
     }
 
     [Fact]
+    public async Task My_cell_lists_a_guest_from_the_reception_until_the_return()
+    {
+        const int Home = 21;
+        const int HostCell = 22;
+        const string Guest = "Tạm sinh hoạt ở đây";
+        var transfer = await host.OpenAboutAsync("transfer", Home, (await host.PlainMembersAsync(Home))[0]);
+        var stay = new
+        {
+            kind = "temporary",
+            toCell = HostCell,
+            until = "2026-06-30",
+        };
+        await host.SendAsync(transfer, stay).JsonAsync();
+        // the self-review and the letter
+        await host.SendAsync(transfer).JsonAsync();
+        await host.SendAsync(transfer).JsonAsync();
+        (await ListAsync(HostCell)).ShouldNotContain(Guest);
+
+        await host.SendAsync(transfer).JsonAsync();
+
+        (await ListAsync(HostCell)).ShouldContain(Guest);
+        (await ListAsync(Home)).ShouldContain("Tạm sinh hoạt nơi khác");
+
+        await host.SendAsync(transfer).JsonAsync();
+
+        (await ListAsync(HostCell)).ShouldNotContain(Guest);
+
+        async Task<string> ListAsync(int cell) =>
+            string.Concat((await Visitor.AtAsync(host, SecretaryOf(cell), "/my-cell")).Texts(".folk"));
+    }
+
+    [Fact]
     public async Task The_inbox_shows_and_counts_queued_tasks_together_with_assigned_ones()
     {
         const int Cell = 22;

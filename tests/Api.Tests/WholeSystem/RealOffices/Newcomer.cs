@@ -73,6 +73,8 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
             foreach (var name in empty.Select(question => question.Name))
                 await AnswerAsync(Question.On(page).First(question => question.Name == name));
         }
+        else if (questions.FirstOrDefault(question => BoxesNamedIn(error, question).Any()) is { } boxes)
+            page.Type(boxes.Name, [.. page.ValuesOf(boxes.Name), .. BoxesNamedIn(error, boxes)]);
         else if (field.QuerySelector("button[value^='add-row:']") is { } addRow)
             await page.PressAsync(addRow);
         else if (questions is [var invalidQuestion, ..])
@@ -80,6 +82,16 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
             refused.Add((invalidQuestion.Name, invalidQuestion.Value));
             await AnswerAsync(invalidQuestion, error);
         }
+    }
+
+    /// <summary>The unticked boxes that an error lists.</summary>
+    private IEnumerable<string> BoxesNamedIn(string error, Question question)
+    {
+        if (!question.Input.Matches("[type=checkbox]"))
+            return [];
+        var listed = error.Split([':', ',', '.'], StringSplitOptions.TrimEntries);
+        var named = question.Options.Where(option => listed.Contains(option.Words));
+        return named.Select(option => option.Value).Except(page.ValuesOf(question.Name));
     }
 
     private async Task AnswerAsync(Question question, string error = "")
