@@ -65,9 +65,7 @@ public sealed class SimulatedRegister
             throw new MissingPeopleException { Cell = cell };
         if (rolls.TryGetValue((cell, on, known), out var roll))
             return roll;
-        var members = rows
-            .Keys.Select(person => Member(person, on, known)?.ListedIn(cell))
-            .OfType<MemberRecord>();
+        var members = rows.Keys.Select(person => Member(person, on, known)?.ListedIn(cell)).OfType<MemberRecord>();
         return rolls[(cell, on, known)] = [.. members];
     }
 

@@ -117,7 +117,7 @@ public sealed record MemberField(
             "temporaryElsewhere",
             new("Đang sinh hoạt tạm thời nơi khác", "Temporarily transferred out"),
             member => member.TemporaryElsewhere,
-            (member, from) => 
+            (member, from) =>
                 member with
                 {
                     TemporaryElsewhere = from.TemporaryElsewhere,

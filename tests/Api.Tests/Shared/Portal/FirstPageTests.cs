@@ -128,6 +128,7 @@ public sealed class FirstPageTests(AHost host)
         {
             kind = "temporary",
             toCell = HostCell,
+            portalNo = (string?)null,
             until = "2026-06-30",
         };
         await host.SendAsync(transfer, stay).JsonAsync();
