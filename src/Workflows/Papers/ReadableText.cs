@@ -21,11 +21,13 @@ internal sealed partial class ReadableText((Definition Definition, PrintedPaper 
         return [.. paragraphs.Select(Plain).Where(words => words.Length > 0)];
     }
 
-    /// <summary>A condition prints nothing.</summary>
+    /// <summary>A condition prints nothing, and a slash separates its alternatives.</summary>
     private string WordsOf(Match mark)
     {
         var path = mark.Groups["word"].Value;
-        var isField = mark.Groups["sign"].Length == 0 && path is not ("else" or "");
+        if (path == "else")
+            return "/";
+        var isField = mark.Groups["sign"].Length == 0 && path.Length > 0;
         return isField ? $"[{LabelOf(path.Replace("@root.", "", StringComparison.Ordinal)).Vi}]" : "";
     }
 

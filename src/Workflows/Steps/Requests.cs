@@ -16,15 +16,23 @@ public static class Requests
         && step.Who.Any(who => request.Who.Any(requester => AreSame(who, requester)));
 
     /// <summary>
-    /// Checks whether a task, such as an opinion, is about somebody else's request and its own form shows nothing of the case.
+    /// Checks whether a task, such as an opinion, is about somebody else's open request and its own form shows nothing of the case.
+    /// A restricted request is never shown unasked.
     /// </summary>
     public static bool IsNeededAt(Definition definition, HumanStep step) =>
         step is TaskStep { Together: null, Dossier.IsEmpty: true }
+        && !definition.Class.IsNeedToKnow()
         && step.Fields.All(field => field.Prefill is null or PathTerm { Path: "today" })
         && definition.FirstHumanStep() is { Fields.Length: > 0 and <= MaxFields } request
         && request.Id != step.Id
         && definition.Map.Leads(request.Id, step.Id)
-        && !GoesToRequester(definition, step);
+        && !GoesToRequester(definition, step)
+        && !IsSettledAt(definition, step);
+
+    /// <summary>A paper has been issued, and nobody decides later.</summary>
+    private static bool IsSettledAt(Definition definition, HumanStep step) =>
+        definition.HumanSteps.Any(earlier => earlier.Issues is not null && definition.Map.Leads(earlier.Id, step.Id))
+        && !definition.HumanSteps.Any(later => later.NeedsFacts && definition.Map.Leads(step.Id, later.Id));
 
     private static bool AreSame(Who first, Who second)
     {
