@@ -65,7 +65,7 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
 
     [Theory]
     [InlineData("<p>Đến [Ngày trở về]</p>", "[Ngày trở về]")]
-    [InlineData("<p>{{request.venue}}</p>", "request.venue")]
+    [InlineData("<p>{{request.venue}}</p>", "“Nhận đơn › venue”")]
     [InlineData("<p>{{#if request.reason}}</p>", "chưa đóng")]
     [InlineData("<script>a</script>", "<script>")]
     [InlineData("{{> paper}}", "chính nó")]
