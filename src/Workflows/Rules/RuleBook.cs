@@ -45,6 +45,7 @@ public sealed class RuleBook
         ]);
         valuesByRecordedId = shipped
             .valuesByRecordedId.Values.Concat(overrideValues.Values)
+            .DistinctBy(value => value.Recorded)
             .ToFrozenDictionary(value => value.Recorded);
     }
 
@@ -53,6 +54,8 @@ public sealed class RuleBook
 
     /// <summary>Which text replaced which, with those that the office has put in force.</summary>
     public Regulations Regulations { get; }
+
+    private IReadOnlyDictionary<string, bool>? Flags { get; init; }
 
     /// <summary>For each rule id, the ids of the rules that refer to it.</summary>
     private ILookup<string, string> Dependents =>
@@ -74,6 +77,16 @@ public sealed class RuleBook
     /// <exception cref="FormatException">An entry cannot be read.</exception>
     public RuleBook Over(OwnLayer layer) =>
         layer.Keys(RuleOverride.Kind).Any() || layer.Keys(OwnEdition.Kind).Any() ? new(this, layer) : this;
+
+    /// <summary>Returns the book in which these yes-or-no rules have the given values on every day.</summary>
+    /// <exception cref="FormatException">An id is not that of such a rule.</exception>
+    internal RuleBook WithFlags(IReadOnlyDictionary<string, bool> flags)
+    {
+        var known = All.Where(value => value.Content is FlagRule).Select(value => value.Id);
+        return flags.Keys.Except(known).FirstOrDefault() is { } unknown
+            ? throw new FormatException($"“{unknown}” is not a yes-or-no rule")
+            : new(this, overrides) { Flags = flags };
+    }
 
     /// <summary>Returns the value that a case recorded as "id@version", even if it was replaced. Null if it is unknown.</summary>
     public RuleValue? Find(string used) => valuesByRecordedId.GetValueOrDefault(used);
@@ -106,6 +119,8 @@ public sealed class RuleBook
     public bool TryAt(string id, DateOnly on, [NotNullWhen(true)] out RuleValue? value, string? province = null)
     {
         value = (province is null ? null : InScope(id, province, on)) ?? InScope(id, RuleValue.Country, on);
+        if (value is not null && Flags is not null && Flags.TryGetValue(id, out var isOn))
+            value = value with { Content = new FlagRule(isOn) };
         return value is not null;
     }
 

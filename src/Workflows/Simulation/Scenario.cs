@@ -145,6 +145,9 @@ public sealed record ScenarioScene(
 
     /// <summary>A mark of the register for the members of each committee, by their numbers in it.</summary>
     public ImmutableSortedDictionary<int, string>? CommitteeMarks { get; init; }
+
+    /// <summary>The office's answers: the values of yes-or-no rules, by their ids.</summary>
+    public ImmutableSortedDictionary<string, bool>? Answers { get; init; }
 }
 
 /// <summary>The applicant, or the probationary member with their dates. In a real cell, a member given by id.</summary>

@@ -92,7 +92,7 @@ public sealed class SceneTree
         return new SimulatedScene(
             new OrganisationDirectory(1, tree.organisations, tree.positions, [], tree.seats, tree.postBook),
             tables.Competence,
-            tables.Rules,
+            scene.Answers is { } answers ? tables.Rules.WithFlags(answers) : tables.Rules,
             tables.Calendar,
             [.. tree.members],
             [.. tree.members.Select(row => row.Person).Where(person => person != Subject)]

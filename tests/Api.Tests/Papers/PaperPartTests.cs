@@ -120,22 +120,37 @@ public sealed class PaperPartTests
     [Fact]
     public void A_vote_in_writing_is_not_called_a_meeting_in_its_minutes_or_in_the_decision()
     {
-        var papers = Admission(
+        var papers = ScenarioPapers.Of(
+            "leaving",
+            """ "clock": "2027-03-01", "subject": { "official": 5 } """,
             """
+            { "do": "open" },
             { "do": "go", "to": "decision-vote" },
             { "do": "complete", "step": "decision-vote", "vote": { "form": "written-opinion", "for": 6, "of": 9 } },
-            { "do": "complete", "step": "decision", "data": { "nativePlace": "xã Ia Mẫu" } }
+            { "do": "complete", "step": "decision" }
             """
         );
 
         var minutes = TextOf(papers, "vote-minutes");
-        var decision = TextOf(papers, "admission-decision");
+        var decision = TextOf(papers, "leaving-decision");
 
         minutes.ShouldNotMatch("họp|[Hh]ội nghị|có mặt");
         minutes.ShouldContain("6/9 (66,67 %)");
         new PaperForm(papers.Last(paper => paper.Template == "vote-minutes").Html).Faults.ShouldBeEmpty();
         decision.ShouldMatch(@"biểu quyết bằng văn bản ngày [\d/]+ \(6/9 đồng chí tán thành\)\.");
-        decision.ShouldContain("quê quán xã Ia Mẫu,");
+    }
+
+    [Fact]
+    public void An_admission_decision_has_the_home_town_that_was_typed_at_its_step()
+    {
+        var papers = Admission(
+            """
+            { "do": "go", "to": "decision" },
+            { "do": "complete", "step": "decision", "data": { "nativePlace": "xã Ia Mẫu" } }
+            """
+        );
+
+        TextOf(papers, "admission-decision").ShouldContain("quê quán xã Ia Mẫu,");
     }
 
     [Fact]

@@ -83,7 +83,8 @@ public sealed class ShippedProceduresTests
             return;
         definition!
             .Step("missed-threshold-direction")
-            .Outcomes.Select(outcome => outcome.Id)
+            .Outcomes.Where(outcome => outcome.When is null)
+            .Select(outcome => outcome.Id)
             .ShouldBe(["reconsider", "stop"]);
         var seen = new HashSet<string>();
         var open = new Stack<string>(["missed-threshold-report"]);

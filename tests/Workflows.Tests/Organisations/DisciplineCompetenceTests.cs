@@ -42,19 +42,19 @@ public sealed class DisciplineCompetenceTests
         "m2",
         "member",
         "own",
-        "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+        "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQ–– full-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
     [InlineData(
         "m2",
         "lower-committee",
         "own",
-        "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+        "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQ–– full-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
     [InlineData(
         "m3",
         "cell-committee",
         "assigned-above",
-        "cell-meeting@6:ĐĐĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+        "cell-meeting@6:ĐĐĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQ–– full-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )]
     // 22-QĐ/TW, art. 11.1.3 and 11.1.4: the standing committee sanctions neither of the next two groups
     [InlineData(
@@ -120,10 +120,10 @@ public sealed class DisciplineCompetenceTests
 
     // the full committee proposes for its own members and those managed from above: 22-QĐ/TW, art. 11.1.4
     [Theory]
-    [InlineData("member", "expulsion", null, null, 2, "standing-committee")]
+    [InlineData("member", "expulsion", null, null, 2, "full-committee")]
     [InlineData("committee", "removal", 2, "full-committee", 1, "inspection-commission")] // not the member's own committee
     [InlineData("managed-above", "removal", 2, "full-committee", 1, "standing-committee")]
-    [InlineData("member", null, null, null, 2, "standing-committee")] // the tally goes up without a form
+    [InlineData("member", null, 2, "standing-committee", 2, "full-committee")] // the tally goes up without a form
     public void A_sanction_beyond_the_powers_of_the_cell_goes_to_the_first_competent_body_above(
         string target,
         string? form,

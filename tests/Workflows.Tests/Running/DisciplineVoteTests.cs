@@ -10,7 +10,8 @@ namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>
 /// Votes on sanctions, following the competence table. The cell has twenty members, including the subject;
-/// the commune's standing committee and its inspection commission have nine each. From 26-7-2026 the commune is the grassroots organisation.
+/// the commune's standing committee and its inspection commission have nine each. From 26-7-2026 the commune is the grassroots organisation,
+/// and the office lets its standing committee expel.
 /// </summary>
 public sealed class DisciplineVoteTests
 {
@@ -78,7 +79,7 @@ public sealed class DisciplineVoteTests
             .With("matter", "\"member-discipline\"")
             .With(
                 "terms",
-                $$"""{"duty":{"value":"{{duty}}"},"holdsPost":{"value":{{(holdsPost ? "true" : "false")}}},"expulsionOpen":{"value":true} }"""
+                $$"""{"duty":{"value":"{{duty}}"},"holdsPost":{"value":{{(holdsPost ? "true" : "false")}}},"expulsionOpen":{"value":true},"standingExpels":{"value":true} }"""
             )
             .With(
                 "interrupts",

@@ -17,16 +17,21 @@ namespace Procedures.Api.Application.Rules;
 /// <param name="Rule">the id of the rule</param>
 /// <param name="Words">what the value says</param>
 /// <param name="AcceptedBy">null: nobody has accepted it yet</param>
-public sealed record AssumptionView(string Id, string Rule, string Words, string? AcceptedBy, DateOnly? AcceptedOn);
+public sealed record AssumptionView(string Id, string Rule, string Words, string? AcceptedBy, DateOnly? AcceptedOn)
+{
+    /// <summary>What a regulation leaves open, and this value answers; null: there is no such question.</summary>
+    public string? Question { get; init; }
+}
 
 /// <summary>
-/// Finds the assumed values that decide outcomes, and records who accepts them. These are the shares that a workflow uses, and the
-/// counts and choices that its votes and elections use. An override is the office's own decision, so it needs no acceptance.
+/// Finds the assumed values that decide outcomes, and records who accepts them. These are the shares that a workflow uses, the
+/// counts and choices that its votes and elections use, and the answers to open questions. An override is the office's own decision, so it needs no acceptance.
 /// </summary>
 public sealed class Assumptions(
     IDatabase database,
     ReferenceDataCache referenceData,
     OverrideUses uses,
+    OpenQuestions questions,
     CaseClock clock
 )
 {
@@ -66,10 +71,13 @@ public sealed class Assumptions(
                 continue;
             var acceptance = accepted.GetValueOrDefault(value.Recorded);
             found.Add(
-                new(value.Recorded, value.Id, language.Say(value.Vi, value.En), acceptance?.Name, acceptance?.On)
+                new(value.Recorded, value.Id, WordsOf(value).In(language), acceptance?.Name, acceptance?.On)
+                {
+                    Question = questions.AnsweredBy(value.Id)?.In(language),
+                }
             );
         }
-        return [.. found];
+        return [.. found.OrderBy(value => value.Question is null)];
     }
 
     /// <param name="ids">see <see cref="AssumptionView.Id"/></param>
@@ -114,7 +122,7 @@ public sealed class Assumptions(
         var calls = new List<Call>();
         foreach (var value in Candidates().IntersectBy(ids.Except(accepted.Keys), value => value.Recorded))
         {
-            var entry = new AuditLogEntry(Other: value.Vi, Detail: value.Recorded);
+            var entry = new AuditLogEntry(Other: WordsOf(value).Vi, Detail: value.Recorded);
             calls.Add(AcceptanceStore.Adding(value.Recorded, new(by.Person, by.Name, now.Day)));
             calls.Add(await AuditLog.AddingAsync(transaction, now, by.Person, by.Name, Act, entry));
         }
@@ -127,13 +135,23 @@ public sealed class Assumptions(
         var current = referenceData.Current;
         var today = clock.Today;
         return current.Shipped.Rules.All.Where(value =>
-            value is { State: Confidence.Assumed, Content: ThresholdRule or CapRule or CountRule or FlagRule }
+            value.State == Confidence.Assumed
+            && (value.Content is ThresholdRule or CapRule or CountRule or FlagRule || IsAnswer(value))
             && current.Rules.TryAt(value.Id, today, out var inForce, current.Province)
             && (inForce.Recorded, inForce.Scope) == (value.Recorded, value.Scope)
         );
     }
 
-    private static bool Decides(RuleValue value, UsingProcedure use) =>
+    private bool IsAnswer(RuleValue value) => questions.AnsweredBy(value.Id) is not null;
+
+    /// <summary>The words of a yes-or-no rule state what holds if it is on.</summary>
+    private Text WordsOf(RuleValue value) =>
+        value is { Content: FlagRule, Short: { } answer } && IsAnswer(value)
+            ? new($"{value.Vi}: {answer.Vi}", $"{value.En}: {answer.En}")
+            : new(value.Vi, value.En);
+
+    private bool Decides(RuleValue value, UsingProcedure use) =>
         value.Content is ThresholdRule or CapRule
+        || IsAnswer(value)
         || use.Steps.Any(step => use.Definition.Nodes.GetValueOrDefault(step) is Vote or GradedVote or Election);
 }

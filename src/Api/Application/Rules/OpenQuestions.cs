@@ -15,6 +15,12 @@ public sealed class OpenQuestions(ShippedFiles shipped)
 
     public int Count => clauses.Value.Length;
 
+    /// <summary>The first question that this rule's value answers; null: there is none.</summary>
+    public Text? AnsweredBy(string rule) =>
+        clauses.Value.FirstOrDefault(clause => clause.Rule == rule)?.Question is { } question
+            ? new(question.Vi, question.En)
+            : null;
+
     public IReadOnlyList<OpenQuestionView> List(Language language) =>
         [
             .. clauses.Value.Select(clause => new OpenQuestionView(

@@ -44,6 +44,18 @@ public sealed class AssumptionTests(AHost host) : IClassFixture<AHost>, IAsyncLi
     }
 
     [Fact]
+    public async Task The_office_is_asked_before_discipline_begins_whether_a_standing_committee_may_expel()
+    {
+        var orders = await administrator.GetAsync("/api/begin/switches").JsonAsync();
+
+        var discipline = orders.EnumerateArray().Single(order => order.Text("procedure") == "member-discipline");
+        var values = discipline.Items("assumptions");
+        var answer = values.Single(value => value.Text("rule") == "discipline.standing-expels");
+        answer.Text("question").ShouldContain("còn được cách chức, khai trừ không?");
+        answer.Text("words").ShouldEndWith(": không");
+    }
+
+    [Fact]
     public async Task The_button_that_switches_on_accepts_the_values_that_it_shows_and_the_log_says_who()
     {
         await ChangeAsync(new { cells = Congresses, to = "off" });
