@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Procedures.Api.Storage.Rules;
 
 /// <summary>What the product does about one clause of a regulation. A row has a scenario, a reason or a question.</summary>
@@ -10,6 +12,15 @@ public sealed record RegulationClause(string Clause, string Vi, string En)
 
     /// <summary>The procedure and the name of the scenario that proves the clause: "admission/06-extended-once".</summary>
     public string? Scenario { get; init; }
+
+    /// <summary>The names of the scenario's cases that try to break the clause.</summary>
+    public ImmutableArray<string> Cases { get; init; } = [];
+
+    /// <summary>How those cases prove it.</summary>
+    public ClauseProof? Shows { get; init; }
+
+    /// <summary>The part of a proved clause that the product does not cover; null: it covers the whole row.</summary>
+    public ClauseNote? Leaves { get; init; }
 
     /// <summary>Why the product does not apply the clause.</summary>
     public ClauseNote? NotCovered { get; init; }
@@ -41,3 +52,23 @@ public sealed record RegulationClause(string Clause, string Vi, string En)
 
 /// <summary>A reason or a question, in both languages.</summary>
 public sealed record ClauseNote(string Vi, string En);
+
+/// <summary>What a scenario must show to prove a clause.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<ClauseProof>))]
+public enum ClauseProof
+{
+    /// <summary>The clause requires or forbids something, and the other way is refused or not offered.</summary>
+    Refusal,
+
+    /// <summary>A vote or an election is counted at its boundary.</summary>
+    Threshold,
+
+    /// <summary>A time limit has its due day.</summary>
+    Deadline,
+
+    /// <summary>The system does it by itself, so nobody can do otherwise.</summary>
+    Effect,
+
+    /// <summary>The clause only allows something.</summary>
+    Permission,
+}

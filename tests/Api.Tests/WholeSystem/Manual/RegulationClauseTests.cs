@@ -1,6 +1,8 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Procedures.Api.Storage.Rules;
 using Procedures.Rules;
+using Procedures.Simulation;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.WholeSystem.Manual;
@@ -20,7 +22,7 @@ public sealed class RegulationClauseTests
         static bool IsComplete(RegulationClause row)
         {
             object?[] answers = [row.Scenario, row.NotCovered, row.Question];
-            var reason = row.NotCovered ?? row.Question;
+            var reason = row.NotCovered ?? row.Question ?? row.Leaves;
             string?[] texts = reason is null ? [row.Vi, row.En] : [row.Vi, row.En, reason.Vi, reason.En];
             return answers.Count(answer => answer is not null) == 1
                 && !texts.Any(string.IsNullOrWhiteSpace)
@@ -29,9 +31,40 @@ public sealed class RegulationClauseTests
     }
 
     [Fact]
-    public void Every_scenario_that_a_row_names_exists() =>
-        Rows.Where(row => row.Scenario is { } name && !File.Exists(Path.Combine(Repository.Workflows, PathOf(name))))
-            .Select(row => $"{NameOf(row)}: {row.Scenario}")
+    public void A_proved_row_names_cases_of_its_scenario_that_expect_what_it_claims()
+    {
+        var faults =
+            from scenario in Rows.Where(row => row.Scenario is not null).GroupBy(row => row.Scenario!)
+            let all = Scenario.Read(File.ReadAllText(Path.Combine(Repository.Workflows, PathOf(scenario.Key)))).Cases
+            from row in scenario
+            let cases = all.Where(variant => row.Cases.Contains(variant.Name)).ToArray()
+            let expectations = cases
+                .SelectMany(variant => variant.Steps)
+                .Select(step => step.Expect)
+                .OfType<ScenarioExpectation>()
+            where cases.Length != row.Cases.Length || !expectations.Any(expected => Shows(expected, row.Shows))
+            select $"{NameOf(row)}: {row.Shows} in {row.Scenario}";
+
+        faults.ShouldBeEmpty();
+
+        static bool Shows(ScenarioExpectation expected, ClauseProof? proof) =>
+            proof switch
+            {
+                ClauseProof.Refusal => expected.Refused is not null || expected.Offers is not null,
+                ClauseProof.Threshold => (expected.Outcome ?? expected.Explains ?? (object?)expected.Base) is not null,
+                ClauseProof.Deadline => expected.Deadline is not null,
+                ClauseProof.Effect or ClauseProof.Permission => expected.Refused is null,
+                null => false,
+            };
+    }
+
+    [Fact]
+    public void A_row_that_requires_forbids_or_limits_is_not_proved_as_a_permission() =>
+        Rows.Where(row => row.Shows == ClauseProof.Permission)
+            .Where(row =>
+                Regex.IsMatch(row.En, @"\b(must|needs?|requires?|only|never|cannot|may not|at (most|least)|within)\b")
+            )
+            .Select(NameOf)
             .ShouldBeEmpty();
 
     [Fact]
@@ -75,13 +108,16 @@ public sealed class RegulationClauseTests
     {
         var texts = Rows.GroupBy(row => row.Regulation).ToArray();
         var page = new StringBuilder(Introduction);
-        page.Append("\n\n| Text | Rows | Proved by a scenario | Not covered | Questions |\n|---|--:|--:|--:|--:|\n");
+        page.Append(
+            "\n\n| Text | Rows | Proved | Proved in part | Not covered | Questions |\n|---|--:|--:|--:|--:|--:|\n"
+        );
         foreach (var text in texts)
         {
             var proved = text.Count(row => row.Scenario is not null);
+            var partly = text.Count(row => row.Leaves is not null);
             var questions = text.Count(row => row.Question is not null);
             page.Append(
-                $"| {text.Key} | {text.Count()} | {proved} | {text.Count() - proved - questions} | {questions} |\n"
+                $"| {text.Key} | {text.Count()} | {proved - partly} | {partly} | {text.Count() - proved - questions} | {questions} |\n"
             );
         }
         foreach (var text in texts)
@@ -96,7 +132,8 @@ public sealed class RegulationClauseTests
     private static string AnswerOf(RegulationClause row) =>
         row switch
         {
-            { Scenario: { } name } => $"[{name}](../../workflows/{PathOf(name)})",
+            { Scenario: { } name } => $"{row.Shows}: [{name}](../../workflows/{PathOf(name)})"
+                + (row.Leaves is { } rest ? $". **In part.** {rest.En}" : ""),
             { NotCovered: { } reason } => $"**Not covered.** {reason.En}",
             _ => $"**Question.** {row.Question?.En}",
         };
@@ -110,6 +147,7 @@ public sealed class RegulationClauseTests
 
         This page lists each clause of three texts that sets a number, a vote's base, a competence, a step or a paper's content.
         A row names the [scenario](scenario-format.md) that proves the clause, says why it is not covered, or asks the office a question.
+        Where a clause requires or forbids, the scenario shows the *refusal*, the *threshold* at its boundary, the *deadline*, or an *effect* that nobody can skip. Otherwise it shows a *permission*. A row that is proved in part says what it leaves out.
         [Changing rules](../administrators/rules.md#which-texts-were-read) says when each text applied, and what holds today.
 
         The rows are a model's reading, in our own words. Where a row and the text differ, the text is right.
