@@ -1,13 +1,16 @@
 import { useEffect, useRef, useState } from 'react';
 import { graphOf, layout } from '../positions/layout';
-import { checksumOf, storedChecksumOf } from '../model/arranged';
+import { checksumOf, hasOverlap, storedChecksumOf } from '../model/arranged';
 import { useSession, useSessionState, useCatalogue, useWorkflow } from '../session/context';
 import { workflowOf } from '../session/session';
 
 /** Milliseconds without an edit. */
 const LayoutDelay = 200;
 
-/** Renews the positions in the file after each change of its graph, until somebody moves a step in another tool. */
+/**
+ * Renews the positions in the file after each change of its graph, until somebody moves a step in another tool. A
+ * workflow that was never laid out keeps its positions until an edit puts one card on another.
+ */
 export function useLayout(): void {
   const session = useSession();
   const catalogue = useCatalogue();
@@ -19,7 +22,8 @@ export function useLayout(): void {
   useEffect(() => {
     const stored = storedChecksumOf(workflow);
     const wasMovedElsewhere = stored === storedChecksumOf(opened) && stored !== checksumOf(opened);
-    if (!isEdited || stored === undefined || wasMovedElsewhere) return undefined;
+    const isAutomatic = stored === undefined ? hasOverlap(workflow) : !wasMovedElsewhere;
+    if (!isEdited || !isAutomatic) return undefined;
     const update = async (): Promise<void> => {
       laidOut.current ??= { graph: JSON.stringify(graphOf(opened, catalogue)), checksum: checksumOf(opened) };
       const graph = graphOf(workflow, catalogue);

@@ -17,3 +17,15 @@ export function storedChecksumOf(workflow: Workflow): number | undefined {
 const Path = ['root', 'metadata', 'arranged'];
 
 export const placedByLayout = (workflow: Workflow): Workflow => withValueAt(workflow, Path, checksumOf(workflow));
+
+/** The size of every card in Elsa Studio. */
+const Card = { width: 260, height: 72 };
+
+export function hasOverlap(workflow: Workflow): boolean {
+  const positions = activitiesOf(workflow).map(positionOf);
+  return positions.some(({ x, y }, index) =>
+    positions
+      .slice(0, index)
+      .some((other) => Math.abs(other.x - x) < Card.width && Math.abs(other.y - y) < Card.height),
+  );
+}

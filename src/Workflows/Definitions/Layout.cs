@@ -30,6 +30,10 @@ public readonly record struct Spot(double X, double Y)
     internal static Spot? Read(Source source) =>
         Coordinate(source["x"].Json) is { } x && Coordinate(source["y"].Json) is { } y ? new Spot(x, y) : null;
 
+    /// <summary>Reads the position of a step. Returns null for anything that is not a point.</summary>
+    public static Spot? Of(JsonObject position) =>
+        Read(new Source(JsonElement.Parse(position.ToJsonString()), "$", Problems: []));
+
     private static double? Coordinate(JsonElement json) =>
         json.ValueKind == JsonValueKind.Number && json.TryGetDouble(out var number) && Math.Abs(number) < 1e6
             ? number

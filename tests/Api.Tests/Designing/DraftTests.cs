@@ -111,12 +111,12 @@ public sealed class DraftTests(AHost host)
 
         var edited = await administrator.DefinitionAsync("placeholder");
         edited["description"] = "Đổi chỗ khác";
-        edited.Step("sms")["metadata"]!["designer"] = JsonNode.Parse("""{ "position": { "x": 7, "y": 8 } }""");
+        edited.Step("sms")["metadata"]!["designer"] = JsonNode.Parse("""{ "position": { "x": 907, "y": 8 } }""");
         var again = await administrator.SaveAsync(edited).SavedAsync();
         var original = JsonNode.Parse((string)again.Step("sms")["originalActivityJson"]!)!.AsObject();
         ((string?)original["type"]).ShouldBe("Acme.SendSms");
         ((string?)original["text"]!["expression"]!["value"]).ShouldBe("chào");
-        ((int)original["metadata"]!["designer"]!["position"]!["x"]!).ShouldBe(7);
+        ((int)original["metadata"]!["designer"]!["position"]!["x"]!).ShouldBe(907);
     }
 
     [Fact]

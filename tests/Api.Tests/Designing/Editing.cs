@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Shared.Endpoints;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Designing;
 
@@ -35,8 +36,16 @@ internal static class Editing
             )!
             .AsObject();
 
+    public static IEnumerable<string> ShippedIds =>
+        from folder in Directory.EnumerateDirectories(Repository.Workflows)
+        where File.Exists(Path.Combine(folder, "workflow.json"))
+        select Path.GetFileName(folder);
+
+    public static IEnumerable<JsonObject> Steps(this JsonObject definition) =>
+        definition["root"]!["activities"]!.AsArray().OfType<JsonObject>();
+
     public static JsonObject Step(this JsonObject definition, string id) =>
-        definition["root"]!["activities"]!.AsArray().OfType<JsonObject>().First(step => (string?)step["id"] == id);
+        definition.Steps().First(step => (string?)step["id"] == id);
 
     /// <param name="ifMatch">the ETag that was seen; null: the workflow's own id says which version it was</param>
     public static async Task<HttpResponseMessage> SaveAsync(

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Designer;
@@ -92,6 +93,54 @@ internal sealed class StudioDriver
         await Page.GotoAsync($"/studio/workflows/definitions/{id}/edit");
         await Steps.First.WaitForAsync();
     }
+
+    /// <summary>Opens a copy of a procedure, and returns it as it is stored.</summary>
+    public async Task<JsonNode> OpenCopyAsync(string id, string copyId)
+    {
+        var copy = await StoredAsync(id);
+        copy["definitionId"] = copyId;
+        await ImportAsync(copy.ToJsonString());
+        await OpenAsync(copyId);
+        return await StoredAsync(copyId);
+    }
+
+    /// <summary>Compares the whole stored workflow, with the order of its steps and connections.</summary>
+    public async Task ShouldHaveStoredAsync(JsonNode expected)
+    {
+        var stored = await StoredAsync((string)expected["definitionId"]!);
+        if (!JsonNode.DeepEquals(stored, expected))
+            stored.ToJsonString().ShouldBe(expected.ToJsonString());
+    }
+
+    private async Task<JsonNode> StoredAsync(string id) =>
+        JsonNode.Parse(
+            await (await Page.APIRequest.GetAsync($"/elsa/api/workflow-definitions/{id}/export")).TextAsync()
+        )!;
+
+    public Task SaveAsync() => RunAndWaitForSaveAsync(() => Page.Keyboard.PressAsync("Control+s"));
+
+    /// <summary>Waits until all steps are drawn, and returns the pairs of cards that overlap.</summary>
+    public async Task<string[]> OverlapsAsync(int steps)
+    {
+        await Assertions.Expect(Steps.Locator(".elsa-activity")).ToHaveCountAsync(steps);
+        await Eventually.TrueAsync(IsIdleAsync);
+        return await Steps.EvaluateAllAsync<string[]>(
+            """
+            steps => {
+              const boxOf = step => step.querySelector('.elsa-activity').getBoundingClientRect();
+              const cards = steps.map(step => ({ id: step.dataset.cellId, box: boxOf(step) }));
+              const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+              return cards.flatMap(({ id, box }, index) =>
+                cards.slice(0, index).filter(other => overlap(box, other.box)).map(other => `${id} on ${other.id}`));
+            }
+            """
+        );
+    }
+
+    public Task SavePictureAsync(string name) =>
+        Page.ScreenshotAsync(
+            new() { Path = Path.Combine(Repository.Root, "artifacts", "tests", $"studio-{name}.png") }
+        );
 
     public Task<JsonElement> DraftAsync(string id) => designer.DraftAsync(id);
 
@@ -186,19 +235,24 @@ internal sealed class StudioDriver
 
     public Task SelectAsync(string step) => Card(step).ClickAsync();
 
-    /// <summary>Writes an input that Studio edits as JSON.</summary>
+    public ILocator JsonEditor(string label) =>
+        Page.Locator(".mud-input-control")
+            .Filter(new() { Has = Page.Locator("legend").GetByText(label, new() { Exact = true }) })
+            .Locator(".monaco-editor");
+
+    /// <summary>Replaces an input that Studio edits as JSON.</summary>
     public Task TypeJsonAsync(string label, string json) => EnterAsync(JsonElement.Parse(json), async () =>
         {
-            await Page.Locator(".mud-input-control")
-                .Filter(new() { Has = Page.Locator("legend").GetByText(label, new() { Exact = true }) })
-                .Locator(".monaco-editor")
-                .ClickAsync();
+            await JsonEditor(label).ClickAsync();
+            // a typed bracket would enclose the selection
+            await Page.Keyboard.PressAsync("Control+a");
+            await Page.Keyboard.PressAsync("Delete");
             await Page.Keyboard.InsertTextAsync(json);
         });
 
     public Task FillAsync(string label, string text) => EnterAsync(JsonSerializer.SerializeToElement(text), async () =>
         {
-            await Page.GetByLabel(label, new() { Exact = true }).FillAsync(text);
+            await Page.GetByRole(AriaRole.Textbox, new() { Name = label, Exact = true }).FillAsync(text);
             await Page.Keyboard.PressAsync("Tab");
         });
 
@@ -229,7 +283,7 @@ internal sealed class StudioDriver
         json.ValueKind switch
         {
             JsonValueKind.Array => json.EnumerateArray().SelectMany(ValuesIn).Prepend(json),
-            JsonValueKind.Object => json.EnumerateObject().SelectMany(property => ValuesIn(property.Value)),
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(member => ValuesIn(member.Value)).Prepend(json),
             _ => [json],
         };
 

@@ -16,7 +16,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
           "customProperties": { "procedure": { "en": { "name": "Verified" }, "prefix": "XM", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ], "daily": null }, "terms": {}, "dossier": [], "spans": [], "interrupts": [] } },
           "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
             { "id": "start", "name": "Start1", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu", "designer": { "position": { "x": 0, "y": 0 } } }, "en": { "displayText": "Start" } },
-            { "id": "request", "name": "Intake1", "type": "Procedures.Intake", "version": 1, "metadata": { "displayText": "Nhận đơn", "designer": { "position": { "x": 220, "y": 0 } } }, "en": { "displayText": "Take the request" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
+            { "id": "request", "name": "Intake1", "type": "Procedures.Intake", "version": 1, "metadata": { "displayText": "Nhận đơn", "designer": { "position": { "x": 0, "y": 160 } } }, "en": { "displayText": "Take the request" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
               "fields": [ { "id": "reason", "type": "text", "vi": "Lý do", "en": "Reason", "required": true } ], "outcomes": [ { "id": "pass-on", "vi": "Chuyển", "en": "Pass on" } ] },
             { "id": "finished", "name": "Finish1", "type": "Elsa.Finish", "version": 1, "metadata": { "displayText": "Xong", "designer": { "position": { "x": 700, "y": 0 } } }, "en": { "displayText": "Finished" }, "result": "finished" } ],
           "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "request", "port": "In" } } ] } }
@@ -85,19 +85,12 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
     public async Task A_procedure_saved_in_Elsa_Studio_loses_nothing_and_is_opened_by_the_designer()
     {
         var studio = await StudioDriver.CreateAsync(browser, await app.UrlAsync());
-        var copy = JsonNode.Parse((await studio.DraftAsync("recognition")).GetRawText())!;
-        copy["definitionId"] = "recognition-in-studio";
-        await studio.ImportAsync(copy.ToJsonString());
-        var before = await studio.DraftAsync("recognition-in-studio");
-        await studio.OpenAsync("recognition-in-studio");
-        await Assertions
-            .Expect(studio.Steps)
-            .ToHaveCountAsync(before.GetProperty("root").GetProperty("activities").GetArrayLength());
+        var expected = await studio.OpenCopyAsync("recognition", "recognition-in-studio");
+        await Assertions.Expect(studio.Steps).ToHaveCountAsync(expected["root"]!["activities"]!.AsArray().Count);
         var step = await studio.SelectVisibleTaskAsync();
         await studio.FillAsync("Hướng dẫn", "Viết tay, có chữ ký");
-        var after = await studio.DraftAsync("recognition-in-studio");
-        Normalise(after, step).ShouldBe(Normalise(before, step));
-        Step(after, step).GetProperty("instructions").GetString().ShouldBe("Viết tay, có chữ ký");
+        Step(expected, step)["instructions"] = "Viết tay, có chữ ký";
+        await studio.ShouldHaveStoredAsync(expected);
 
         await studio.Page.GotoAsync("/designer/recognition-in-studio");
         var designer = new DesignerDriver(studio.Page);
@@ -107,6 +100,57 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         await Assertions
             .Expect(designer.Inspector.GetByLabel("Hướng dẫn", new() { Exact = true }))
             .ToHaveValueAsync("Viết tay, có chữ ký");
+        studio.Errors.ShouldBeEmpty();
+    }
+
+    [Fact, Trait("group", "browser")]
+    public async Task A_branch_shows_its_condition_and_only_the_edits_are_saved()
+    {
+        const string Branch = "asks-to-return";
+        var studio = await StudioDriver.CreateAsync(browser, await app.UrlAsync());
+        var expected = await studio.OpenCopyAsync("exemption", "exemption-in-studio");
+        var condition = Step(expected, Branch)["condition"]!["expression"]!;
+        await studio.SelectAsync(Branch);
+        await Assertions
+            .Expect(studio.JsonEditor("Điều kiện"))
+            .ToContainTextAsync((string)condition["value"]!["field"]!);
+        await studio.SavePictureAsync("condition");
+
+        await studio.JsonEditor("Điều kiện").ClickAsync();
+        await studio.Page.Keyboard.PressAsync("Control+End");
+        await studio.RunAndWaitForSaveAsync(() => studio.Page.Keyboard.PressAsync("Space"));
+        await studio.ShouldHaveStoredAsync(expected);
+
+        const string Edited = """{"field": "request.until", "op": "is-empty"}""";
+        await studio.TypeJsonAsync("Điều kiện", Edited);
+        condition["value"] = JsonNode.Parse(Edited);
+        await studio.ShouldHaveStoredAsync(expected);
+
+        await studio.Page.GetByRole(AriaRole.Tab, new() { Name = "Common" }).ClickAsync();
+        await studio.FillAsync("Name", "Không có ngày hết hạn?");
+        Step(expected, Branch)["metadata"]!["displayText"] = "Không có ngày hết hạn?";
+        await studio.ShouldHaveStoredAsync(expected);
+        await Assertions.Expect(studio.Card(Branch)).ToContainTextAsync("Không có ngày hết hạn?");
+        await studio.SavePictureAsync("renamed");
+        studio.Errors.ShouldBeEmpty();
+    }
+
+    [Fact, Trait("group", "browser")]
+    public async Task Each_shipped_workflow_is_drawn_without_overlap_and_saved_without_a_change()
+    {
+        var studio = await StudioDriver.CreateAsync(browser, await app.UrlAsync());
+        foreach (var folder in Directory.EnumerateDirectories(Repository.Workflows).Order(StringComparer.Ordinal))
+        {
+            if (!File.Exists(Path.Combine(folder, "workflow.json")))
+                continue;
+            var id = Path.GetFileName(folder);
+            var before = await studio.DraftAsync(id);
+            await studio.OpenAsync(id);
+            var steps = before.GetProperty("root").GetProperty("activities").GetArrayLength();
+            (await studio.OverlapsAsync(steps)).ShouldBeEmpty(id);
+            await studio.SaveAsync();
+            (await studio.DraftAsync(id)).GetRawText().ShouldBe(before.GetRawText(), id);
+        }
         studio.Errors.ShouldBeEmpty();
     }
 
@@ -132,6 +176,12 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         NamesIn(after, "en").Except(NamesIn(before, "en")).ShouldBe(["Check the earlier membership"]);
         after.GetProperty("name").GetString().ShouldBe("Kết nạp đảng viên");
         after.GetRawText().ShouldNotContain("InVietnamese");
+
+        await studio.FillAsync("Name", "Xem lần vào Đảng trước");
+        var renamed = await studio.DraftAsync("admission");
+        NamesIn(renamed, "metadata").Except(NamesIn(before, "metadata")).ShouldBe(["Xem lần vào Đảng trước"]);
+        NamesIn(renamed, "en").ShouldBe(NamesIn(after, "en"));
+        await studio.SavePictureAsync("english");
         studio.Errors.ShouldBeEmpty();
 
         static IEnumerable<string?> NamesIn(JsonElement definition, string property) =>
@@ -224,53 +274,13 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         return () => Interlocked.Read(ref bytes);
     }
 
+    private static JsonNode Step(JsonNode definition, string step) =>
+        definition["root"]!["activities"]!.AsArray().First(activity => (string?)activity!["id"] == step)!;
+
     private static JsonElement Step(JsonElement definition, string step) =>
         definition
             .GetProperty("root")
             .GetProperty("activities")
             .EnumerateArray()
             .First(activity => activity.GetProperty("id").GetString() == step);
-
-    /// <summary>
-    /// Returns the workflow for comparison, ignoring one step's instructions, generated properties, order, sizes and
-    /// default values.
-    /// </summary>
-    private static string Normalise(JsonElement definition, string step)
-    {
-        var root = JsonNode.Parse(definition.GetRawText())!.AsObject();
-        foreach (var property in new[] { "links", "revision", "state", "savedAt", "savedBy", "isReadonly" })
-            root.Remove(property);
-        (root["options"] as JsonObject)?.Remove("autoUpdateConsumingWorkflows");
-        var flowchart = root["root"]!.AsObject();
-        foreach (var activity in flowchart["activities"]!.AsArray().OfType<JsonObject>())
-        {
-            (activity["metadata"]?["designer"] as JsonObject)?.Remove("size");
-            if ((string?)activity["id"] == step)
-                activity.Remove("instructions");
-        }
-        foreach (
-            var line in flowchart["connections"]!.AsArray().OfType<JsonObject>().Where(line => line["vertices"] is null)
-        )
-            line["vertices"] = new JsonArray();
-        foreach (var list in new[] { "activities", "connections" })
-            flowchart[list] = new JsonArray([
-                .. flowchart[list]!
-                    .AsArray()
-                    .Select(Ordered)
-                    .OrderBy(item => item!.ToJsonString(), StringComparer.Ordinal),
-            ]);
-        return Ordered(root)!.ToJsonString();
-    }
-
-    private static JsonNode? Ordered(JsonNode? node) =>
-        node switch
-        {
-            JsonObject json => new JsonObject(
-                json.Where(pair => pair.Value is not null)
-                    .OrderBy(pair => pair.Key, StringComparer.Ordinal)
-                    .Select(pair => KeyValuePair.Create(pair.Key, Ordered(pair.Value)))
-            ),
-            JsonArray list => new JsonArray([.. list.Select(Ordered)]),
-            _ => node?.DeepClone(),
-        };
 }

@@ -67,6 +67,8 @@ public sealed class DefinitionCommands(
         {
             if (overwrite)
                 (baseVersionId, revision) = (latest.Id, latest.Revision);
+            else
+                incoming.BaseOn(stored);
             // The same workflow again: it was saved before, and only the answer was lost.
             if (
                 (restored is null || latest.IsDraft && latest.Origin == restored.Origin)

@@ -1,7 +1,7 @@
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Adds what the editors need and a person who writes a file by hand may leave out: versions of steps, and ports.</summary>
-internal static class ElsaDefaults
+public static class ElsaDefaults
 {
     public static void Apply(JsonObject root)
     {

@@ -53,6 +53,7 @@ public sealed class IncomingDefinition
     ];
 
     private readonly WorkflowDocument file;
+    private string? editedVersion;
 
     private IncomingDefinition(WorkflowDocument file) => this.file = file;
 
@@ -167,19 +168,49 @@ public sealed class IncomingDefinition
             procedure?.Add(property, value);
     }
 
+    /// <summary>
+    /// Says that this is an edit of a stored workflow. What the editor has not changed is then written as it is stored.
+    /// </summary>
+    internal void BaseOn(string stored) => editedVersion = stored;
+
     /// <summary>The workflow as it is stored under a version.</summary>
     public string Write(string definitionId, string versionId, int version)
     {
+        Normalise(Json);
+        DefaultLayout.Apply(Json);
+        var workflow = editedVersion is null ? Json : AppliedTo(editedVersion);
+        workflow["id"] = versionId;
+        workflow["definitionId"] = definitionId;
+        workflow["name"] = Name;
+        workflow["version"] = version;
+        workflow["isLatest"] = true;
+        workflow["isPublished"] = false;
+        workflow["toolVersion"] ??= ElsaFormat.ToolVersion;
+        return ElsaFormat.Compact(workflow);
+    }
+
+    private JsonObject AppliedTo(string stored)
+    {
+        var opened = WorkflowDocument.Parse(stored).Json;
+        if (opened["root"] is not JsonObject root)
+            return Json;
+        ElsaDefaults.Apply((JsonObject)Json["root"]!);
+        ElsaDefaults.Apply(root);
+        WrappedInputs.Wrap(root);
+        Normalise(opened);
+        // once somebody moves a step, all steps stay where that person saw them
+        var spread = opened.DeepClone().AsObject();
+        DefaultLayout.Spread(spread);
+        if (DefaultLayout.AreSame(spread, Json))
+            opened = spread;
+        return Edits.Apply(WorkflowDocument.Parse(stored).Json, opened, Json);
+    }
+
+    private static void Normalise(JsonObject workflow)
+    {
         foreach (var name in ResponseProperties)
-            Json.Remove(name);
-        Json["id"] = versionId;
-        Json["definitionId"] = definitionId;
-        Json["name"] = Name;
-        Json["version"] = version;
-        Json["isLatest"] = true;
-        Json["isPublished"] = false;
-        Json["toolVersion"] ??= ElsaFormat.ToolVersion;
-        var root = (JsonObject)Json["root"]!;
+            workflow.Remove(name);
+        var root = (JsonObject)workflow["root"]!;
         if (Text(root["id"]) is not { Length: > 0 })
             root["id"] = "root";
         Placeholders.Restore(root);
@@ -188,8 +219,6 @@ public sealed class IncomingDefinition
         NodeIds.Assign(root);
         foreach (var activity in Activities(root))
             NormaliseStep(activity);
-        DefaultLayout.Apply(root, () => WorkflowDocument.Parse(ElsaFormat.Compact(Json)).ToDefinition());
-        return ElsaFormat.Compact(Json);
     }
 
     /// <summary>What an import changed, what it does not know, and what will run differently here.</summary>
@@ -266,20 +295,19 @@ public sealed class IncomingDefinition
         {
             if (activity[input.Property] is { } value)
             {
+                WrappedInputs.Normalise(input, value);
                 if (input.IsWrapped)
-                    ParseCondition(input, value);
-                else if (Unwrap(input, value) is not { } unwrapped)
+                    continue;
+                if (Unwrap(input, value) is not { } unwrapped)
                     activity.Remove(input.Property);
                 else if (unwrapped != value)
                     activity[input.Property] = unwrapped.DeepClone();
             }
             else if (input.DefaultValue is { } defaultValue)
             {
-                activity[input.Property] = new JsonObject
-                {
-                    ["typeName"] = null,
-                    ["expression"] = new JsonObject { ["type"] = input.Syntax, ["value"] = defaultValue },
-                };
+                activity[input.Property] = WrappedInputs.Wrapped(
+                    new() { ["type"] = input.Syntax, ["value"] = defaultValue }
+                );
             }
         }
     }
@@ -295,27 +323,17 @@ public sealed class IncomingDefinition
                 ? null
                 : ParseOrNull(text) ?? inner,
             "Boolean" when bool.TryParse(Text(inner), out var flag) => JsonValue.Create(flag),
+            // some of these inputs also take a list or an object, which Studio shows as text
+            "String" when input.UiHint != "multiline" && Text(inner) is ['[' or '{', ..] text => ParseOrNull(text)
+                ?? inner,
             _ => inner,
         };
     }
 
-    /// <summary>Parses a condition that was typed as text, so that it is stored as an object.</summary>
-    private static void ParseCondition(StepInput input, JsonNode value)
+    internal static JsonNode? ParseOrNull(string text)
     {
-        if (
-            input.Syntax != "Condition"
-            || (value as JsonObject)?["expression"] is not JsonObject expression
-            || Text(expression["value"]) is not { } text
-            || ParseOrNull(text) is not { } condition
-        )
-            return;
-        expression["type"] = input.Syntax;
-        expression["value"] = condition;
-    }
-
-    private static JsonNode? ParseOrNull(string text)
-    {
-        if (text.TrimStart() is not ['[' or '{', ..])
+        // most texts are paths or ids, and an exception for each would be slow
+        if (text.TrimStart() is not ['[' or '{' or '"' or (>= '0' and <= '9'), ..])
             return null;
         try
         {

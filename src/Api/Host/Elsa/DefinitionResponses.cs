@@ -9,12 +9,17 @@ internal static class DefinitionResponses
 {
     private const string Schema = "https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json";
 
-    /// <summary>Returns the whole workflow. Steps that Studio cannot draw become placeholders.</summary>
+    /// <summary>
+    /// Returns the whole workflow in a form that Studio can show. Steps that it cannot draw become placeholders.
+    /// </summary>
     public static JsonObject Details(StoredDefinition stored)
     {
         var version = stored.Version;
         var workflow = WithVersion(version, stored.Json);
         var root = (JsonObject)workflow["root"]!;
+        ElsaDefaults.Apply(root);
+        WrappedInputs.Wrap(root);
+        DefaultLayout.Spread(workflow);
         NodeIds.Assign(root);
         Placeholders.ReplaceUnsupportedSteps(root);
         PortLists.AddTo(root);

@@ -67,6 +67,14 @@ internal static class StudioPage
 
     private static string Encoded(string text) => HtmlEncoder.Default.Encode(text);
 
+    /// <summary>In English, the editor has both names of a step under Studio's own labels.</summary>
+    private static string NamesHint(HttpContext http) =>
+        http.Language() == Language.English
+        && http.Request.Path.StartsWithSegments(Definitions, StringComparison.Ordinal, out var rest)
+        && rest.HasValue
+            ? "<small>A step's <b>Name</b> is its Vietnamese name, and <b>Display text</b> its English name.</small>"
+            : "";
+
     private static string LanguageSwitch(HttpContext http)
     {
         var (code, name) = http.Language() == Language.English ? ("vi", "Tiếng Việt") : ("en", "English");
@@ -104,7 +112,7 @@ internal static class StudioPage
               <link rel="stylesheet" href="Elsa.Studio.Host.CustomElements.styles.css" />
               <link rel="stylesheet" href="/studio.css" />
               <script src="/studio.js"></script>
-              <script type="module" src="/studio-language.js"></script>
+              <script type="module" src="/studio-view.js"></script>
               <script type="module" src="/studio-fit.js"></script>
             </head>
             <body>
@@ -114,7 +122,7 @@ internal static class StudioPage
             )}<strong>Elsa Studio</strong>{Link(Definitions, T("Quy trình", "Definitions"))}{Link(
                 Instances,
                 T("Hồ sơ", "Cases")
-            )}{LanguageSwitch(http)}</nav>
+            )}{NamesHint(http)}{LanguageSwitch(http)}</nav>
               <elsa-backend-provider></elsa-backend-provider>
               <main>{element}</main>
               <div id="blazor-error-ui" role="alert">{T(

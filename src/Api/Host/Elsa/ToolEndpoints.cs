@@ -82,7 +82,8 @@ internal static class ToolEndpoints
             displayName = name,
             isSerializable = true,
             isBrowsable,
-            properties = new { MonacoLanguage = language },
+            // Studio looks for this spelling, and an anonymous object would be written in camel case
+            properties = new JsonObject { ["MonacoLanguage"] = language },
         };
 
     private static object Type(string typeName, string name) =>

@@ -5,7 +5,10 @@ internal static class MergedLayout
 {
     private const int Gap = 480;
 
-    /// <summary>Takes the positions of one side, and puts the steps that it lacks to the right of them.</summary>
+    /// <summary>
+    /// Takes the positions of one side, and puts the steps that it lacks to the right of them, as far apart as they
+    /// were.
+    /// </summary>
     public static void Apply(JsonObject merged, JsonObject office, JsonObject update)
     {
         // the designer stores this checksum after its automatic layout
@@ -14,13 +17,14 @@ internal static class MergedLayout
             .Where(step => PositionOf(step) is not null)
             .ToArray();
         var right = leading.Select(step => CoordinateOf(step, "x")).DefaultIfEmpty().Max() + Gap;
+        var left = StepsOf(merged).Select(step => CoordinateOf(step, "x")).DefaultIfEmpty().Min();
         foreach (var step in StepsOf(merged))
         {
             var source = leading.FirstOrDefault(candidate => $"{candidate["id"]}" == $"{step["id"]}");
             if (source is not null && Metadata(step) is { } metadata)
                 metadata["designer"] = Metadata(source)!["designer"]!.DeepClone();
             else if (PositionOf(step) is { } position)
-                position["x"] = right;
+                position["x"] = right + CoordinateOf(step, "x") - left;
         }
         if (!wasArrangedByHand)
             Metadata(merged["root"])!["arranged"] = ChecksumOf(merged);
