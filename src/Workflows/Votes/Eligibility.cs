@@ -18,6 +18,9 @@ public enum Purpose
     Promotion,
     Sponsorship,
     Transfer,
+
+    /// <summary>To be struck off or allowed to leave, which must not replace an expulsion (22-QĐ/TW, art. 9.9).</summary>
+    Leaving,
     Award,
     Badge,
 }
@@ -52,7 +55,7 @@ public static class Eligibility
             Purpose.Promotion => IsBarred(Purpose.Post, on, person)
                 || on <= Sanctions.NoPromotionUntil(person.Sanctions(), person.Months),
             Purpose.Sponsorship => IsSuspended(purpose, person),
-            Purpose.Transfer or Purpose.Award => person.IsUnderReview(),
+            Purpose.Transfer or Purpose.Leaving or Purpose.Award => person.IsUnderReview(),
             Purpose.Badge => person.IsUnderReview() || on <= Sanctions.NoBadgeUntil(person.Sanctions(), person.Months),
         };
 

@@ -109,6 +109,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         {
             // this also withholds the letter with which the member could leave for good
             MovedToCell or MovedOut or Marked { Mark: "transfer-pending" } => Purpose.Transfer,
+            MembershipEnded { State: MemberStates.Left or MemberStates.StruckOff } => Purpose.Leaving,
             Recorded { Record: RecordKinds.Award } => Purpose.Award,
             Recorded { Record: RecordKinds.Badge } => Purpose.Badge,
             _ => null,
@@ -195,8 +196,8 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
                 $"Another procedure was attempted for {State.Subject.Name}"
             ),
             new(
-                "Có đơn vị đang làm thủ tục chuyển sinh hoạt, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
-                "A unit tried to transfer, appoint or give an award to this member. The action was "
+                "Có đơn vị đang làm thủ tục chuyển sinh hoạt, xóa tên, cho ra khỏi Đảng, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
+                "A unit tried to transfer, strike off, release, appoint or honour this member. The action was "
                     + "blocked, and the unit was asked to contact the grassroots committee."
             )
         );
