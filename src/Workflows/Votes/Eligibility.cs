@@ -66,7 +66,9 @@ public static class Eligibility
     private static bool IsSuspended(Purpose purpose, BarFacts person) =>
         person.Member() is { } record && IsSuspended(purpose, RollMember.Of(record));
 
-    /// <summary>A prosecuted committee member stays in Party activity (22-QĐ/TW, art. 28.2), so may still sponsor.</summary>
+    /// <summary>
+    /// A prosecuted committee member stays in Party activity (22-QĐ/TW, art. 28.2), so may still sponsor.
+    /// </summary>
     internal static bool IsSuspended(Purpose purpose, RollMember member) =>
         member.Suspended || member.Prosecuted && purpose != Purpose.Sponsorship;
 
@@ -89,7 +91,9 @@ public static class Eligibility
 
     private static bool HasRightToVote(RollMember member, DateOnly on) => member.VotingFrom <= on;
 
-    /// <summary>Returns why a member is not rated, as one of <see cref="NotRatedGrounds"/>; null: they are rated.</summary>
+    /// <summary>
+    /// Returns why a member is not rated, as one of <see cref="NotRatedGrounds"/>; null: they are rated.
+    /// </summary>
     /// <param name="months">the value of <see cref="MonthsBeforeRating"/></param>
     public static string? WhyNotRated(MemberRecord member, DateOnly on, int months) =>
         WhyNotRated(member) ?? (member.JoinDate?.AddMonths(months) > on ? NotRatedGrounds.New : null);
@@ -104,7 +108,9 @@ public static class Eligibility
             _ => null,
         };
 
-    /// <summary>Returns why a member is not in the base of a cell's vote, as one of <see cref="ExclusionReasons"/>.</summary>
+    /// <summary>
+    /// Returns why a member is not in the base of a cell's vote, as one of <see cref="ExclusionReasons"/>.
+    /// </summary>
     internal static string? WhyNotCountedInCell(
         RollMember member,
         WhoCounts rule,

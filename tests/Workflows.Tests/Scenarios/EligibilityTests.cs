@@ -127,7 +127,9 @@ public sealed class EligibilityTests
         return bar == Review && isElected ? null : "the person gets the office";
     }
 
-    /// <summary>The refusal is at a field that names a member, or at the first form of a case about the person.</summary>
+    /// <summary>
+    /// The refusal is at a field that names a member, or at the first form of a case about the person.
+    /// </summary>
     private static bool IsRefusedWhereNamed(ScenarioRun run)
     {
         var @case = run.Case!;
@@ -209,7 +211,9 @@ public sealed class EligibilityTests
     private static bool GivesBack(Effect effect) =>
         effect.Values.Values.OfType<LiteralTerm>().Any(term => term.Value.Print() == SeatsSet.Former);
 
-    /// <summary>Finds a scenario for each such step. Steps that give offices only on a side path may have none.</summary>
+    /// <summary>
+    /// Finds a scenario for each such step. Steps that give offices only on a side path may have none.
+    /// </summary>
     private static List<Appointment> AppointmentsOf(string procedure)
     {
         var wanted = StepsThatGiveOffices(Shipped.Definitions.Single(definition => definition.Id == procedure))

@@ -22,7 +22,9 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
             (rule, day) => Facts.Rules.At(rule, day, Facts.Province).Duration.Duration.Amount
         );
 
-    /// <summary>Nobody knows the future, and the register may begin after the day. In both cases today's record counts.</summary>
+    /// <summary>
+    /// Nobody knows the future, and the register may begin after the day. In both cases today's record counts.
+    /// </summary>
     private MemberRecord? RecordOf(PersonId person, DateOnly on) =>
         (on < Today ? Facts.Member(person, on) : null) ?? Run.PendingRegister.Member(person);
 
@@ -119,11 +121,15 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         return purpose is not null && named is { } person && IsBarred(purpose.Value, person, on) ? person : null;
     }
 
-    /// <summary>An election asked when it made its list, and its result is a fact. A post that is given back is not a new one.</summary>
+    /// <summary>
+    /// An election asked when it made its list, and its result is a fact. A post that is given back is not a new one.
+    /// </summary>
     private bool IsBarredFromOffice(PersonId person, TreeEffect given) =>
         !WasElected(person) && IsBarred(Purpose.Post, person, given.From) && !IsGivenBack(person, given);
 
-    /// <summary>Gives nothing back to people who were removed from office meanwhile. Null: nothing of the effect is left.</summary>
+    /// <summary>
+    /// Gives nothing back to people who were removed from office meanwhile. Null: nothing of the effect is left.
+    /// </summary>
     internal RegisterEffect? WithoutRemoved(RegisterEffect? effect)
     {
         if (effect is not TreeEffect given || Run.Access.IsReview)

@@ -154,7 +154,9 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>Names only somebody who was chosen for an office. A merger moves everybody, so a name would reveal a case.</summary>
+    /// <summary>
+    /// Names only somebody who was chosen for an office. A merger moves everybody, so a name would reveal a case.
+    /// </summary>
     private Text BarredSentence(RegisterEffect effect, PersonId person)
     {
         if (effect is TreeEffect && person != Concerned)

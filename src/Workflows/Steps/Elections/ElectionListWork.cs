@@ -69,7 +69,9 @@ internal sealed class ElectionListWork : IElectionWork
 
     private bool IsReopened => !before.Course.Rounds.IsEmpty;
 
-    /// <summary>Everybody among whom the meeting elects has a post already, or may not stand. The seat stays vacant.</summary>
+    /// <summary>
+    /// Everybody among whom the meeting elects has a post already, or may not stand. The seat stays vacant.
+    /// </summary>
     private bool IsNobodyLeft => electorate.Among?.All(person => electorate.Rejection(person) is not null) == true;
 
     private Text NobodyLeft =>

@@ -19,8 +19,8 @@ public interface IFormDirectory
     bool IsFile(string id);
 
     /// <summary>
-    /// What may be chosen for a source that is no path of the case, such as <c>cell-officials</c>. The ids are text, and
-    /// the first is a fitting example. Empty when the source is unknown.
+    /// What may be chosen for a source that is no path of the case, such as <c>cell-officials</c>. The ids are text,
+    /// and the first is a fitting example. Empty when the source is unknown.
     /// </summary>
     ImmutableArray<FieldOption> Options(string optionsFrom);
 

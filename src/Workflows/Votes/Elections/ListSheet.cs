@@ -78,7 +78,9 @@ public sealed record Electorate(
 
     public RollMember? Find(PersonId person) => Members.FirstOrDefault(member => member.Person == person);
 
-    /// <summary>Returns why a person may not stand here; null: the person may. Age and health are not checked.</summary>
+    /// <summary>
+    /// Returns why a person may not stand here; null: the person may. Age and health are not checked.
+    /// </summary>
     public TurnedAway? Rejection(PersonId person)
     {
         var member = Find(person);
