@@ -140,7 +140,7 @@ public sealed class ShippedDecisionTests(AHost shared) : OnSharedOrOwnHost(share
             .First(seat => !directory.AllPostsOf(seat.Person).Any())
             .Person.Value;
         var id = await OpenAsync("committee-supplement", opener, committee);
-        await Host.SendAsync(id, new { seat = "deputy" }).JsonAsync();
+        await Host.SendAsync(id, new { seat = "deputy", whyAppointed = "Cấp trên điều động." }).JsonAsync();
         await BringAsync(id, until: "introduce");
         await Host.SendAsync(id, new { person }).JsonAsync();
         return await BringAsync(id, until: "decision");
