@@ -110,6 +110,22 @@ public sealed class GradedVoteTests
         Found(@case, "base").Number.ShouldBe(20);
     }
 
+    [Theory]
+    [InlineData("", 20)]
+    [InlineData("""{"member":207,"state":"excused"}""", 19)]
+    public void A_vote_whose_own_date_is_corrected_into_an_exemption_goes_by_the_roll(string absentee, int @base)
+    {
+        var @case = Opened();
+        @case.Completes("vote", data: Sheet("""{"excellent":0,"good":17,"completed":0}"""));
+        @case.Roll = [.. @case.Roll.Select(member => member with { Exempt = member.Person.Value == 207 })];
+        @case.SameMeeting = new("SH 2026/0001", JsonElement.Parse($$"""{"present":17,"roll":[{{absentee}}]}"""));
+
+        var events = @case.Does(MovedDay() with { IsFollowUp = false }).Events;
+
+        var proposed = events.OfType<CorrectionProposed>().ShouldHaveSingleItem().Correction;
+        Value.At(proposed.Record!.Value, "base").Number.ShouldBe(@base);
+    }
+
     [Fact]
     public void A_day_before_an_exemption_does_not_strike_the_member_off_those_who_came()
     {

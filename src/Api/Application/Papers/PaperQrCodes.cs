@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Reminders.Mail;
 using QRCoder;
 
@@ -17,7 +18,7 @@ public sealed class PaperQrCodes(MailLinks addresses)
     /// Returns null for a paper that nobody signs, such as a ballot. It must not lead back to the case or reveal whose it is.
     /// </summary>
     public byte[]? Of(CaseId @case, string paper, string html) =>
-        html.Contains("class=\"sign\"", StringComparison.Ordinal) ? Draw(addresses.OfPaper(@case, paper)) : null;
+        PaperContent.HasSignature(html) ? Draw(addresses.OfPaper(@case, paper)) : null;
 
     /// <summary>For a form that is filled in by hand, and typed into its step later.</summary>
     public byte[]? OfStep(string workItem) => Draw(addresses.Of($"/work-items/{workItem}"));

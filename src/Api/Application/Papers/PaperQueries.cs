@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Pdf;
@@ -41,6 +42,9 @@ public sealed record PrintedPaperView(
     /// <summary>The later papers that correct this one. Those of a shared list may belong to another case.</summary>
     public IReadOnlyList<PrintedPaperView> Corrections { get; init; } = [];
     public bool MayCorrect { get; init; }
+
+    /// <summary>The rows of a sheet that a correction in the register has caused; empty for any other paper.</summary>
+    internal IReadOnlyList<FormChange> CorrectedInRegister { get; init; } = [];
 
     public IReadOnlyList<PaperNotice> Notices { get; init; } = [];
 
@@ -91,6 +95,7 @@ public sealed class PaperQueries(
     PaperPrinter printer,
     FrozenPapers frozen,
     PaperCorrections corrections,
+    RegisterSheets registerSheets,
     PaperUpdateQueries updateQueries,
     PaperQrCodes codes
 )
@@ -124,13 +129,16 @@ public sealed class PaperQueries(
         var definition = found.Definition;
         var context = views.Context(viewer, language);
         var papers = CasePapers.Of(found.Entries, definition, context);
-        if (papers.FirstOrDefault(candidate => candidate.Id == paper) is not { } wanted)
+        if ((papers.Find(known => known.Id == paper) ?? RegisterSheets.OriginalOf(paper, papers)) is not { } wanted)
+            return null;
+        var read = await ReadAsync(new(wanted, found, papers), viewer, context);
+        if (read.WithCorrections().FirstOrDefault(part => part.Paper.Id == paper) is not { } printed)
             return null;
         var rights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
-        return await ReadAsync(new(wanted, found, papers), viewer, context) with
+        return printed with
         {
             MayCorrect = found.State.Papers.Any(issued => wanted.Is(issued) && rights.MayCorrect(issued)),
-            Scans = ScannedPapers.In(found.Entries).On(new(wanted.Definition.Code, wanted.Id)),
+            Scans = ScannedPapers.In(found.Entries).On(new(wanted.Definition.Code, paper)),
             MayScan = CaseActionViews.Of(found.State, definition, context).Scan,
         };
     }
@@ -148,6 +156,31 @@ public sealed class PaperQueries(
         return papers;
     }
 
+    /// <summary>
+    /// Adds to a case's papers the sheets that corrections in the register have caused. That reads the register, so
+    /// only pages that list the papers ask for it.
+    /// </summary>
+    public async Task<CaseView> WithRegisterSheetsAsync(CaseView view, Viewer viewer, Language language)
+    {
+        if (
+            view.Papers.All(paper => paper.Number is not null || paper.IsList)
+            || await cases.FindAsync(viewer.ForReads(), new CaseId(Guid.Parse(view.Id))) is not { } found
+        )
+            return view;
+        var context = views.Context(viewer, language);
+        var all = CasePapers.Of(found.Entries, found.Definition, context);
+        var originals = await registerSheets.CandidatesAsync(all, found, context);
+        var sheets = new List<PaperView>();
+        foreach (var original in originals)
+            sheets.AddRange(
+                from sheet in (await ReadAsync(new(original, found, all), viewer, context)).Corrections
+                where sheet.CorrectedInRegister.Count > 0
+                let scans = ScannedPapers.In(found.Entries).On(new(sheet.Paper.Code, sheet.Paper.Id))
+                select scans.IsEmpty ? sheet.Paper : sheet.Paper with { Scans = scans }
+            );
+        return view with { Papers = [.. view.Papers, .. sheets] };
+    }
+
     private async Task<PrintedPaperView> ReadAsync(PaperInCase wanted, Viewer viewer, ViewContext context)
     {
         var (paper, found, _) = wanted;
@@ -155,10 +188,16 @@ public sealed class PaperQueries(
         foreach (var correction in await corrections.OfAsync(wanted, viewer, context))
             sheets.Add(await ReadAsync(correction, viewer, context));
         var content = await frozen.ReadAsync(paper, found, viewer);
-        var updates = await updateQueries.OfAsync(wanted, content.Html, sheets, context);
+        foreach (
+            var sheet in await registerSheets.OfAsync(wanted, content, sheets.Select(other => other.Html), context)
+        )
+            sheets.Add(await ReadAsync(wanted with { Paper = sheet }, viewer, context));
+        sheets = [.. sheets.OrderBy(sheet => sheet.Paper.Date)];
+        var updates = await updateQueries.OfAsync(wanted, content, sheets, context);
         return View(paper, content, found, context) with
         {
             Corrections = sheets,
+            CorrectedInRegister = paper.Correction?.InRegister ?? [],
             AwaitsCorrection =
                 paper is { Number: not null, LapsedOn: null, Correction: null } && updates.Outdated.Count > 0,
             Successor = SuccessorOf(wanted) is { } successor ? CaseViews.Paper(successor, context) : null,

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Database;
@@ -16,11 +15,11 @@ public sealed class PaperUpdateQueries(
     ViewContexts views
 )
 {
-    /// <param name="html">the paper as the reader gets it</param>
+    /// <param name="content">the paper as the reader gets it</param>
     /// <param name="sheets">the papers that correct it</param>
     internal async Task<PaperUpdates> OfAsync(
         PaperInCase wanted,
-        string html,
+        PaperContent content,
         IReadOnlyList<PrintedPaperView> sheets,
         ViewContext context
     )
@@ -28,8 +27,14 @@ public sealed class PaperUpdateQueries(
         var vietnamese = views.Context(context.Viewer, Language.Vietnamese);
         var rows = await voidRows.OfAsync(wanted, context);
         var outdated = await corrections.WithoutSheetAsync(wanted, vietnamese);
-        if (wanted.Paper.LapsedOn is null || rows.Count > 0)
+        if (RegisterSheets.AreMadeFor(wanted.Paper, content))
         {
+            var stated = sheets.SelectMany(sheet => sheet.CorrectedInRegister, (_, row) => (row.Was, row.Now));
+            outdated.RemoveAll(later => later.Change is { } change && stated.Contains((change.Was, change.Now)));
+        }
+        else if (wanted.Paper.LapsedOn is null || rows.Count > 0)
+        {
+            var html = content.Html;
             // a correction names the wrong value on purpose
             var correcting = sheets.Select(sheet => sheet.Html).Append(wanted.Paper.Correction is null ? "" : html);
             var said = correcting
@@ -37,7 +42,9 @@ public sealed class PaperUpdateQueries(
                 .Concat(outdated.Select(known => $"{known.Change?.Was}\n{known.Change?.Now}"))
                 .ToArray();
             var ofPeople = await people.OnAsync(wanted, html, vietnamese);
-            outdated.AddRange(ofPeople.Where(later => !said.Any(text => HasBothValues(text, later.Change!))));
+            outdated.AddRange(
+                ofPeople.Where(later => !said.Any(text => CorrectedWords.HasBothValues(text, later.Change!)))
+            );
         }
         return new(
             RevokedBy: await RevokedByAsync(database, wanted.Paper),
@@ -47,9 +54,6 @@ public sealed class PaperUpdateQueries(
             Changes: await minutesCorrections.OfAsync(wanted.Paper, wanted.Case, context.Viewer)
         );
     }
-
-    private static bool HasBothValues(string text, FormChange change) =>
-        CorrectedWords.ContainsWords(text, change.Was) && CorrectedWords.ContainsWords(text, change.Now);
 
     internal static async Task<string?> RevokedByAsync(IDatabase database, CasePaper paper) =>
         paper.Number is { } number

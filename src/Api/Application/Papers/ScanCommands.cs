@@ -10,8 +10,14 @@ namespace Procedures.Api.Application.Papers;
 public sealed record ScannedLine(PaperLine Line, string Name, IReadOnlyList<ScanView> Scans);
 
 /// <summary>Puts photos and scans on the line of a paper, for pages and the API alike.</summary>
-public sealed class ScanCommands(CaseQueries cases, CaseCommands commands)
+public sealed class ScanCommands(CaseQueries cases, PaperQueries papers, CaseCommands commands)
 {
+    /// <summary>Returns a case with every line that takes scans.</summary>
+    public async Task<CaseView?> CaseAsync(Viewer viewer, CaseId id, Language language) =>
+        await cases.CaseAsync(viewer, id, language) is { } found
+            ? await papers.WithRegisterSheetsAsync(found, viewer, language)
+            : null;
+
     /// <param name="lineId">the paper's id in URLs, or the code of a line of the dossier</param>
     public static ScannedLine? Find(CaseView @case, string lineId)
     {
@@ -58,7 +64,7 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands commands)
         Idempotency? idempotency
     )
     {
-        if (id is not { } caseId || await cases.CaseAsync(viewer, caseId, Language.Vietnamese) is not { } found)
+        if (id is not { } caseId || await CaseAsync(viewer, caseId, Language.Vietnamese) is not { } found)
             return CommandResult.Refused(Refusal.NoSuchCase);
         if (Find(found, lineId) is not { } line)
             return CommandResult.Refused(Refusals.NotFound);

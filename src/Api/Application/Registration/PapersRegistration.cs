@@ -24,6 +24,7 @@ public static class PapersRegistration
             .AddSingleton<PaperCorrections>()
             .AddSingleton<MinutesCorrections>()
             .AddSingleton<CorrectedPeople>()
+            .AddSingleton<RegisterSheets>()
             .AddSingleton<VoidRows>()
             .AddSingleton<PaperUpdateQueries>()
             .AddSingleton<PaperQueries>()

@@ -159,13 +159,27 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// Adds to a vote on a corrected day those who count there only by coming, and whom the roll of its meeting has
     /// present.
     /// </summary>
-    internal JsonElement WithAttendees(SentForm sent, JsonElement typed, JsonElement meeting)
+    /// <param name="followed">the record that the vote follows to that day; null: its own date is corrected</param>
+    internal JsonElement WithAttendees(SentForm sent, JsonElement typed, JsonElement? followed)
     {
+        var changed = FormFields.Differing(sent.Data, typed);
+        if (
+            !changed.Contains(VoteSheetFields.MeetingDate)
+            || changed.Contains(VoteSheetFields.AlsoPresent)
+            || StepOf(sent.Done) is not { Voters: not null, IsMeeting: false }
+            || State.Visits.GetValueOrDefault(sent.Done.Step) is not { Sitting: null, Body: { } seat } visit
+        )
+            return typed;
         var before = Facts.StateBefore(sent.Entry.Number);
         var item = before.WorkItems[sent.Done.WorkItem];
         var vote = new StepContext(AsWhenSent(before, sent.Entry), StepOf(sent.Done), item) { Typed = typed };
+        // the meeting of the old day moves with the vote
+        var ofDays = new[] { vote.On, visit.EventDate }
+            .Select(day => Facts.OpenMeeting(seat, day)?.Sheet)
+            .Where(sheet => sheet is { } other && SameMeeting.IsSameRoom(typed, other));
         if (
-            Value.At(typed, VoteSheetFields.Present).Whole != Value.At(meeting, VoteSheetFields.Present).Whole
+            ofDays.Prepend(followed).FirstOrDefault(HasRoll) is not { } meeting
+            || Value.At(typed, VoteSheetFields.Present).Whole != Value.At(meeting, VoteSheetFields.Present).Whole
             || VoteSheetFields.BaseByRoll(vote, meeting) is not { } @base
             || VoteSheetFields.AlsoPresentRows(@base) is not { } rows
         )
@@ -174,6 +188,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             typed,
             JsonSerializer.SerializeToElement(new JsonObject { [VoteSheetFields.AlsoPresent] = rows })
         );
+
+        static bool HasRoll(JsonElement? sheet) => sheet?.TryGetProperty(MeetingFields.Roll, out _) == true;
     }
 
     private static RegisterEffect[] Missing(

@@ -33,7 +33,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
         if (rights.RefusalToCorrect(correct.Step) is { } refusal)
             return Decision.Refuse(refusal);
         var sent = rights.SentAt(correct.Step)!;
-        var typed = FormFields.Over(sent.Data, correct.Data);
+        var typed = Run.CorrectionCheck.WithAttendees(sent, FormFields.Over(sent.Data, correct.Data), followed: null);
         if (correct.IsPreview)
         {
             Emit(
@@ -78,7 +78,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var changed = FormFields.Differing(sent.Data, typed);
         if (changed.Length == 0)
             return Accept(Nothing);
-        if (follow.SameDayMeeting is { } meeting && changed.Contains(VoteSheetFields.MeetingDate))
+        if (follow.SameDayMeeting is { } meeting)
             typed = Run.CorrectionCheck.WithAttendees(sent, typed, meeting);
 
         var (correction, effects) = Run.CorrectionCheck.Examine(sent, typed, follow.Reason!);

@@ -82,8 +82,6 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
         var form = context.Typed;
         if (
             context is not { Step.Voters: not null, Item.Sitting: null }
-            || Value.TextAt(form, SameMeeting.Id) == SameMeeting.Another
-            || !SameMeeting.CameTogether(form)
             || StepContext.Try(() => SeatOf(context), out _) is not [var seat]
             || StepContext.Try(() => context.Step.BaseOfOwnBallot(context, Votes.Attendance.Unknown), out _)
                 is not { DependsOnWhoCame: true }
@@ -91,8 +89,7 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
         )
             return;
         var isSameRoom =
-            !SameMeeting.Differences(form, meeting).Contains(Place)
-            && Value.At(form, Present).Whole >= Value.At(meeting, Present).Whole;
+            SameMeeting.IsSameRoom(form, meeting) && Value.At(form, Present).Whole >= Value.At(meeting, Present).Whole;
         if (!isSameRoom || BaseByRoll(context, meeting) is not { } byRoll)
             return;
         var named = AttendanceIn(form).Came.Union(ExcludedIn(form).Select(row => row.Person));

@@ -18,6 +18,10 @@ public static class SameMeeting
         return CameTogether(first) && CameTogether(second) && (!isDenied || Differences(first, second).Length == 0);
     }
 
+    /// <summary>Whether a vote was taken where a meeting was held, so that the meeting's roll says who came.</summary>
+    internal static bool IsSameRoom(JsonElement vote, JsonElement meeting) =>
+        Value.TextAt(vote, Id) != Another && CameTogether(vote) && !Differences(vote, meeting).Contains(Place);
+
     /// <summary>Nobody meets for a written vote, or for a meeting that was called off.</summary>
     internal static bool CameTogether(JsonElement form) =>
         !Value.At(form, Chair).IsEmpty && Value.TextAt(form, Form) != WrittenOpinion;

@@ -248,7 +248,10 @@ public sealed class OneRecordTests(WalkedOffice office) : AtACommittee(office)
         var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
         var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
         await Prepare.AdvanceToAsync(opened.Case, "screen");
-        await Prepare.CompleteNextAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        await Prepare.CompleteNextAsync(
+            opened.Case,
+            new { conflicts = Array.Empty<object>(), childBorn = (string?)null }
+        );
         var restricted = await Prepare.AdvanceToAsync(opened.Case, "decision-vote");
         sitting = await SittingAsync(votes);
         var added = new { items = new[] { restricted }, reason = "Đủ hồ sơ" };

@@ -294,7 +294,10 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
         var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
         await Prepare.AdvanceToAsync(opened.Case, "screen");
-        await Prepare.CompleteNextAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        await Prepare.CompleteNextAsync(
+            opened.Case,
+            new { conflicts = Array.Empty<object>(), childBorn = (string?)null }
+        );
         var discipline = await Prepare.AdvanceToAsync(opened.Case, "decision-vote");
         var sitting = await SittingAsync(votes);
         await PostAsync(
@@ -335,7 +338,10 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
         var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
         await Prepare.AdvanceToAsync(opened.Case, "screen");
-        await Prepare.CompleteNextAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        await Prepare.CompleteNextAsync(
+            opened.Case,
+            new { conflicts = Array.Empty<object>(), childBorn = (string?)null }
+        );
         var discipline = await Prepare.AdvanceToAsync(opened.Case, "decision-vote");
         var sitting = await SittingAsync(votes);
         var agenda = $"/api/cases/{sitting.Case}/agenda";

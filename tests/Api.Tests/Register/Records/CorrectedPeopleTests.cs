@@ -1,6 +1,9 @@
+using System.Text.RegularExpressions;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Tests.Shared.Endpoints;
+using Procedures.Api.Tests.WholeSystem.Walkers;
 using static Procedures.Api.Tests.Register.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Register.Records;
@@ -26,12 +29,12 @@ public sealed class CorrectedPeopleTests(CorrectedPeopleTests.Host host) : IClas
         var paper = await PaperAsync(id, "cell-proposal-1");
         paper.Html.ShouldContain("Lò Văn Đôi (sinh năm 1959)");
         NoticeOf(paper).ShouldContain("Năm sinh của Lò Văn Đôi: “1959” sửa thành “1958”");
-        NoticeOf(await PaperAsync(id, "self-review-1")).ShouldContain("1958”");
+        SheetsOf(await PaperAsync(id, "self-review-1")).ShouldHaveSingleItem().ShouldContain("1958");
         (await PaperAsync(other, "self-review-1")).Notices.ShouldBeEmpty("it is about the namesake");
     }
 
     [Fact]
-    public async Task A_paper_says_that_a_name_was_corrected()
+    public async Task A_corrected_name_gives_a_paper_a_sheet_without_the_typed_reason()
     {
         var member = (await host.PlainMembersAsync(Cell))[0];
         await CorrectAsync(member, "Lò Thị Lan", "10/03/1957");
@@ -41,7 +44,44 @@ public sealed class CorrectedPeopleTests(CorrectedPeopleTests.Host host) : IClas
 
         var paper = await PaperAsync(id, "self-review-1");
         paper.Html.ShouldContain("Lò Thị Lan");
-        NoticeOf(paper).ShouldContain("Họ và tên: “Lò Thị Lan” sửa thành “Lò Thị Lân”");
+        NoticeOf(paper).ShouldContain("Đọc cùng bản đính chính");
+        var sheet = SheetsOf(paper).ShouldHaveSingleItem();
+        sheet.ShouldContain("Họ và tên Lò Thị Lan Lò Thị Lân");
+        sheet.ShouldNotContain("Theo lý lịch");
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_correction_that_is_undone_keeps_its_sheet_and_gets_a_second_one()
+    {
+        var member = (await host.PlainMembersAsync(Cell))[0];
+        await CorrectAsync(member, "Lò Thị Mai", "10/03/1957");
+        var id = await RatingAsync(member);
+        await CorrectAsync(member, "Lò Thị Mài", "10/03/1957");
+        var first = SheetsOf(await PaperAsync(id, "self-review-1")).ShouldHaveSingleItem();
+
+        await CorrectAsync(member, "Lò Thị Mai", "10/03/1957");
+
+        var sheets = SheetsOf(await PaperAsync(id, "self-review-1"));
+        sheets.Length.ShouldBe(2);
+        sheets[0].ShouldBe(first);
+        sheets[1].ShouldContain("Họ và tên Lò Thị Mài Lò Thị Mai");
+    }
+
+    [Fact]
+    public async Task The_sheet_is_listed_with_the_papers_and_has_its_own_pages()
+    {
+        var member = (await host.PlainMembersAsync(Cell))[0];
+        await CorrectAsync(member, "Lò Thị Na", "10/03/1957");
+        var id = await RatingAsync(member);
+        await CorrectAsync(member, "Lò Thị Nà", "10/03/1957");
+        var sheet = (await PaperAsync(id, "self-review-1")).Corrections.ShouldHaveSingleItem().Paper;
+
+        foreach (var address in new[] { "?tab=papers", $"/scans/{sheet.Id}" })
+            Screen
+                .Words((await host.ScreenAsync(SecretaryOf(Cell), $"/cases/{id}{address}")).Main)
+                .ShouldContain(sheet.Name);
+        (await PaperAsync(id, sheet.Id)).Html.ShouldContain("Lò Thị Nà");
     }
 
     [Fact]
@@ -63,6 +103,9 @@ public sealed class CorrectedPeopleTests(CorrectedPeopleTests.Host host) : IClas
         options.Select(option => option.Text("label")).ShouldContain("Lò Văn Cặp (sinh năm 1951)");
         page.TextOf("h1").ShouldBe("Lò Văn Cặp (sinh năm 1953)");
     }
+
+    private static string[] SheetsOf(PrintedPaperView paper) =>
+        [.. paper.Corrections.Select(sheet => Regex.Replace(CorrectedPeople.TextOf(sheet.Html), @"\s+", " "))];
 
     private static string NoticeOf(PrintedPaperView paper) =>
         paper.Notices.ShouldHaveSingleItem().In(Language.Vietnamese);

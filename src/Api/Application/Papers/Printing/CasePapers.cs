@@ -38,6 +38,18 @@ public sealed record CasePaper(
     /// <summary>A numbered paper is corrected by a paper with a number of its own instead.</summary>
     internal bool TakesCorrectionSheet => Number is null && !Definition.List;
 
+    /// <summary>Whether a correction of a person in the register can give it a sheet.</summary>
+    internal bool TakesRegisterSheet => TakesCorrectionSheet && Correction is null;
+
+    /// <summary>What a paper that corrects this one is called, and how it is printed.</summary>
+    internal PrintedPaper DefinitionOfCorrection() =>
+        Definition with
+        {
+            Name = new Text($"Đính chính: {Definition.Name.Vi}", $"Correction: {Definition.Name.En}"),
+            List = false,
+            Grounds = [],
+        };
+
     /// <summary>The entry that made the paper or, for a correction, the paper that it corrects.</summary>
     internal int FirstEntry => Correction?.Original.FirstEntry ?? Entry;
 
@@ -46,11 +58,14 @@ public sealed record CasePaper(
         Correction is null && Number is not null && issued.Is(Definition.Code, Number, Date);
 }
 
-/// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
+/// <summary>What a correcting paper is about: a corrected step or person, or an issued paper's wording.</summary>
 public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorrected? Step, PaperAmendment? Amendment)
 {
     /// <summary>The results of a meeting's votes that the same act has changed, and their entry.</summary>
     internal (int Entry, StepCorrected Step)? Joined { get; init; }
+
+    /// <summary>The details of people that the register has corrected. No entry of the case records them.</summary>
+    internal IReadOnlyList<FormChange>? InRegister { get; init; }
 
     /// <summary>The date in the paper's head before this correction. An earlier sheet may have changed it.</summary>
     internal DateOnly? DateBefore { get; init; }
@@ -255,8 +270,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     private void AddCorrection(CaseEntry entry, string? number, CorrectedPaper correction)
     {
         var original = correction.Original;
-        var name = new Text($"Đính chính: {original.Definition.Name.Vi}", $"Correction: {original.Definition.Name.En}");
-        var paperDefinition = original.Definition with { Name = name, List = false, Grounds = [] };
+        var paperDefinition = original.DefinitionOfCorrection();
         Add(entry, paperDefinition, number, entry.At.Day, original.Issuer, original.Step, row: null);
         papers = papers.SetItem(papers.Count - 1, papers[^1] with { Correction = correction });
     }

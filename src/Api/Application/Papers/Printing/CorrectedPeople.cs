@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 
@@ -13,27 +14,12 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// </summary>
 public sealed class CorrectedPeople(ListedCases listed, PersonStore register, MemberStore members, Namesakes namesakes)
 {
+    /// <summary>Returns what differs today, for the notice on a paper that gets no sheet.</summary>
     internal async Task<List<LaterCorrection>> OnAsync(PaperInCase wanted, string html, ViewContext context)
     {
         var (paper, found, _) = wanted;
-        var state = PaperPrinter.AsOf(found.Entries, paper.Entry);
-        var rows = paper.Definition.List
-            ? await listed.OnAsync(paper, state, found.Definitions, context.Viewer, context)
-            : [];
-        var cases = rows.Select(row => (row.State, row.Definition)).Append((State: state, found.Definition)).ToArray();
-        var subjects = cases.Select(@case => @case.State.Subject.Person).OfType<PersonId>().ToHashSet();
-        var people = cases
-            .SelectMany(@case =>
-                MergeFieldBuilder.PeopleIn(paper, @case.State, @case.Definition, context.Organisations)
-            )
-            .Union(subjects)
-            .ToArray();
-
-        // a typed text may name anybody of the cell
-        var cell = PaperPrinter.FirstCellOf(found);
-        var ofCell = (await register.ListedAsync(cell, paper.MadeAt)).Select(person => person.Id);
-        var onAgenda = (found.State.Agenda ?? []).Select(item => item.Subject).OfType<PersonId>();
-        var histories = await register.ChangedSinceAsync(people.Union(ofCell).Union(onAgenda), paper.MadeAt);
+        var named = await NamedAsync(paper, found, context);
+        var histories = await register.ChangedSinceAsync(named.Anybody, paper.MadeAt);
         var corrected = histories
             .Select(history => CorrectedDetails.Since([.. history], paper.MadeAt))
             .OfType<CorrectedDetails>()
@@ -41,16 +27,103 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         if (corrected.Length == 0)
             return [];
 
-        var namesThen = await members.NamesAsync(people, paper.MadeAt);
-        var names = await namesakes.OnPaperAsync(namesThen.Select(name => (name.Key, name.Value)), cell, paper.MadeAt);
+        var names = await NamesThenAsync(named, paper, found);
         var text = TextOf(html);
         // the minutes of a count are printed with the right names, and their notice says what an earlier print has
         if (ListMinutes.IsListMinutes(paper, found.Definition))
-            foreach (var (was, renamed, _) in corrected.Where(details => people.Contains(details.Was.Id)))
+            foreach (var (was, renamed, _) in corrected.Where(details => named.Chosen.Contains(details.Was.Id)))
                 if (HasWholeName(text, PersonNames.Written(renamed?.Record.Name ?? was.Name)))
                     text += $"\n{names.Of(was.Id, PersonNames.Written(was.Name))}.";
-        return [.. corrected.SelectMany(details => StatedIn(text, details, names, subjects.Contains(details.Was.Id)))];
+        return [.. corrected.SelectMany(details => StatedIn(text, details, names, named.Subjects))];
     }
+
+    /// <summary>
+    /// Returns what each correction in the register has changed on a paper, oldest first. A later correction starts
+    /// from the words of the earlier one, and does not alter it.
+    /// </summary>
+    internal async Task<List<(Instant At, FormChange Change)>> EachOnAsync(
+        PaperInCase wanted,
+        string html,
+        ViewContext context
+    )
+    {
+        var (paper, found, _) = wanted;
+        var named = await NamedAsync(paper, found, context);
+        var histories = await register.ChangedSinceAsync(named.Anybody, paper.MadeAt);
+        var corrected = histories.Where(history => WasCorrected(history, paper)).ToArray();
+        if (corrected.Length == 0)
+            return [];
+
+        var names = await NamesThenAsync(named, paper, found);
+        var text = TextOf(html);
+        var changes = new List<(Instant At, FormChange Change)>();
+        foreach (var history in corrected)
+        {
+            FormChange[] before = [];
+            foreach (var (at, details) in CorrectedDetails.AfterEachChange(history, paper.MadeAt))
+            {
+                FormChange[] after = details is null
+                    ? []
+                    : [.. StatedIn(text, details, names, named.Subjects).Select(stated => stated.Change!)];
+                changes.AddRange(Between(before, after).Select(change => (at, change)));
+                before = after;
+            }
+        }
+        return [.. changes.OrderBy(change => change.At)];
+    }
+
+    /// <summary>Returns the papers that may name somebody who was corrected since. It prints none of them.</summary>
+    internal async Task<CasePaper[]> MayBeAffectedAsync(CasePaper[] papers, FoundCase found, ViewContext context)
+    {
+        if (papers.Length == 0)
+            return [];
+        var people = new HashSet<PersonId>();
+        foreach (var paper in papers)
+            people.UnionWith((await NamedAsync(paper, found, context)).Anybody);
+        var histories = await register.ChangedSinceAsync(people, papers.Min(paper => paper.MadeAt));
+        return Array.FindAll(papers, paper => histories.Any(history => WasCorrected(history, paper)));
+    }
+
+    /// <param name="Chosen">the subjects, the signers and those whom a form names</param>
+    /// <param name="Anybody">also those whom a typed text or an agenda may name</param>
+    private sealed record Named(HashSet<PersonId> Subjects, PersonId[] Chosen, PersonId[] Anybody);
+
+    private async Task<Named> NamedAsync(CasePaper paper, FoundCase found, ViewContext context)
+    {
+        var state = PaperPrinter.AsOf(found.Entries, paper.Entry);
+        var rows = paper.Definition.List
+            ? await listed.OnAsync(paper, state, found.Definitions, context.Viewer, context)
+            : [];
+        var cases = rows.Select(row => (row.State, row.Definition)).Append((State: state, found.Definition)).ToArray();
+        var subjects = cases.Select(@case => @case.State.Subject.Person).OfType<PersonId>().ToHashSet();
+        var chosen = cases
+            .SelectMany(@case =>
+                MergeFieldBuilder.PeopleIn(paper, @case.State, @case.Definition, context.Organisations)
+            )
+            .Union(subjects)
+            .ToArray();
+        var ofCell = await register.ListedAsync(PaperPrinter.FirstCellOf(found), paper.MadeAt);
+        var onAgenda = (found.State.Agenda ?? []).Select(item => item.Subject).OfType<PersonId>();
+        return new(subjects, chosen, [.. chosen.Union(ofCell.Select(person => person.Id)).Union(onAgenda)]);
+    }
+
+    private async Task<DistinctNames> NamesThenAsync(Named named, CasePaper paper, FoundCase found)
+    {
+        var names = await members.NamesAsync(named.Chosen, paper.MadeAt);
+        var cell = PaperPrinter.FirstCellOf(found);
+        return await namesakes.OnPaperAsync(names.Select(name => (name.Key, name.Value)), cell, paper.MadeAt);
+    }
+
+    private static bool WasCorrected(IEnumerable<MemberRow> history, CasePaper paper) =>
+        CorrectedDetails.AfterEachChange(history, paper.MadeAt).Any(change => change.Details is not null);
+
+    /// <summary>Both lists compare with the paper, so a value that one of them lacks is as the paper has it.</summary>
+    private static IEnumerable<FormChange> Between(FormChange[] before, FormChange[] after) =>
+        from stated in after.UnionBy(before, change => change.Label)
+        let was = Array.Find(before, change => change.Label == stated.Label)?.Now ?? stated.Was
+        let now = Array.Find(after, change => change.Label == stated.Label)?.Now ?? stated.Was
+        where was != now
+        select new FormChange(stated.Label, was, now);
 
     /// <summary>Returns the words of a paper, with a line for each cell of a table.</summary>
     internal static string TextOf(string html) =>
@@ -60,10 +133,11 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         string text,
         CorrectedDetails details,
         DistinctNames names,
-        bool isSubject
+        HashSet<PersonId> subjects
     )
     {
         var (was, renamed, redated) = details;
+        var isSubject = subjects.Contains(was.Id);
         var name = PersonNames.Written(was.Name);
         var withNote = names.Of(was.Id, name);
         var hasNote = withNote != name && CorrectedWords.ContainsWords(text, withNote);

@@ -50,6 +50,9 @@ internal sealed record CorrectedWords(string Wrong, string Right)
         return IsCount(change.Was) && IsCount(change.Now) ? hasWrong && hasRight : hasWrong || hasRight;
     }
 
+    public static bool HasBothValues(string text, FormChange change) =>
+        ContainsWords(text, change.Was) && ContainsWords(text, change.Now);
+
     public static bool IsCount(string value) => value.All(char.IsAsciiDigit);
 
     /// <summary>Whether a text has a value as whole words. "1" is not in "11".</summary>

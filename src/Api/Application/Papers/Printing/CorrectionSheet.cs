@@ -44,7 +44,9 @@ internal static class CorrectionSheet
     )
     {
         var (original, reason, _, _) = paper.Correction!;
-        var changes = ChangesOf(paper.Correction, definition, context, revision).ToList();
+        var changes = (
+            paper.Correction.InRegister ?? ChangesOf(paper.Correction, definition, context, revision)
+        ).ToList();
         if (paper.Correction.Joined is { Step: var results })
             changes.AddRange(FormChanges.OfItems(results, context));
         var dateNote = "";
@@ -68,7 +70,8 @@ internal static class CorrectionSheet
         words["reason"] = reason;
         words["recount"] = revision >= MergeFieldRevision.Namesakes ? RecountOf(paper.Correction.Step) : null;
         var isRestricted =
-            revision > MergeFieldRevision.First && templates.Contains(original.Definition.Template, RestrictedHead);
+            (revision > MergeFieldRevision.First || paper.Correction.InRegister is not null)
+            && templates.Contains(original.Definition.Template, RestrictedHead);
         var text = isRestricted ? Template.Replace(Head, RestrictedHead, StringComparison.Ordinal) : Template;
         return templates.With(Name, text).Print(Name, words);
     }

@@ -46,8 +46,15 @@ public sealed partial class FrozenPapers(
             stored is not null && seesEveryRow && (frozen!.IsOpen || visibleCase.Definitions.ShowsSecrets)
                 ? stored
                 : await printer.PrintAsync(paper, visibleCase, reader, stored);
-        return content with { IsReworded = await IsRewordedAsync(content, paper, visibleCase, reader) };
+        return content with
+        {
+            IsReworded = await IsRewordedAsync(content, paper, visibleCase, reader),
+            IsExtract = content.Html != stored?.Html,
+        };
     }
+
+    internal async Task<bool> IsStoredAsync(CasePaper paper, FoundCase found) =>
+        await store.FindAsync(OwningCaseOf(paper, found), KeyOf(paper), default) is not null;
 
     /// <summary>
     /// Whether the stored text differs from the original wording. Some releases stored older papers with newer
@@ -122,13 +129,13 @@ public sealed partial class FrozenPapers(
             return frozen;
 
         var fullCase = (await cases.FindAsync(ReadScope.ForSystem, visibleCase.State.Id, cancel))!;
-        if (PapersOf(fullCase).FirstOrDefault(paper => KeyOf(paper) == key) is not { } original)
+        if (SameIn(fullCase, seenPaper) is not { } original)
             return null;
         // a list that has gained a row keeps its head and its signer
         var content = await printer.PrintAsync(original, fullCase, provinceReader, ContentOf(frozen));
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
-            new(owningCase, key, listed, await IsUnrestrictedAsync(content, key, fullCase, provinceReader), json),
+            new(owningCase, key, listed, await IsUnrestrictedAsync(content, original, fullCase, provinceReader), json),
             views.Context(provinceReader, Language.Vietnamese).Now,
             cancel
         );
@@ -137,7 +144,7 @@ public sealed partial class FrozenPapers(
     /// <summary>Whether the paper would print the same for somebody without access to restricted data.</summary>
     private async Task<bool> IsUnrestrictedAsync(
         PaperContent content,
-        string key,
+        CasePaper paper,
         FoundCase fullCase,
         Viewer provinceReader
     )
@@ -146,7 +153,7 @@ public sealed partial class FrozenPapers(
             return false;
         if (ReferenceEquals(redacted.State, fullCase.State))
             return true;
-        if (PapersOf(redacted).FirstOrDefault(paper => KeyOf(paper) == key) is not { } redactedPaper)
+        if (SameIn(redacted, paper) is not { } redactedPaper)
             return false;
         var extract = await printer.PrintAsync(redactedPaper, redacted, provinceReader, content);
         return extract.Html == content.Html
@@ -160,6 +167,14 @@ public sealed partial class FrozenPapers(
             return null;
         var content = JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options)!;
         return content with { Edition = content.Edition ?? editions.At(frozen.At) };
+    }
+
+    /// <summary>Finds a paper in another view of its case. A register's sheet is wherever its original is.</summary>
+    private CasePaper? SameIn(FoundCase found, CasePaper paper)
+    {
+        if (paper.Correction is { InRegister: not null, Original: var original })
+            return SameIn(found, original) is null ? null : paper;
+        return PapersOf(found).Find(other => KeyOf(other) == KeyOf(paper));
     }
 
     private ImmutableList<CasePaper> PapersOf(FoundCase found) =>

@@ -32,6 +32,10 @@ public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Groun
     [JsonIgnore]
     public bool IsReworded { get; init; }
 
+    /// <summary>The reader gets other words than the stored paper has.</summary>
+    [JsonIgnore]
+    public bool IsExtract { get; init; }
+
     /// <summary>The text, split at its free passages. Empty for a paper that is read from the store.</summary>
     [JsonIgnore]
     public ImmutableArray<PaperSegment> Segments { get; init; } = [];
@@ -39,6 +43,9 @@ public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Groun
     /// <summary>Empty for a paper that is read from the store.</summary>
     [JsonIgnore]
     public ImmutableArray<PaperBlank> Blanks { get; init; } = [];
+
+    /// <summary>Whether a printed paper has room for a signature.</summary>
+    internal static bool HasSignature(string html) => html.Contains("class=\"sign\"", StringComparison.Ordinal);
 }
 
 /// <summary>
@@ -395,8 +402,12 @@ public sealed class PaperPrinter(
         return new(post, PersonNames.Written(names.GetValueOrDefault(holder.Person) ?? holder.Name));
     }
 
-    private static CaseEntry EntryOf(CasePaper paper, FoundCase found) =>
-        found.Entries.First(entry => entry.Number == paper.Entry);
+    private static CaseEntry EntryOf(CasePaper paper, FoundCase found)
+    {
+        var entry = found.Entries.First(candidate => candidate.Number == paper.Entry);
+        // such a sheet has the entry of its original, but the names and the templates of its own time
+        return paper.Correction?.InRegister is null ? entry : entry with { At = paper.MadeAt, Role = null };
+    }
 
     /// <summary>Returns the case as it was after an entry, with only the data that papers use. Tokens and tasks are ignored.</summary>
     internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>

@@ -17,4 +17,12 @@ internal sealed record CorrectedDetails(MemberRecord Was, MemberRow? Renamed, Me
             born == was.Born ? null : Array.Find(history, row => row.RecordedAt > madeAt && row.Record.Born == born);
         return (renamed ?? redated) is null ? null : new(was, renamed, redated);
     }
+
+    /// <summary>Returns what stood corrected after each later change of the record, oldest first.</summary>
+    public static IEnumerable<(Instant At, CorrectedDetails? Details)> AfterEachChange(
+        IEnumerable<MemberRow> history,
+        Instant madeAt
+    ) =>
+        from at in history.Select(row => row.RecordedAt).Where(moment => moment > madeAt).Distinct().Order()
+        select (at, Since([.. history.Where(row => row.RecordedAt <= at)], madeAt));
 }
