@@ -75,7 +75,7 @@ public sealed class GradedVoteTests
     {
         var prefill = WithExemptMember(absentee).Preview("vote", "{}").Prefill;
 
-        Value.At(prefill, "alsoPresent").Items.Count().ShouldBe(rows);
+        Value.At(prefill, "alsoPresent").Items.Length.ShouldBe(rows);
     }
 
     [Fact]
