@@ -536,6 +536,9 @@ public sealed record Deadline
     /// <summary>Whether it is paused only until the token returns from a supplement.</summary>
     public bool AwaitsSupplement { get; init; }
 
+    /// <summary>Whether its present pause stops only the reminders, and gives no more time.</summary>
+    public bool KeepsItsDay { get; init; }
+
     /// <summary>The indexes of the reminders that were already sent, so that each is sent once.</summary>
     public ImmutableSortedSet<int> Sent { get; init; } = [];
 

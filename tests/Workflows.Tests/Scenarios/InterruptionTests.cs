@@ -187,12 +187,12 @@ public sealed class InterruptionTests
 
     // 45 working days: 294-QĐ/TW, 4.3.1
     [Fact]
-    public void A_suspended_case_pauses_its_statutory_span() =>
+    public void A_handler_who_suspends_a_case_does_not_move_its_statutory_limit() =>
         Admission(
             """
             { "do": "go", "to": "dossier-appraisal" },
             { "at": "2026-01-12", "do": "suspend", "expect": { "state": "suspended" } },
-            { "at": "2026-01-19", "do": "resume", "expect": { "state": "running", "deadline": { "of": "admission.decide", "due": "2026-03-20" } } }
+            { "at": "2026-01-19", "do": "resume", "expect": { "state": "running", "deadline": { "of": "admission.decide", "due": "2026-03-13" } } }
             """
         );
 

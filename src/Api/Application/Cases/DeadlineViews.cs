@@ -24,7 +24,7 @@ internal static class DeadlineViews
         var calendar = context.CalendarOf(@case.Organisation);
         var paused = !deadline.IsWait && (deadline.RestingWith is not null || @case.Status == CaseStatus.Suspended);
         var daysLeft =
-            paused && deadline.Length is not null
+            paused && deadline is { Length: not null, KeepsItsDay: false }
                 ? deadline.RestingWith
                     ?? calendar.WorkingDaysBetween(@case.Suspension?.On ?? context.Today, deadline.Due)
                 : calendar.WorkingDaysBetween(context.Today, deadline.Due);

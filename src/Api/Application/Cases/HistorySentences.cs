@@ -356,8 +356,8 @@ internal sealed class HistorySentences(
             ),
             CaseSuspended { Suspension: var suspension } => Line(
                 "case-suspended",
-                $"Tạm dừng hồ sơ từ ngày {suspension.On.Print()}; thời hạn dừng theo.",
-                $"Suspended the case from {suspension.On.Print()}; its deadlines are paused.",
+                $"Tạm dừng hồ sơ từ ngày {suspension.On.Print()}.",
+                $"Suspended the case from {suspension.On.Print()}.",
                 suspension.Reason
             ),
             CaseResumed resumed => Line(
@@ -686,7 +686,7 @@ internal sealed class HistorySentences(
                 $"Tính lại thời hạn “{name}” từ đầu: hạn {due} ({deadline.Explanation.Vi})",
                 $"The deadline for “{name}” was reset to {due} ({deadline.Explanation.En})"
             ),
-            "rested" when deadline.Length is null => (
+            "rested" when deadline.Length is null || deadline.KeepsItsDay => (
                 $"Thời hạn “{name}” tạm dừng, vẫn là ngày {due}",
                 $"The deadline for “{name}” was paused and remains {due}"
             ),

@@ -43,8 +43,8 @@ internal sealed record CaseActionForm(
             "suspend",
             new("Tạm dừng hồ sơ", "Suspend the case"),
             new(
-                "Không ai xử lý được cho đến khi hồ sơ được giải quyết tiếp. Thời hạn pháp định và nội bộ đều dừng.",
-                "Nobody can work on the case until it is resumed. Statutory and internal deadlines are paused."
+                "Không ai xử lý được cho đến khi giải quyết tiếp. Thời hạn nội bộ dừng; hạn pháp định không đổi.",
+                "Nobody can work on the case until it resumes. Internal deadlines pause; statutory ones do not move."
             ),
             new("Tạm dừng hồ sơ", "Suspend the case"),
             may => may.Suspend

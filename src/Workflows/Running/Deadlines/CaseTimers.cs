@@ -135,6 +135,14 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         );
     }
 
+    /// <summary>A handler who suspends a case gains no time against the law.</summary>
+    internal void KeepStatutoryDays(string reason)
+    {
+        var statutory = State.Deadlines.Values.Where(timer => timer.Statutory && DeadlineMigration.IsRunning(timer));
+        foreach (var deadline in statutory)
+            Emit(new DeadlineChanged(Run.Counting.Pause(deadline, Today) with { KeepsItsDay = true }, "rested", reason));
+    }
+
     // Internal and statutory deadlines are both paused. Waits for a day and reminders keep running.
     void IWaiting.OnSuspension(string reason)
     {

@@ -166,8 +166,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     /// <param name="since">the day on which the pause began; null: only the days left are known</param>
     internal Deadline Resume(Deadline deadline, DateOnly? since)
     {
-        var resumed = deadline with { RestingWith = null, AwaitsSupplement = false };
-        if (deadline.Length is null)
+        var resumed = deadline with { RestingWith = null, AwaitsSupplement = false, KeepsItsDay = false };
+        if (deadline.Length is null || deadline.KeepsItsDay)
             return Schedule(resumed);
         // days of the pause before the deadline's start are not added
         var from = since < deadline.Start ? deadline.Start : since;

@@ -8,6 +8,7 @@ internal sealed class Suspensions(Run run) : RunPart(run)
         RefuseUnless(Run.Rights.IsHandler(), Refusal.NotAllowed);
         RequireReason(suspend.Reason);
         RequirePast(suspend.On);
+        Run.Timers.KeepStatutoryDays(suspend.Reason);
         Halt(suspend.Reason, suspend.On, null, byWorkflow: false);
         return Accept(Nothing);
     }

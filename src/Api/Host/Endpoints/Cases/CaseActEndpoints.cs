@@ -42,7 +42,7 @@ internal static class CaseActEndpoints
     public static void MapActs(this RouteGroupBuilder cases)
     {
         cases.MapPost("{id}/withdraw", Withdraw).Describe("WithdrawCase", "Withdraw a case").Idempotent();
-        cases.MapPost("{id}/suspend", Suspend).Describe("SuspendCase", "Suspend a case and its deadlines").Idempotent();
+        cases.MapPost("{id}/suspend", Suspend).Describe("SuspendCase", "Suspend a case").Idempotent();
         cases.MapPost("{id}/resume", Resume).Describe("ResumeCase", "Resume a suspended case").Idempotent();
         cases
             .MapPost("{id}/reopen", Reopen)
