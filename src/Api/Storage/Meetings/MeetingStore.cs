@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Access.Secrecy;
+using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
@@ -92,7 +93,22 @@ public sealed class MeetingStore(IDatabase database)
         var listed = sitting.Items.Select(item => item.Case).Append(sitting.Case.Id).ToHashSet();
         var others = recorded.Where(row => row.Class.IsNeedToKnow() || !listed.Contains(row.CaseId));
         Command follow = new FollowSitting(sitting.Case.Id, was, now, reason) { By = Actor.Clock };
-        return [.. others.Select(row => row.CaseId).Distinct().Select(id => (id, follow))];
+        var waiting = await WithWaitingCountAsync(sitting.Case.Id);
+        return [.. others.Select(row => row.CaseId).Union(waiting).Select(id => (id, follow))];
+    }
+
+    /// <summary>Returns the cases whose restricted count of this sitting waits for its second person.</summary>
+    private async Task<IEnumerable<CaseId>> WithWaitingCountAsync(CaseId sitting)
+    {
+        await using var db = database.Open();
+        var open = await db
+            .WorkItems.Where(item => item.State == WorkItemRow.Open && item.Class >= NeedToKnow.From)
+            .Select(item => item.CaseId)
+            .ToListAsync();
+        var states = await StoredCases.ReadAsync(database.Reader(default), open);
+        return states
+            .Where(@case => @case.Value.WorkItems.Values.Any(item => Sitting.UnconfirmedAt(item)?.Case == sitting))
+            .Select(@case => @case.Key);
     }
 
     private static PeriodMeeting Read(OrganisationId cell, string period, string outcome, JsonElement sheet) =>

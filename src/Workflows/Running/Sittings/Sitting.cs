@@ -64,7 +64,7 @@ public sealed record Sitting(CaseState Case, Meeting Step)
     public SittingLink LinkOf(int index) => new(Case.Id, Case.Number, Items[index].PlaceAt(index));
 
     /// <summary>Returns the meeting of a count that waits for its second person; null for any other work.</summary>
-    internal static SittingLink? UnconfirmedAt(WorkItem work) =>
+    public static SittingLink? UnconfirmedAt(WorkItem work) =>
         work.Pending is { } count ? count.Sitting ?? work.Sitting : null;
 
     /// <summary>Returns the step of an item's case that this meeting has voted on; null if no such vote is valid.</summary>

@@ -144,23 +144,57 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
                 continue;
             // the counts may not fit the new roll, but the day and the place still follow
             TryToFollow(sent, follow, link, without: SittingFields.FromRoll);
-            Emit(
-                new NoticeSent(
-                    id,
-                    [new(visit.By, Run.Names.NameOf(visit.By), "author")],
-                    new(
-                        $"Biên bản cuộc họp {link.Number} đã được sửa",
-                        $"The minutes of meeting {link.Number} were corrected"
-                    ),
-                    new(
-                        $"Bước “{step.Label.Vi}” không tự sửa theo được hết. Đề nghị đối chiếu và đính chính.",
-                        $"“{step.Label.En}” could not follow in full. Compare the two, and correct it."
-                    )
+            Tell(
+                id,
+                [visit.By],
+                link,
+                new(
+                    $"Bước “{step.Label.Vi}” không tự sửa theo được hết. Đề nghị đối chiếu và đính chính.",
+                    $"“{step.Label.En}” could not follow in full. Compare the two, and correct it."
                 )
             );
         }
+        foreach (var item in State.WorkItems.Values)
+            TellOfWaitingCount(item, follow);
         return Accept(Nothing);
     }
+
+    /// <summary>A count stays as its author has sent it until the second person has answered.</summary>
+    private void TellOfWaitingCount(WorkItem item, FollowSitting follow)
+    {
+        if (item.Pending is not { } count || Sitting.UnconfirmedAt(item) is not { } link || link.Case != follow.Sitting)
+            return;
+        var vote = new StepContext(Run, Definition.Step(item.Step), item);
+        if (!WaitingVote.IsRestricted(State, vote.Step) || JsonNode.DeepEquals(Of(follow.Before), Of(follow.After)))
+            return;
+        var label = vote.Step.Label;
+        Tell(
+            item.Step,
+            [count.EnteredBy, count.Second],
+            link,
+            new(
+                $"Kết quả ở bước “{label.Vi}” đang chờ xác nhận nên chưa sửa theo. "
+                    + "Đề nghị đối chiếu; nếu khác thì trả lại để nhập lại.",
+                $"The count of “{label.En}” awaits confirmation, so it has not followed. "
+                    + "Compare the two, and return the count if they differ."
+            )
+        );
+
+        JsonObject Of(JsonElement form) => FactsForNewEntry(vote, form, link.Item, new([]));
+    }
+
+    private void Tell(string step, PersonId[] people, SittingLink sitting, Text words) =>
+        Emit(
+            new NoticeSent(
+                step,
+                [.. people.Select(person => new Recipient(person, Run.Names.NameOf(person), "author"))],
+                new(
+                    $"Biên bản cuộc họp {sitting.Number} đã được sửa",
+                    $"The minutes of meeting {sitting.Number} were corrected"
+                ),
+                words
+            )
+        );
 
     private bool TryToFollow(SentForm sent, FollowSitting follow, SittingLink link, ImmutableArray<string> without)
     {

@@ -123,6 +123,19 @@ public sealed class OneRecordTests(WalkedOffice office) : AtACommittee(office)
     }
 
     [Fact]
+    public async Task Both_people_of_a_restricted_count_that_waits_are_told_that_its_sitting_was_corrected()
+    {
+        var restricted = await HoldWithRestrictedVoteAsync(isConfirmed: false);
+
+        await CorrectAsync(sitting, "sit", new { place = "Phòng 2" }).JsonAsync();
+
+        var events = (await Office.ReadAsync(restricted.Case)).Entries[^1].Events;
+        var notice = events.OfType<NoticeSent>().ShouldHaveSingleItem();
+        notice.Body.En.ShouldContain("awaits confirmation");
+        notice.To.Select(recipient => recipient.Person.Value).ShouldBe([A, C]);
+    }
+
+    [Fact]
     public async Task A_vote_that_is_redone_cannot_contradict_the_roll()
     {
         await HoldAsync();
@@ -241,7 +254,7 @@ public sealed class OneRecordTests(WalkedOffice office) : AtACommittee(office)
         await RecordAsync(sitting, Roll(9), Items(InBlock(unanimous), Counted(counted, @for: 7, against: 2)));
     }
 
-    private async Task<WorkItemKey> HoldWithRestrictedVoteAsync()
+    private async Task<WorkItemKey> HoldWithRestrictedVoteAsync(bool isConfirmed = true)
     {
         await BeginAsync(subject: new(Official: 5, Post: "organisation-head@commune"));
         var votes = await VotesAsync(1);
@@ -270,7 +283,8 @@ public sealed class OneRecordTests(WalkedOffice office) : AtACommittee(office)
             secondPerson = C,
         };
         await SendAsync(A, restricted, prefill, counts).JsonAsync();
-        await ConfirmAsync(restricted);
+        if (isConfirmed)
+            await ConfirmAsync(restricted);
         return restricted;
     }
 
