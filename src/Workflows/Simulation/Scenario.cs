@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
 using Procedures.Deadlines;
+using Procedures.Definitions;
 using Procedures.Rules;
+using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Simulation;
@@ -296,6 +298,18 @@ public sealed record ScenarioStep
 
     /// <summary>What must be true after this step.</summary>
     public ScenarioExpectation? Expect { get; init; }
+
+    /// <summary>Reads one line of <see cref="Dossier"/>.</summary>
+    internal static DossierTick ReadTick(JsonElement line) =>
+        line.ValueKind == JsonValueKind.String
+            ? new DossierTick(line.GetString()!, null, null, null, null)
+            : new DossierTick(
+                line.GetProperty("state").GetString()!,
+                Value.At(line, "paperDate").Day,
+                Value.At(line, "validUntil").Day,
+                null,
+                null
+            );
 
     /// <summary>The calendar with the dates that this step removes and sets.</summary>
     internal WorkingCalendar Changed(WorkingCalendar calendar)

@@ -335,20 +335,11 @@ public sealed partial class ScenarioRun
             RequiredOnly = step?.RequiredOnly ?? false,
             FromExamples = step?.Example ?? true,
             Dossier = step?.Dossier is { } lines
-                ? lines.EnumerateObject().ToImmutableSortedDictionary(line => line.Name, line => Tick(line.Value))
+                ? lines
+                    .EnumerateObject()
+                    .ToImmutableSortedDictionary(line => line.Name, line => ScenarioStep.ReadTick(line.Value))
                 : ImmutableSortedDictionary<string, DossierTick>.Empty,
         };
-
-    private static DossierTick Tick(JsonElement line) =>
-        line.ValueKind == JsonValueKind.String
-            ? new DossierTick(line.GetString()!, null, null, null, null)
-            : new DossierTick(
-                line.GetProperty("state").GetString()!,
-                Value.At(line, "paperDate").Day,
-                Value.At(line, "validUntil").Day,
-                null,
-                null
-            );
 
     private Command CommandOf(ScenarioStep step)
     {

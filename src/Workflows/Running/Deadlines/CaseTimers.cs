@@ -140,7 +140,9 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     {
         var statutory = State.Deadlines.Values.Where(timer => timer.Statutory && DeadlineMigration.IsRunning(timer));
         foreach (var deadline in statutory)
-            Emit(new DeadlineChanged(Run.Counting.Pause(deadline, Today) with { KeepsItsDay = true }, "rested", reason));
+            Emit(
+                new DeadlineChanged(Run.Counting.Pause(deadline, Today) with { KeepsItsDay = true }, "rested", reason)
+            );
     }
 
     // Internal and statutory deadlines are both paused. Waits for a day and reminders keep running.

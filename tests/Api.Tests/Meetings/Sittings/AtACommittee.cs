@@ -44,8 +44,13 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
             reference.Calendars.Province,
             reference.Directory.Known
         );
+        // a removal is then decided at a sitting of the standing committee
+        var answers = new Dictionary<string, bool> { ["discipline.standing-expels"] = true };
         await office.BeginAsync(
-            StartingPoint.OfScene("", new(April(day), Subject: subject, Records: [.. records ?? []]), tables),
+            StartingPoint.OfScene("", new(April(day), Subject: subject, Records: [.. records ?? []]), tables) with
+            {
+                Answers = answers,
+            },
             reference.Definitions.LatestEvenIfOff("member-discipline")!
         );
         officials = new(office.Anonymous);

@@ -18,6 +18,9 @@ internal sealed record StartingPoint(string Name, RegisterSeed Seed, Organisatio
 
     public static string UserName(PersonId person) => $"nguoi{person}";
 
+    /// <summary>The office's values of yes-or-no rules.</summary>
+    public IReadOnlyDictionary<string, bool>? Answers { get; init; }
+
     /// <summary>The demo's province, with the kind of subject and the records that a scenario needs.</summary>
     public static StartingPoint OfDemo(ScenarioGiven given)
     {
@@ -114,7 +117,7 @@ internal sealed record StartingPoint(string Name, RegisterSeed Seed, Organisatio
                     ),
                 };
         }
-        return this with { Seed = seed };
+        return this with { Seed = seed, Answers = given.Scene?.Answers };
     }
 
     private JsonElement WithIds(JsonElement values) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Papers.Printing;
@@ -17,6 +18,7 @@ using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Own;
 using Procedures.Running;
 using Procedures.Tests;
 
@@ -77,8 +79,29 @@ public class WalkedOffice : AHost
         );
         await Get<BulkRegister>().WriteAsync(ground.Seed);
         await Get<PersonNumbers>().LoadAsync();
+        var administrator = ground.Seed.Positions.FirstOrDefault(post => post.Role == Roles.Administrator);
+        foreach (var (rule, isOn) in ground.Answers ?? new Dictionary<string, bool>())
+            await AnswerAsync(rule, isOn, administrator!.Person);
         if (procedure.Start.ByOrder)
-            await SwitchOnAsync(ground.Seed.Positions.First(post => post.Role == Roles.Administrator).Person);
+            await SwitchOnAsync(administrator!.Person);
+    }
+
+    private async Task AnswerAsync(string rule, bool isOn, PersonId administrator)
+    {
+        var shipped = Reference.Rules.At(rule, Today);
+        var value = new
+        {
+            content = new { kind = "flag", on = isOn },
+            vi = shipped.Vi,
+            en = shipped.En,
+        };
+        var content = JsonSerializer.SerializeToElement(value);
+        var entry = new OwnEntry(Reference.Overrides.Last + 1, OwnKinds.Rule, rule, shipped.From, null, content)
+        {
+            At = Get<CaseClock>().Now,
+        };
+        await Get<IDatabase>().WriteAsync([OverrideStore.Adding(entry, administrator)]);
+        await Get<ReferenceDataCache>().RefreshAsync();
     }
 
     protected async Task BeginWithAsync(Func<string, Task> writeDatabase, DateOnly day)

@@ -54,7 +54,10 @@ internal static class SuccessMessages
                 "Đã mở lại hồ sơ. Bước làm lại đang chờ ở dưới đây.",
                 "Case reopened. The step to repeat is shown below."
             ),
-            "suspend" => new("Đã tạm dừng hồ sơ và các thời hạn nội bộ.", "The case and its internal deadlines are paused."),
+            "suspend" => new(
+                "Đã tạm dừng hồ sơ và các thời hạn nội bộ.",
+                "The case and its internal deadlines are paused."
+            ),
             "resume" => new(
                 "Hồ sơ được giải quyết tiếp. Các thời hạn chạy lại.",
                 "Case resumed. Its deadlines are running again."
