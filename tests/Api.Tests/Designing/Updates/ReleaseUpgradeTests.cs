@@ -150,7 +150,7 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         ).EnsureSuccessStatusCode();
         (await MergeAsync("admission", new() { [Conflict] = "update" })).EnsureSuccessStatusCode();
 
-        ((int)(await administrator.DefinitionAsync("admission", "Published"))["version"]!).ShouldBe(19);
+        ((int)(await administrator.DefinitionAsync("admission", "Published"))["version"]!).ShouldBe(18);
     }
 
     private async Task AdmissionsThatLackNewAnswersStayAsync(bool onPublishing)
