@@ -50,7 +50,7 @@ public sealed class BlueprintTests
     public void A_blueprint_has_the_steps_lines_and_port_labels_of_its_file()
     {
         Admission.Steps.Count.ShouldBe(58); // three of them for 06-HD/TW, 3.9
-        Admission.Lines.Count.ShouldBe(92);
+        Admission.Lines.Count.ShouldBe(93);
         Admission.Lines.Single(line => line is { From: "cell-vote", To: "cell-resolution" }).PortLabel.ShouldBe("Đạt");
         Admission
             .Lines.Single(line => line is { From: "has-sectional", To: "sectional-appraisal" })

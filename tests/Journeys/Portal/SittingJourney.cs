@@ -104,7 +104,9 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
     {
         await using var demo = await StartAsync();
         var preparation = new Preparation(demo.Services);
-        var vote = (await preparation.AdmissionsAsync(1, DemoProvince.MainCell))[0];
+        var officer = preparation.Holder(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
+        var cards = await preparation.OpenAsync("card", officer, DemoProvince.MainCommittee);
+        var vote = await preparation.AdvanceToAsync(cards.Case, "decision-vote");
         var deputy = await InboxAsync(demo, Deputy, 1280);
         await deputy.GotoAsync($"/work-items/{vote}");
         await TapAsync(Link(deputy, "Xin ý kiến bằng văn bản"));
@@ -115,7 +117,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         await TapAsync(Button(deputy, "Gửi xin ý kiến"));
 
         var member = await InboxAsync(demo, Secretary, 360);
-        await TapAsync(TaskLink(member, "KN 2026/0001"));
+        await TapAsync(TaskLink(member, "TD 2026/"));
         await member.GetByLabel("Tán thành", new() { Exact = true }).CheckAsync();
         await TapAsync(Button(member, "Gửi ý kiến"));
 
