@@ -167,12 +167,13 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     internal Deadline Resume(Deadline deadline, DateOnly? since)
     {
         var resumed = deadline with { RestingWith = null, AwaitsSupplement = false, KeepsItsDay = false };
-        if (deadline.Length is null || deadline.KeepsItsDay)
+        if (deadline.Length is null)
             return Schedule(resumed);
         // days of the pause before the deadline's start are not added
         var from = since < deadline.Start ? deadline.Start : since;
-        var pausedDays = from is { } day
-            ? Math.Max(0, Calendar.WorkingDaysBetween(day, Today))
+        var pausedDays =
+            deadline.KeepsItsDay ? 0
+            : from is { } day ? Math.Max(0, Calendar.WorkingDaysBetween(day, Today))
             : deadline.RestingWith!.Value - Calendar.WorkingDaysBetween(Today, deadline.Due);
         var excusedUntil = deadline.ExcusedUntil is { } former
             ? Calendar.AddWorkingDays(former, pausedDays)
