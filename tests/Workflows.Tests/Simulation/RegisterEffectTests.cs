@@ -235,13 +235,13 @@ public sealed class RegisterEffectTests
         @case.Does("decide", "again", data: """{ "person": 7 }""");
         Sentence(@case.Tries("decide", data: """{ "person": 8 }""")).ShouldBe("Số 47.123456 đã cấp cho người khác.");
 
-        var sanctioned = Drawn(
-                """{ "kind": "recorded", "record": { "value": "sanction" }, "from": "today", "until": { "addMonths": [ "today", 12 ] }, "values": { "grade": { "value": "warning" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-                """{ "kind": "record-changed", "record": { "value": "sanction" }, "state": { "value": "annulled" }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+        var rated = Drawn(
+                """{ "kind": "recorded", "record": { "value": "quarter" }, "from": "today", "until": { "addMonths": [ "today", 12 ] }, "values": { "grade": { "value": "good" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                """{ "kind": "record-changed", "record": { "value": "quarter" }, "state": { "value": "annulled" }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
             )
             .OpenedAbout();
-        sanctioned.Does("decide", "again").On("2027-01-06");
-        Sentence(sanctioned.Tries("decide")).ShouldBe("Dòng này đã hết hiệu lực từ 06/01/2027.");
+        rated.Does("decide", "again").On("2027-01-06");
+        Sentence(rated.Tries("decide")).ShouldBe("Dòng này đã hết hiệu lực từ 06/01/2027.");
     }
 
     [Fact]

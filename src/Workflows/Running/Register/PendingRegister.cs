@@ -201,9 +201,10 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
                 $"Chưa có ghi nhận nào về “{kind.Name.Vi}” để sửa.",
                 $"There is no “{kind.Name.En}” record to change."
             );
-        // an office may note how one of its own records ended, also after its last day
+        // an office may note how one of its own records ended, also after its last day, and a wrong sanction is corrected at any time
         if (
             effect.Replaced is { } replaced
+            && row.Kind != RecordKinds.Sanction
             && Facts.Rules.OfficeKind(row.Kind, Today) is null
             && Records(row.Kind, person, organisation).FirstOrDefault(record => record.Id == replaced)
                 is { To: { } ended, State: not RegisterRecord.UnderReview }
