@@ -296,8 +296,19 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             refuses: true
         );
 
-    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
-        new GradedBallot(this, context with { Typed = data }).Settle(errors);
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
+    {
+        if (context.Case.Rests?.FirstOrDefault(suspension => suspension.Covers(context.On)) is { } suspension)
+            errors.Add(
+                VoteSheetFields.MeetingDate,
+                new(
+                    $"Từ ngày {suspension.From.Print()} đến ngày {suspension.To.Print()} hồ sơ chưa xem xét, nên không bỏ phiếu ngày {context.On.Print()}.",
+                    $"The case was deferred from {suspension.From.Print()} to {suspension.To.Print()}, so a "
+                        + $"vote cannot be held on {context.On.Print()}."
+                )
+            );
+        return new GradedBallot(this, context with { Typed = data }).Settle(errors);
+    }
 
     /// <summary>
     /// Applies a scenario's short form: <c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>. It may also contain fields
