@@ -233,7 +233,8 @@ public sealed class InterruptionTests
             { "do": "complete", "step": "grassroots-vote", "vote": { "for": 9, "of": 15 }, "expect": { "waitsAt": ["grassroots-vote"] } },
             { "do": "complete", "step": "grassroots-vote", "vote": { "for": 9, "of": 15 }, "expect": { "waitsAt": ["dossier-appraisal"] } },
             { "do": "complete", "step": "dossier-appraisal", "expect": { "waitsAt": ["decision-vote"] } },
-            { "do": "complete", "step": "decision-vote", "vote": { "for": 4, "of": 9 }, "expect": { "outcome": "not-reached", "waitsAt": ["removal-decision-vote"] } },
+            { "do": "complete", "step": "decision-vote", "vote": { "for": 4, "of": 9 }, "expect": { "outcome": "not-reached", "waitsAt": ["dossier-appraisal"] } },
+            { "do": "complete", "step": "dossier-appraisal", "data": { "proposal": "remove" } },
             { "do": "complete", "step": "removal-decision-vote", "data": { "grounds": "Không đủ tư cách" }, "vote": { "for": 4, "of": 9 }, "expect": { "outcome": "not-reached", "waitsAt": ["dossier-appraisal"], "mails": [ { "on": "2026-04-02", "of": "removal-missed-notice", "to": ["organisation-head@commune"] } ] } }
             """
         );
