@@ -104,6 +104,13 @@ public static class SystemPaths
             "yesNo",
             new("Người được xét: không còn là đảng viên trong tỉnh", "Candidate: no longer a member in the province")
         ),
+        new(MemberPaths.DiedOn, "date", new("Người được xét: ngày từ trần", "Candidate: date of death")),
+        new(
+            MemberPaths.YearsFrom,
+            "date",
+            new("Người được xét: ngày bắt đầu tính tuổi Đảng", "Candidate: start of the years of membership")
+        ),
+        new(MemberPaths.Badge, "number", new("Người được xét: huy hiệu cao nhất", "Candidate: highest badge")),
         new(MemberPaths.IsWoman, "yesNo", new("Người được xét: là nữ", "Candidate: female")),
         new(
             MemberPaths.Barred,

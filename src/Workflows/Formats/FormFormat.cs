@@ -23,7 +23,11 @@ internal static class FormFormat
             new("prefill", ATerm, "The initial value."),
             new("options", ListOf(TextOr(IdAndLabel)), "The fixed options of a choice."),
             new("optionsFrom", AText, "A source of options, such as cell-members or rule:<id>."),
-            new("for", Texts, "The types of organisations that the search offers."),
+            new(
+                "for",
+                Texts,
+                "The types of organisations that the search offers. With “deceased”, it finds dead members too."
+            ),
             new("min", ANumber, "The minimum value."),
             new("max", ANumber, "The maximum value."),
             new("whole", AFlag, "Allows whole numbers only."),

@@ -319,12 +319,39 @@ internal sealed class CaseValues(
             MemberPaths.BirthDate => Value.Of(SubjectFacts.Of(record).Born?.First),
             MemberPaths.BirthText => Value.Of(record.Born?.ToString()),
             MemberPaths.HasLeft => Value.Of(MemberStates.HasLeft(record.State)),
+            MemberPaths.DiedOn => Value.Of(DayOfDeath(record)),
+            MemberPaths.YearsFrom => Value.Of(StartOfYears(record)),
+            MemberPaths.Badge => HighestBadge(record),
             MemberPaths.IsWoman => Value.Of(record.Sex == "female"),
             // always as of today, because by trying other dates an officer could work out the sanction
             MemberPaths.Barred => Value.Of(run.Bars.IsBarred(Votes.Purpose.Promotion, record.Id, run.Today)),
             _ => Value.Empty,
         };
     }
+
+    private DateOnly? DayOfDeath(MemberRecord record) =>
+        record.State == MemberStates.Deceased
+            ? MemberTimeline
+                .Of(run.Facts.RowsOf(record.Id), run.Now)
+                .Stretches.Where(stretch => stretch.Record.State == MemberStates.Deceased)
+                .Min(stretch => (DateOnly?)stretch.From)
+            : null;
+
+    private DateOnly? StartOfYears(MemberRecord record)
+    {
+        return Recount("firstDecision").Day is { } first
+            ? first.AddMonths(Recount("monthsOut").Whole ?? 0).AddDays(Recount("daysOut").Whole ?? 0)
+            : record.DecisionDate ?? record.JoinDate;
+
+        Value Recount(string value) => run.RegisterValues.RecordsAt($"{RecordKinds.Recount}.{value}", record.Id);
+    }
+
+    private Value HighestBadge(MemberRecord record) =>
+        run.RegisterValues.RecordsAt(RecordKinds.Badge, record.Id)
+            .Items.OfType<ObjectValue>()
+            .Select(badge => Value.At(badge.Json, "milestone"))
+            .MaxBy(milestone => milestone.Number)
+        ?? Value.Empty;
 
     private Value From(string id)
     {

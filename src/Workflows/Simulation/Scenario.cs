@@ -142,6 +142,9 @@ public sealed record ScenarioScene(
     /// <summary>The dates of birth of full members, by their numbers.</summary>
     public ImmutableSortedDictionary<int, DateOnly>? Born { get; init; }
 
+    /// <summary>The dates of death of full members, by their numbers.</summary>
+    public ImmutableSortedDictionary<int, DateOnly>? Died { get; init; }
+
     /// <summary>A mark of the register, such as "exempt" or "suspended", for full members by their numbers.</summary>
     public ImmutableSortedDictionary<int, string>? Marks { get; init; }
 

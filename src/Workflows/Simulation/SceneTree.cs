@@ -363,6 +363,8 @@ public sealed class SceneTree
         if (scene.Born?.TryGetValue(person.Value, out var born) == true)
             record = record with { BirthDate = born };
         members.Add(row with { Record = record });
+        if (scene.Died?.TryGetValue(person.Value, out var died) == true)
+            AddRow(record with { State = MemberStates.Deceased }, died);
     }
 
     /// <summary>A full member with the right to vote, counted in a cell from a day.</summary>

@@ -48,6 +48,7 @@ public sealed partial class SimulatedProvince
         {
             MemberFact member => Register.Member(member.Person, member.On, Now),
             FormerCellFact former => MemberHistory.FormerCell(Register.History(former.Person), former.On, Now),
+            MemberRowsFact rows => Register.History(rows.Person).ToImmutableArray(),
             RollFact roll => Register.Roll(roll.Cell, roll.On, Now),
             CellFact cell => Register.In(cell.Cell, cell.On, Now),
             AccountFact account => accounts.Contains(account.Person),

@@ -317,7 +317,7 @@ public sealed class MembershipTests
     [Fact]
     public void A_posthumous_badge_may_be_at_most_a_year_early_and_needs_the_admission_date()
     {
-        var (province, round) = Badges("2027-02-18", (5, "1997-05-19"));
+        var (province, round) = Badges("2027-02-18", (5, "1997-05-19"), (6, "1998-05-19"));
         province.Simulated.Record(
             province.Simulated.Register.Member(SceneTree.Official(6), Day("2027-01-01"), province.Simulated.Now)! with
             {

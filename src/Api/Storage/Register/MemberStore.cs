@@ -30,6 +30,9 @@ public sealed record MemberFilter(
 
     /// <summary>Also includes expelled members, as far as the reader may know of the expulsion.</summary>
     public bool WithExpelled { get; init; }
+
+    /// <summary>Also includes members who have died.</summary>
+    public bool WithDeceased { get; init; }
 }
 
 public sealed record MemberListRow(
@@ -285,6 +288,8 @@ public sealed class MemberStore(
                     PersonRow.IsMember
                 )
                 .Concat(rows.Where(row => row.State == MemberStates.Expelled && visibleCells.Contains(row.Cell))),
+            null when filter.WithDeceased => rows.Where(PersonRow.IsMember)
+                .Concat(rows.Where(row => row.State == MemberStates.Deceased)),
             null => rows.Where(PersonRow.IsMember),
             // readers who may not see sanctions do not see expulsions: for them an expelled member is simply "out"
             MemberStates.Expelled when !scope.IsSystem && CellsWithVisibleSanctions(scope) is var visibleCells =>

@@ -61,7 +61,9 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public Condition? ShownWhen { get; init; }
     public Term? Prefill { get; init; }
 
-    /// <summary>For an organisation field: the types that its search offers. Empty: all.</summary>
+    /// <summary>
+    /// For an organisation field: the types that its search offers. Empty: all. For a member field: "deceased" adds those who have died.
+    /// </summary>
     public ImmutableArray<string> For { get; init; } = [];
     public Term? Example { get; init; }
     public bool ReadOnly { get; init; }
