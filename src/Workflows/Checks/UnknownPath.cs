@@ -145,6 +145,8 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
         || HasField(FieldsAt(drawing.Definition, mention, rows), column)
         || IsColumnOfTerm(drawing, rows, column)
         || (rows == "organisation.committee" && column == "member")
+        // the rows of a related case belong to another workflow, whose columns are not known here
+        || (rows.Split('.') is ["related", _, Campaigns.Related.Said, ..] && !column.Contains('.'))
         || (rows == "subject.committees" && column == "organisation")
         || (rows == "subject.heldOffices" && column is "name" or "organisation" or "role" or "body")
         || (

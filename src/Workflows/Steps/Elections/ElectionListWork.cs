@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Votes;
 using Procedures.Votes.Elections;
@@ -29,9 +30,7 @@ internal sealed class ElectionListWork : IElectionWork
         var electable = day.Electable(nominees);
         var bindsCommittee = step.Bound is { } bound && day.Rule(bound).On;
         var alreadyElected = day
-            .EarlierElections.Where(earlier =>
-                step.Role is null ? earlier.Step.Body == step.Body : earlier.Step.Role is not null
-            )
+            .EarlierElections.Where(earlier => Excludes(earlier.Step, step))
             .SelectMany(earlier => earlier.Record.Elected);
         electorate = new(day.OrganisationName, day.On, electable, day.Present(@base), @base.Size)
         {
@@ -51,6 +50,18 @@ internal sealed class ElectionListWork : IElectionWork
             BindsCommittee = electorate.Committee.Count > 0,
         };
     }
+
+    /// <summary>
+    /// Whether the winners of one election may not stand in a later one. Nobody gets two posts, except that the deputy secretary may head
+    /// the inspection commission (22-QĐ/TW, article 8.2.8).
+    /// </summary>
+    private static bool Excludes(Election earlier, Election later) =>
+        (earlier.Role, later.Role) switch
+        {
+            (_, null) => earlier.Body == later.Body,
+            (Roles.StandingDeputySecretary, Roles.InspectionHead) => false,
+            _ => earlier.Role is not null,
+        };
 
     /// <summary>Returns the record of the earlier parts. If an earlier meeting broke off, it returns what that meeting had elected.</summary>
     public static ElectionRecord SoFar(Election step, StepContext context)
@@ -124,7 +135,8 @@ internal sealed class ElectionListWork : IElectionWork
         var columns = field
             .Fields.Where(column => column.Id != "supporters" || step.Support is not null)
             .Select(column => column.Id == "by" ? column with { OptionsFrom = null, Options = day.Choices } : column);
-        return field with { Required = Proposed.Length < Seats(context.Typed), Fields = [.. columns] };
+        var standing = Proposed.Count(person => electorate.Rejection(person) is null);
+        return field with { Required = standing < Seats(context.Typed), Fields = [.. columns] };
     }
 
     public JsonObject Prefill()
