@@ -56,6 +56,17 @@ public sealed class CongressTests
             election.Body is { } body ? MembersOf(province, body, day) : [Holder(province, election.Role!, day)];
     }
 
+    [Theory]
+    [InlineData(Roles.StandingDeputySecretary)]
+    [InlineData(Roles.InspectionHead)]
+    public void A_post_to_which_the_new_committee_elects_nobody_falls_vacant(string role)
+    {
+        var register = RunScenario("25-first-meeting-and-complaints", 2).Organisations;
+
+        register.PostAt(SceneTree.Grassroots, role, Day("2026-03-30")).ShouldNotBeEmpty();
+        register.PostAt(SceneTree.Grassroots, role, Day("2026-03-31")).ShouldBeEmpty();
+    }
+
     [Fact]
     public void A_secretary_who_is_appointed_from_outside_joins_the_cell_committee()
     {
