@@ -55,6 +55,32 @@ public sealed class MemberSeatsTests
     }
 
     [Theory]
+    [InlineData(7, false)]
+    [InlineData(9, true)]
+    public void A_move_out_of_a_committee_ends_its_secretarys_post_until_it_is_undone(int toCell, bool ends)
+    {
+        var facts = FactsOf(Seat with { Person = ATree.Person(104) }, cell: 6);
+        var post = facts.Directory.AllPostsOf(ATree.Person(104)).Single();
+        var movedOn = new DateOnly(2026, 9, 1);
+
+        var moved = MemberActs.Decide(
+            new MoveMember(post.Person, ATree.Id(toCell), movedOn, new("12-GGT", movedOn)),
+            facts
+        );
+        var undone = MemberActs.Decide(
+            new AmendMember(post.Person, MemberEvent.Move, From: null, "Nhầm người"),
+            facts with
+            {
+                Directory = facts.Directory.Replacing([], moved.Posts),
+                History = [.. facts.History, .. moved.Added],
+            }
+        );
+
+        moved.Posts.ShouldBe(ends ? [post.EndedBefore(movedOn)] : []);
+        undone.Posts.ShouldBe(ends ? [post] : []);
+    }
+
+    [Theory]
     [InlineData(6)]
     [InlineData(7)]
     public void A_seat_ends_when_its_holder_dies_in_any_cell(int cell)

@@ -276,11 +276,11 @@ public static class MemberActs
                 )
             );
         var added = MemberHistory.Edit(facts.History, edit.Seen, wanted, edit.From, facts.Now, facts.Cause);
-        var changesCell = fields.Any(field => field.Id == "cell");
+        var movedOn = edit.From ?? facts.Today;
         return new(
             null,
             added,
-            changesCell ? EndPosts(record.Id, edit.From ?? facts.Today, facts, edit.Seen.Cell) : [],
+            EndPosts(record.Id, movedOn, facts, post => IsLeftBehind(post, edit.Seen.Cell, wanted.Cell, movedOn, facts.Directory)),
             Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.LabelOf))),
             [.. WarningsOfEdit(edit.Seen, wanted, facts)]
         );
@@ -369,7 +369,9 @@ public static class MemberActs
         if (recordOnDate.Cell == move.To)
             return MemberDecision.Refuse(Unchanged);
         var wanted = recordOnDate with { Cell = move.To, TransferPending = false };
-        var posts = EndPosts(record.Id, move.From, facts, recordOnDate.Cell);
+        var posts = EndPosts(record.Id, move.From, facts, post =>
+            IsLeftBehind(post, recordOnDate.Cell, move.To, move.From, facts.Directory)
+        );
         return new(
             null,
             moved.RowsSince(timeline, facts.Now, facts.Cause),
@@ -415,7 +417,7 @@ public static class MemberActs
             end.State == MemberStates.StruckOff && record.State == MemberStates.Probationary
                 ? new StruckOffProbationary(end.From, number!)
                 : new MembershipEnded(end.State, end.From, number);
-        var decision = Apply(effect, record, facts, EndPosts(record.Id, end.From, facts, null));
+        var decision = Apply(effect, record, facts, EndPosts(record.Id, end.From, facts, _ => true));
         var timeline = MemberTimeline.Of(facts.History, facts.Now);
         return decision.Refusal is null && FaultOfEndDay(timeline, end.From, facts.Directory) is { } fault
             ? MemberDecision.Refuse(Refusal.At("from", "invalid", fault))
@@ -444,21 +446,27 @@ public static class MemberActs
     }
 
     /// <summary>Returns the person's posts, ended on the day before. An administrator's post stays until somebody takes it over.</summary>
-    /// <param name="at">only those of this organisation</param>
     private static ImmutableArray<Position> EndPosts(
         PersonId person,
         DateOnly from,
         MemberFacts facts,
-        OrganisationId? at
+        Func<Position, bool> ends
     ) =>
         [
             .. facts
                 .Directory.AllPostsOf(person)
-                .Where(post =>
-                    (at is null || post.Organisation == at) && post.Role != Roles.Administrator && post.IsOpenAt(from)
-                )
+                .Where(post => ends(post) && post.Role != Roles.Administrator && post.IsOpenAt(from))
                 .Select(post => post.EndedBefore(from)),
         ];
+
+    /// <summary>Whether a move from one cell to another takes its holder out of the post's organisation.</summary>
+    internal static bool IsLeftBehind(
+        Position post,
+        OrganisationId from,
+        OrganisationId to,
+        DateOnly day,
+        OrganisationDirectory directory
+    ) => directory.IsWithin(from, post.Organisation, day) && !directory.IsWithin(to, post.Organisation, day);
 
     private static ImmutableArray<Text> Describe(ImmutableArray<Position> ended, Roles roles) =>
         [

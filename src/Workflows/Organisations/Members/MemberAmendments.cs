@@ -106,7 +106,7 @@ public static class MemberAmendments
                 ExitDecisionNo = member.ExitDecisionNo,
             }
         );
-        var posts = PostsEndedBefore(day, member.Id, at: null, facts);
+        var posts = PostsEndedBefore(day, member.Id, facts);
         var name = MemberStates.UnrestrictedLabelOf(ended.State);
         if (correctedDate is not { } date)
             return BuildDecision(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
@@ -141,7 +141,11 @@ public static class MemberAmendments
             return Refuse("from", TreeCheck.EndedOn(facts.Directory.Get(left.Cell)));
 
         var after = before.Change(day, record => record with { Cell = left.Cell });
-        var postsLeft = PostsEndedBefore(day, left.Id, left.Cell, facts);
+        Position[] postsLeft =
+        [
+            .. PostsEndedBefore(day, left.Id, facts)
+                .Where(post => MemberActs.IsLeftBehind(post, left.Cell, arrived.Cell, day, facts.Directory)),
+        ];
         var postsThere = facts
             .Directory.AllPostsOf(left.Id)
             .Where(post => post.Organisation == arrived.Cell && post.Role != Roles.Administrator && post.IsOpenAt(day));
@@ -249,12 +253,8 @@ public static class MemberAmendments
 
     private static bool IsOfCase(MemberRow row) => row.Cause.Contains('/', StringComparison.Ordinal);
 
-    private static Position[] PostsEndedBefore(DateOnly day, PersonId person, OrganisationId? at, MemberFacts facts) =>
-        [
-            .. facts
-                .Directory.AllPostsOf(person)
-                .Where(post => post.To == day.AddDays(-1) && (at is null || post.Organisation == at)),
-        ];
+    private static Position[] PostsEndedBefore(DateOnly day, PersonId person, MemberFacts facts) =>
+        [.. facts.Directory.AllPostsOf(person).Where(post => post.To == day.AddDays(-1))];
 
     /// <summary>Reopens ended posts, except those that were given to somebody else in the meantime.</summary>
     private static ImmutableArray<Position> Reopened(
