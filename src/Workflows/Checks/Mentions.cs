@@ -162,6 +162,10 @@ internal static class Mentions
             .. Posts(null, $"{path}.who", interrupt.Who),
             .. Effects(null, $"{path}.effects", interrupt.Effects, fields),
             .. Form(null, $"{path}.fields", interrupt.Fields, fields),
+            .. interrupt.Checks.SelectMany(check =>
+                Of(null, $"{path}.checks[{check.Id}].that", check.That, fields)
+                    .Append(OfText(null, $"{path}.checks[{check.Id}].vi", check.Sentence, WithRowFields(fields)))
+            ),
         ];
     }
 

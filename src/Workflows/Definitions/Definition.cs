@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Procedures.Deadlines;
+using Procedures.Organisations;
 using Procedures.Papers;
 using Procedures.Steps;
 
@@ -304,6 +305,7 @@ public sealed record Interrupt(
     /// <summary>The interrupt applies while a token waits at one of these steps.</summary>
     public ImmutableArray<string> At { get; init; } = [];
     public ImmutableArray<Field> Fields { get; init; } = [];
+    public ImmutableArray<Check> Checks { get; init; } = [];
 
     /// <summary>While the fork around the target is open, only the tokens of that branch are closed.</summary>
     public bool BranchOnly { get; init; }
@@ -315,6 +317,10 @@ public sealed record Interrupt(
 
     /// <summary>Whoever raises it decides the matter from then on: their organisation, or the one above it that is allowed to decide.</summary>
     public bool TakesOver { get; init; }
+
+    /// <summary>Whether it is not reserved for a level above the case's own organisation.</summary>
+    public bool IsForAnyHandler =>
+        !TakesOver && (Command == "move" || Who.IsEmpty || Who.Any(who => who.Of == Places.Cell));
     public ImmutableArray<Effect> Effects { get; init; } = [];
 
     /// <summary>The case is suspended where it is, and its assignees are reminded on this day. Null: the case continues.</summary>

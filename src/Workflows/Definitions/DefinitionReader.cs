@@ -218,6 +218,7 @@ internal sealed class DefinitionReader(Source source)
             Who = StepReader.Who(source["who"]),
             At = source["at"].Texts,
             Fields = FieldReader.Fields(source["fields"]),
+            Checks = StepReader.Checks(source["checks"]),
             BranchOnly = source["scope"].Text == "branch",
             ByRegister = source["byRegister"].Flag,
             TakesOver = source["takesOver"].Flag,

@@ -91,7 +91,7 @@ internal static class StepReader
                     ),
             ],
             Outcomes = Outcomes(activity["outcomes"], kind),
-            Checks = [.. activity["checks"].Input.Items.Select(Check).OfType<Check>()],
+            Checks = Checks(activity["checks"].Input),
             EventDate = step.EventDate ?? activity["eventDate"].Input.Text,
             Deadline = DeadlineReader.Read(activity["deadline"].Input),
             Together = SharedSheet.Read(activity["together"].Input),
@@ -175,6 +175,8 @@ internal static class StepReader
             ForJoined = source["forJoined"].Flag,
         };
     }
+
+    internal static ImmutableArray<Check> Checks(Source source) => [.. source.Items.Select(Check).OfType<Check>()];
 
     private static Check? Check(Source source)
     {

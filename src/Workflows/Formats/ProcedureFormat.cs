@@ -204,6 +204,7 @@ internal static class ProcedureFormat
             new("before", AText, "It applies only before this step is completed."),
             new("when", ACondition, "It applies only while this holds."),
             new("fields", FormFormat.Fields, "Fields in addition to the reason and date."),
+            new("checks", FormFormat.FormChecks, "What its form must satisfy."),
             new("goTo", AText, "The step at which the case continues."),
             new("scope", OneOf("case", "branch"), "With branch, only the branch that contains goTo is closed."),
             new("lapse", Texts, "The dossier codes that become invalid."),

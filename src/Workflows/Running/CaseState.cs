@@ -463,6 +463,9 @@ public sealed record DossierState(
         Expired = "expired",
         LapsedState = "lapsed";
 
+    /// <summary>It is not checked now, but has been. That tells a lost paper from one that was never asked for.</summary>
+    public bool WasChecked { get; init; }
+
     public static Text NameOf(string state) =>
         state switch
         {

@@ -347,7 +347,7 @@ public sealed partial class ScenarioRun
         var on = step.On ?? Province.Today;
         var data = step.Data is { } given ? JsonSerializer.SerializeToElement(ResolveNames(given)) : (JsonElement?)null;
         var usualPost = step.Do == "extend" ? "committee-secretary@decider" : "cell-secretary@cell";
-        var by = By(step) ?? WhoTakesOver(step) ?? Post(usualPost);
+        var by = By(step) ?? WhoRaises(step) ?? Post(usualPost);
         return step.Do switch
         {
             "tick" => new TickDossier(
@@ -375,11 +375,13 @@ public sealed partial class ScenarioRun
         };
     }
 
-    /// <summary>Returns the first person whom a takeover names, because nobody else may raise it. Null for other steps.</summary>
-    private Actor? WhoTakesOver(ScenarioStep step) =>
-        Current.Definition.Interrupts.FirstOrDefault(interrupt => interrupt.TakesOver && interrupt.Id == step.Interrupt)
-            is { } takeover
-        && Province.Evaluate(Current, run => run.Routing.Assignees(takeover.Who).FirstOrDefault()) is { } named
+    /// <summary>Returns the first person whom an interrupt names, unless any handler may raise it. Null for other steps.</summary>
+    private Actor? WhoRaises(ScenarioStep step) =>
+        Current.Definition.Interrupts.FirstOrDefault(interrupt =>
+            interrupt.Command == step.Do && (step.Interrupt is null || interrupt.Id == step.Interrupt)
+        )
+            is { IsForAnyHandler: false } reserved
+        && Province.Evaluate(Current, run => run.Routing.Assignees(reserved.Who).FirstOrDefault()) is { } named
             ? new Actor(named.Person, named.Name, named.Role, named.Organisation)
             : null;
 

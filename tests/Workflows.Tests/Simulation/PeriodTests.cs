@@ -337,7 +337,7 @@ public sealed class PeriodTests
     [Fact]
     public void A_case_is_not_moved_by_hand_into_a_cell_for_which_nobody_is_competent()
     {
-        var @case = WaitingForCompetentBody();
+        var @case = WaitingForCompetentBody("""[ { "id": "moved", "command": "move", "vi": "Chuyển" } ]""");
         var founded = NewCell(22, "2026-03-01") with
         {
             Parents = Dated.Since<OrganisationId?>(SceneTree.Commune, Day("2026-03-01")),
@@ -349,8 +349,17 @@ public sealed class PeriodTests
         @case.Refuses(move).ShouldBe("rule-missing");
     }
 
-    private static ASimulatedCase WaitingForCompetentBody() =>
+    [Fact]
+    public void A_members_case_is_not_moved_by_hand_to_a_cell_that_does_not_list_them()
+    {
+        var move = new MoveCase(SceneTree.OtherCell, "Chuyển", Day("2026-03-02")) { By = ASimulatedCase.Administrator };
+
+        WaitingForCompetentBody().Refuses(move).ShouldBe("invalid");
+    }
+
+    private static ASimulatedCase WaitingForCompetentBody(string interrupts = "[]") =>
         new AProcedure()
+            .With("interrupts", interrupts)
             .With("matter", "\"admission\"")
             .Node("start", "Elsa.Start")
             .Node(

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases.Running;
+using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
@@ -32,27 +33,27 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
         foreach (var interrupt in offered.Interrupts)
         {
             var raise = new RaiseInterrupt(interrupt.Id, DummyReason, today) { By = by };
-            var takesOver = found.Definition.Interrupts.Any(named => named.Id == interrupt.Id && named.TakesOver);
-            var isPermitted = mayManageCase && !takesOver;
+            var isPermitted = IsPermitted(named => named.Id == interrupt.Id);
             if (await IsApplicableAsync(raise, found) && (isPermitted || await HasPermissionAsync(raise, found)))
                 interrupts.Add(interrupt);
         }
-        if (mayManageCase)
-            return offered with { Interrupts = interrupts };
-
-        // a workflow may allow a withdrawal or an interrupt to more people than those who manage the case
         var mayWithdraw =
-            offered.Withdraw && await HasPermissionAsync(new Withdraw(DummyReason, today) { By = by }, found);
-        return offered with
+            offered.Withdraw
+            && (
+                IsPermitted(named => named.Command == "withdraw")
+                || await HasPermissionAsync(new Withdraw(DummyReason, today) { By = by }, found)
+            );
+        var narrowed = offered with
         {
-            Suspend = false,
-            Resume = false,
-            Move = false,
-            Moves = [],
             Withdraw = mayWithdraw,
             Withdrawal = mayWithdraw ? offered.Withdrawal : null,
             Interrupts = interrupts,
         };
+        return mayManageCase ? narrowed : narrowed with { Suspend = false, Resume = false, Move = false, Moves = [] };
+
+        // a workflow may reserve an interrupt for some of those who manage the case, or allow it to others
+        bool IsPermitted(Func<Interrupt, bool> isMeant) =>
+            mayManageCase && found.Definition.Interrupts.Where(isMeant).All(named => named.IsForAnyHandler);
     }
 
     private async Task<bool> HasPermissionAsync(Command command, FoundCase found) =>

@@ -27,6 +27,33 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
         }
     }
 
+    /// <summary>Returns the open papers that a finished step required, and that have been marked as missing since.</summary>
+    /// <param name="ticks">the lines that are being changed now</param>
+    internal IEnumerable<(string Code, Text Sentence)> GoneMissing(
+        IValues values,
+        IReadOnlyDictionary<string, DossierTick>? ticks = null
+    ) =>
+        from line in Definition.Dossier
+        let known = State.Dossier.GetValueOrDefault(line.Code)
+        where IsOrWasChecked(known) && (ticks?.GetValueOrDefault(line.Code)?.State ?? known.State) == DossierState.None
+        where !line.Class.IsNeedToKnow() && WasRequired(line.Code) && line.When?.Holds(values) != false
+        select (
+            line.Code,
+            new Text(
+                $"“{line.Name.Vi}” đang được ghi là chưa có. Đề nghị bổ sung, rồi đánh dấu lại ở “Thành phần hồ sơ”.",
+                $"“{line.Name.En}” is marked as missing. Add it to the dossier, and tick it again."
+            )
+        );
+
+    private static bool IsOrWasChecked(DossierState? line) =>
+        line is { State: DossierState.Checked } or { WasChecked: true };
+
+    private bool WasRequired(string code) =>
+        Definition.HumanSteps.Any(step =>
+            State.Visits.GetValueOrDefault(step.Id) is { Lapsed: false } visit
+            && step.Dossier.Any(line => line.Code == code && line.Outcomes.Contains(visit.Outcome))
+        );
+
     internal Decision Tick(TickDossier tick)
     {
         RefuseUnless(
@@ -74,7 +101,10 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
             tick.KeptAt.TrimOrNull(),
             tick.State == DossierState.Checked && !isPrinted ? By.Person : null,
             tick.Scan ?? known?.Scan
-        );
+        )
+        {
+            WasChecked = tick.State != DossierState.Checked && IsOrWasChecked(known),
+        };
         if (known != line)
             Emit(new DossierTicked(code, line));
     }

@@ -97,7 +97,10 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         MovesTo = move.Organisation;
         var interrupt = Run.Interrupts.FindMatching(move);
         if (interrupt is null)
+        {
             RefuseUnless(Run.Rights.IsHandler(), Refusal.NotAllowed);
+            RefuseUnless(MayHoldCaseOfSubject(move.Organisation), NotTheMembersCell);
+        }
         else
         {
             Run.Interrupts.Record(interrupt, move, Run.Interrupts.Read(interrupt, move));
@@ -108,6 +111,19 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         Run.Settle();
         return Accept(Nothing);
     }
+
+    /// <summary>The cell decides who is competent, so a member's case goes only to a cell that lists the member.</summary>
+    private bool MayHoldCaseOfSubject(OrganisationId cell) =>
+        State.Subject is not { Kind: Subject.Member, Person: { } person }
+        || Facts.Member(person, Today) is not { IsMember: true } member
+        || member.ListedIn(cell) is not null;
+
+    private static Refusal NotTheMembersCell =>
+        Refusal.Invalid(
+            "organisation",
+            "Đảng viên này không sinh hoạt ở chi bộ đó. Đề nghị chuyển sinh hoạt trước; hồ sơ sẽ đi theo.",
+            "This member does not belong to that cell. Transfer the member first, and the case follows."
+        );
 
     internal void Relocate(OrganisationId to, DateOnly on, CellMove move)
     {

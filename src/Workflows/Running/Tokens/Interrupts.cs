@@ -105,11 +105,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
     {
         RequireReason(command.Reason);
         RequirePast(command.On);
-        // a takeover is recorded as the act of the named post, so no other handler may raise it
-        RefuseUnless(
-            !interrupt.TakesOver && Run.Rights.IsHandler() || Run.Rights.IsActorAmong(interrupt.Who),
-            Refusal.NotAllowed
-        );
+        RefuseUnless(Run.Rights.MayRaise(interrupt), Refusal.NotAllowed);
         var form = new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields };
         var given = command.Data ?? CaseJson.Empty;
         var read = FormReader.Read(
@@ -120,8 +116,14 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             Today,
             new RunDirectory(Run, command.On)
         );
-        RefuseOn(Errors.Of(read));
-        return DataOf(read.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
+        var errors = Errors.Of(read);
+        var data = DataOf(read.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
+        if (errors.IsEmpty)
+            FormChecks.Apply(interrupt.Checks, new CaseValues(Run, interrupt.Id, data, command.On, []), errors);
+        if (interrupt.After is { } step && !errors.Has("on") && Run.LateEntry.FaultIfBefore(step, command.On) is { } early)
+            errors.Add("on", early);
+        RefuseOn(errors);
+        return data;
     }
 
     internal void Record(Interrupt interrupt, InterruptCommand command, JsonElement json)
@@ -142,6 +144,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
                 Handler = Run.Routing.HandledAt(interrupt.Who, null),
             }
         );
+        Run.Spans.EndAt(interrupt.Id, command.On, command.Reason.Trim());
         var values = new CaseValues(Run, interrupt.Id, json, command.On, []);
         if (!interrupt.Effects.IsEmpty && State.Tokens.Values.FirstOrDefault() is { } token)
             Run.Effects.ChangeRegister(token, interrupt.Id, interrupt.Effects, values);

@@ -127,6 +127,9 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                 new($"{line.Code} ({name.Vi}) chưa được kiểm tra.", $"{line.Code} ({name.En}) has not been checked.")
             );
         }
+        foreach (var (code, sentence) in GoesOn(outcome) ? Run.Dossier.GoneMissing(values, done.Dossier) : [])
+            if (!errors.Has($"dossier.{code}"))
+                errors.Add($"dossier.{code}", sentence);
     }
 
     /// <summary>Checks the form as a whole: the workflow's checks, and the reason for being late.</summary>
@@ -147,21 +150,18 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         if (step.EventDate is { } day && wrongFields.Contains(day))
             return;
         var values = Values(step, data, outcome.Id);
-        foreach (
-            var check in step.Checks.Where(check =>
-                !check.Warns && (check.Outcomes.IsEmpty || check.Outcomes.Contains(outcome.Id))
-            )
+        var checks = step.Checks.Where(check =>
+            (check.Outcomes.IsEmpty || check.Outcomes.Contains(outcome.Id))
+            && (wrongFields.IsEmpty || !wrongFields.Overlaps(FieldsReadBy(check, step)))
+        );
+        Apply(checks, values, errors);
+        if (
+            State.WorkItems.TryGetValue(done.WorkItem, out var item)
+            && Run.LateEntry.OrderFault(step, item, data) is { } early
+            && !errors.Has(step.EventDate!)
         )
-        {
-            if (wrongFields.Overlaps(FieldsReadBy(check, step)) || check.Applied.Holds(values))
-                continue;
-            var row = check.That.FailingRow(values);
-            errors.Add(
-                row is { } index ? check.Path.Replace("[]", $"[{index}]", StringComparison.Ordinal) : check.Path,
-                Merge.Fill(check.Sentence, check.That.WhereItFails(values))
-            );
-        }
-        var goesOn = outcome is { Unfinished: false, ReturnsTo.IsEmpty: true, CommentRequired: false };
+            errors.Add(step.EventDate!, early);
+        var goesOn = GoesOn(outcome);
         if (goesOn)
             Run.Bars.CheckNominations(step, data, errors);
         if (
@@ -177,6 +177,22 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         if (ends)
             CheckLateness(step, data, done, errors);
     }
+
+    /// <summary>Adds an error for each check that does not hold, unless it only warns.</summary>
+    internal static void Apply(IEnumerable<Check> checks, IValues values, Errors errors)
+    {
+        foreach (var check in checks.Where(check => !check.Warns && !check.Applied.Holds(values)))
+        {
+            var row = check.That.FailingRow(values);
+            errors.Add(
+                row is { } index ? check.Path.Replace("[]", $"[{index}]", StringComparison.Ordinal) : check.Path,
+                Merge.Fill(check.Sentence, check.That.WhereItFails(values))
+            );
+        }
+    }
+
+    private static bool GoesOn(Outcome outcome) =>
+        outcome is { Unfinished: false, ReturnsTo.IsEmpty: true, CommentRequired: false };
 
     private static IEnumerable<string> FieldsReadBy(Check check, HumanStep step)
     {

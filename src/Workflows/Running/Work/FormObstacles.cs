@@ -30,7 +30,8 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
                 Merge.Fill(condition.Sentence, condition.That.WhereItFails(values)),
                 CasesAwaitedBy(condition.That)
             ));
-        return [.. unmet, .. TooEarly(step, values).Take(1)];
+        var missing = Run.Dossier.GoneMissing(values).Select(paper => new Obstacle(paper.Sentence, []));
+        return [.. unmet, .. missing, .. TooEarly(step, values).Take(1)];
 
         // the step may have happened on another day: the one in its form, or in a late entry one that is still to be typed
         bool MayHoldOnOwnDay(Condition condition) =>

@@ -71,10 +71,11 @@ internal sealed class LateEntry(Run run) : RunPart(run)
             );
         var others = DatedVisits().Where(other => MayBeNamed(other.Step, step)).ToArray();
         var dated = others.Where(other => !other.Visit.Lapsed).ToDictionary(other => other.Step.Id);
-        // a step that returned the case is earlier only by the day of entry
-        var before = item.Returned is null ? StepsBefore(State.Tokens.GetValueOrDefault(item.Token)?.From) : [];
-        if (before.FirstOrDefault(dated.ContainsKey) is { } earlier && dated[earlier].Visit.EventDate > day)
-            yield return OrderWarning(day, new("ở trước", "is before"), dated[earlier]);
+        var previous = StepsBefore(item).FirstOrDefault(dated.ContainsKey);
+        if (OrderFault(step, item, form) is { } fault)
+            yield return fault;
+        else if (previous is not null && dated[previous].Visit.EventDate > day)
+            yield return OrderWarning(day, new("ở trước", "is before"), dated[previous]);
         // a form that the return has reopened keeps its day, but a meeting is held anew
         var following = others
             .Where(other => !other.Visit.Lapsed || !other.Step.StandsAlone)
@@ -85,6 +86,42 @@ internal sealed class LateEntry(Run run) : RunPart(run)
             yield return OrderWarning(day, new("ở sau", "is after"), later);
 
         static DateOnly DayOf(DatedVisit other) => other.Visit.EventDate;
+    }
+
+    /// <summary>A vote, a meeting, a paper or an approval cannot be older than the vote, meeting or paper that led to it.</summary>
+    internal Text? OrderFault(HumanStep step, WorkItem item, JsonElement form)
+    {
+        if (step is not ({ StandsAlone: true } or Approval) || step.EventDate is not { } field)
+            return null;
+        if (TypedDay.Read(Value.TextAt(form, field)) is not { } day)
+            return null;
+        var dated = DatedVisits()
+            .Where(other => other is { Step.StandsAlone: true, Visit.Lapsed: false } && MayBeNamed(other.Step, step))
+            .ToDictionary(other => other.Step.Id);
+        if (StepsBefore(item).FirstOrDefault(dated.ContainsKey) is not { } previous)
+            return null;
+        // a new committee first meets during its congress, whose resolution may be signed days later
+        return step is Meeting && dated[previous].Step is DocumentStep ? null : FaultIfBefore(dated[previous], day);
+    }
+
+    /// <summary>Returns a fault if the day is before the date that somebody entered for an open step.</summary>
+    internal Text? FaultIfBefore(string step, DateOnly day) =>
+        DatedVisits().FirstOrDefault(dated => dated.Step.Id == step && !dated.Step.Class.IsNeedToKnow()) is { } earlier
+            ? FaultIfBefore(earlier, day)
+            : null;
+
+    private static Text? FaultIfBefore(DatedVisit earlier, DateOnly day)
+    {
+        if (earlier.Visit.EventDate <= day)
+            return null;
+        var label = earlier.Step.Label;
+        var otherDay = earlier.Visit.EventDate.Print();
+        return new(
+            $"Ngày {day.Print()} ở trước ngày của bước “{label.Vi}” ({otherDay}). "
+                + "Đề nghị sửa ngày này, hoặc sửa ngày của bước đó trước.",
+            $"{day.Print()} is before the date of “{label.En}” ({otherDay}). "
+                + "Change this date, or correct that one first."
+        );
     }
 
     private DateOnly? InvitedFor(HumanStep meeting, WorkItem item)
@@ -107,6 +144,10 @@ internal sealed class LateEntry(Run run) : RunPart(run)
     /// <summary>A warning must not reveal a restricted step to somebody who works on an open one.</summary>
     private static bool MayBeNamed(HumanStep other, HumanStep current) =>
         other.Id != current.Id && !other.Class.IsNeedToKnow();
+
+    /// <summary>A step that returned the case is earlier only by the day of entry, so a returned task has none.</summary>
+    private IEnumerable<string> StepsBefore(WorkItem item) =>
+        item.Returned is null ? StepsBefore(State.Tokens.GetValueOrDefault(item.Token)?.From) : [];
 
     /// <summary>The path by which the case came, from the given step backwards.</summary>
     private IEnumerable<string> StepsBefore(string? from)

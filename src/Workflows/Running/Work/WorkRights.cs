@@ -19,6 +19,28 @@ internal sealed class WorkRights(Run run) : RunPart(run)
     internal bool IsActorAmong(IEnumerable<Who> allowed) =>
         By.Person is { } person && Run.Routing.Assignees(allowed).Any(assignee => assignee.Person == person);
 
+    /// <summary>
+    /// Besides the named posts, a handler at their level or above may raise an interrupt. A takeover is recorded as the
+    /// act of the named post, so nobody else may raise that.
+    /// </summary>
+    internal bool MayRaise(Interrupt interrupt)
+    {
+        if (interrupt.IsForAnyHandler && IsHandler())
+            return true;
+        var named = Run.Routing.Assignees(interrupt.Who).ToArray();
+        if (named.Any(assignee => assignee.Person == By.Person))
+            return true;
+        if (interrupt.TakesOver || !IsHandler())
+            return false;
+        return By.Administrator || named.Length == 0 || named.Any(assignee => HoldsPostOver(assignee.Organisation));
+    }
+
+    private bool HoldsPostOver(OrganisationId organisation) =>
+        By.Person is { } person
+        && Facts
+            .Organisations.PostsOf(person, Today)
+            .Any(post => Facts.Organisations.IsWithin(organisation, post.Organisation, Today));
+
     /// <summary>Whether a command is about a step that the subject may handle in their own case.</summary>
     internal bool IsOwnStep(Command command) =>
         command switch
