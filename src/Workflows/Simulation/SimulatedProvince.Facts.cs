@@ -16,6 +16,7 @@ public sealed partial class SimulatedProvince
         var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province)
         {
             AreSimulated = true,
+            Drawings = version => cases.Find(other => other.State.DefinitionVersion == version)?.Definition,
             // the engine's own tests load facts as a host does
             Source = ChecksReplay ? null : key => LoadFact(@case, key),
         };
@@ -129,9 +130,25 @@ public sealed partial class SimulatedProvince
                     }
                 )
                 .LastOrDefault(launch => launch?.Step == launched.Step),
+            RelatedFact { Within: null } related => AboutSameSubject(related),
             RelatedFact => ImmutableArray<Campaigns.RelatedCase>.Empty,
             _ => throw new InvalidOperationException($"There is no handler for {key.GetType().Name}."),
         };
+
+    private ImmutableArray<Campaigns.RelatedCase> AboutSameSubject(RelatedFact related) =>
+        [
+            .. from other in cases.Select(candidate => candidate.State)
+            where other.Id != related.Case && other.Procedure == related.Procedure && !other.Class.IsNeedToKnow()
+            where other.Subject.Person == related.Person
+            where related.Person is not null || other.Organisation == related.Organisation
+            let state = other.Status switch
+            {
+                CaseStatus.Finished => "done",
+                CaseStatus.Withdrawn => "ended",
+                _ => "open",
+            }
+            select new Campaigns.RelatedCase(other.Subject.Name, null, null, 0, state, [], other),
+        ];
 
     private bool IsVisibleWithin(CaseState state, string within) =>
         !state.Class.IsNeedToKnow()
