@@ -76,7 +76,7 @@ internal sealed class CrossedCase
             return $"{item.Step}: nobody is assigned";
         if (Steps > MostSteps)
             return $"{item.Step}: the case goes in circles";
-        var decision = TakeOver(@case) ?? province.Complete(@case, item.Step, WorkAt(@case, item));
+        var decision = TakeOver(@case) ?? HearAgain(@case) ?? province.Complete(@case, item.Step, WorkAt(@case, item));
         return decision is Refused refused ? $"{item.Step}: {Words(refused.Refusal)}" : null;
     }
 
@@ -89,6 +89,16 @@ internal sealed class CrossedCase
         isTakenOver = true;
         var head = HolderOf(takeover.Who[0].Role!, takeover.Who[0].Of!);
         return province.Handle(@case, new RaiseInterrupt(takeover.Id, "Lý do mẫu", province.Today) { By = head });
+    }
+
+    /// <summary>A level that has become competent since the hearing must hold its own.</summary>
+    private Decision? HearAgain(SimulatedCase @case)
+    {
+        if (province.Interrupts(@case).FirstOrDefault(interrupt => interrupt.Id == "hear-again") is not { } again)
+            return null;
+        var head = province.Evaluate(@case, run => run.Routing.Assignees(again.Who).First());
+        var raise = new RaiseInterrupt(again.Id, "Lý do mẫu", province.Today) { By = SimulatedProvince.ActorOf(head) };
+        return province.Handle(@case, raise);
     }
 
     private ExampleWork WorkAt(SimulatedCase @case, WorkItem item)

@@ -223,6 +223,8 @@ public sealed class EligibilityTests
             from file in Shipped.Scenarios()
             where file.Scenario.Procedure == procedure
             from variant in file.Scenario.Cases
+            // an example would choose somebody else in place of the barred person
+            orderby variant.Steps.Any(step => $"{step.Data}".Contains("@official", StringComparison.Ordinal)) descending
             select (file.Scenario, variant);
         foreach (var (scenario, variant) in variants.TakeWhile(_ => wanted.Count > 0))
         {

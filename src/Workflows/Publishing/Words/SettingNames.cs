@@ -202,6 +202,7 @@ internal static class SettingNames
 
         // fields and checks
         ["fields"] = new("các mục", "fields"),
+        ["interrupts.checks"] = new("các phép kiểm tra", "checks"),
         ["type"] = new("kiểu", "type"),
         ["help"] = new("giải thích", "help"),
         ["required"] = new("bắt buộc", "required"),
