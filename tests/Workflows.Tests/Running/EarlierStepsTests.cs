@@ -49,7 +49,9 @@ public sealed class EarlierStepsTests
     {
         var @case = AfterTheResolution();
 
-        @case.RefusesAt("on", @case.Completing("decide", "approve", data: On("2026-02-19"))).ShouldContain("20/02/2026");
+        @case
+            .RefusesAt("on", @case.Completing("decide", "approve", data: On("2026-02-19")))
+            .ShouldContain("20/02/2026");
         @case.Completes("decide", "approve", data: On("2026-02-20"));
     }
 

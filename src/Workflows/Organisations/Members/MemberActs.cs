@@ -280,7 +280,9 @@ public static class MemberActs
         return new(
             null,
             added,
-            EndPosts(record.Id, movedOn, facts, post => IsLeftBehind(post, edit.Seen.Cell, wanted.Cell, movedOn, facts.Directory)),
+            EndPosts(record.Id, movedOn, facts, post =>
+                IsLeftBehind(post, edit.Seen.Cell, wanted.Cell, movedOn, facts.Directory)
+            ),
             Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.LabelOf))),
             [.. WarningsOfEdit(edit.Seen, wanted, facts)]
         );

@@ -120,7 +120,11 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         var data = DataOf(read.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
         if (errors.IsEmpty)
             FormChecks.Apply(interrupt.Checks, new CaseValues(Run, interrupt.Id, data, command.On, []), errors);
-        if (interrupt.After is { } step && !errors.Has("on") && Run.LateEntry.FaultIfBefore(step, command.On) is { } early)
+        if (
+            interrupt.After is { } step
+            && !errors.Has("on")
+            && Run.LateEntry.FaultIfBefore(step, command.On) is { } early
+        )
             errors.Add("on", early);
         RefuseOn(errors);
         return data;

@@ -65,7 +65,9 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
         code.ShouldBe(0, output);
         output.ShouldContain("the update waits (1): admission (1 ");
         output.ShouldContain("to be merged (1): cell-meeting\n");
-        output.ShouldContain("corrected legal fault (4): admission (4), badge (2), leader-rating (34), recognition (7)\n");
+        output.ShouldContain(
+            "corrected legal fault (4): admission (4), badge (2), leader-rating (34), recognition (7)\n"
+        );
         output.ShouldMatch(@"come into force \(\d+\): appointment, ");
     }
 
@@ -229,7 +231,15 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
             .Items("cases")
             .Select(row => row.Text("procedure"))
             .ToArray();
-        procedures.ShouldBe(["badge", "leader-rating", "recognition", "inspection", "leaving", "removal", "supervision"]);
+        procedures.ShouldBe([
+            "badge",
+            "leader-rating",
+            "recognition",
+            "inspection",
+            "leaving",
+            "removal",
+            "supervision",
+        ]);
         await administrator
             .PostAsJsonAsync($"{Updates}/{procedures[^1]}/leave-cases", new { reason = "Để nguyên" })
             .DoneAsync(host);
