@@ -262,7 +262,7 @@ internal static class Mentions
             Rows = mention.Rows.Insert(0, repeat),
         };
 
-    private static Mention OfText(string node, string path, Text? text, ImmutableArray<Field> fields) =>
+    private static Mention OfText(string? node, string path, Text? text, ImmutableArray<Field> fields) =>
         new(node, path, [.. text is null ? [] : Merge.References(text)], fields);
 
     private static IEnumerable<Mention> Form(

@@ -356,6 +356,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// <summary>Formats a value for comparison. Elected people are compared by id and by the columns that the workflow reads.</summary>
     private string? ComparableText(Value value, string path, Mention mention)
     {
+        // a named list of the elected is in the order of their votes, which decides nothing
+        var isNamedList = path.StartsWith("terms.", StringComparison.Ordinal) && value.Items.Length > 1;
+        if (isNamedList && value.Items.All(item => item.Number is not null))
+            return string.Join(';', value.Items.Select(item => item.Number).Order());
         var isOfElection = Definition.Nodes.GetValueOrDefault(path.Split('.')[0]) is Election;
         if (!isOfElection || !path.EndsWith(".elected", StringComparison.Ordinal) || HasCarriedRows(mention))
             return value.ToJson()?.ToJsonString();
