@@ -84,7 +84,7 @@ public sealed class AppProcess : IAsyncDisposable
             "Host",
             "bin",
             Repository.Configuration,
-            "net10.0",
+            "net11.0",
             "Procedures.Api.dll"
         );
 

@@ -31,7 +31,7 @@ internal static class TypeShapes
             JsonTypeInfoKind.None when type == typeof(string) || type == typeof(DateOnly) => Shapes.AText,
             JsonTypeInfoKind.None when type == typeof(int) => Shapes.ANumber,
             JsonTypeInfoKind.None when type == typeof(bool) => Shapes.AFlag,
-            JsonTypeInfoKind.None => Shapes.Anything,
+            JsonTypeInfoKind.None or JsonTypeInfoKind.Union => Shapes.Anything,
         };
     }
 }

@@ -241,8 +241,8 @@ public sealed class Passkeys(
         new(
             new Fido2Configuration
             {
-                ServerDomain = site.Host,
-                ServerName = site.Host,
+                RPID = site.Host,
+                RPName = site.Host,
                 Origins = new HashSet<string> { site.GetLeftPart(UriPartial.Authority) },
             }
         );

@@ -21,9 +21,10 @@ internal static partial class StartFaults
 {
     /// <summary>Checks what can be known to be wrong before the database is touched and before anything listens.</summary>
     /// <param name="serves">false for a command that runs beside a working host and does not listen</param>
-    public static void CheckSettings(this WebApplication app, bool serves)
+    public static async Task CheckSettingsAsync(this WebApplication app, bool serves)
     {
-        app.Services.GetService<IStartupValidator>()?.Validate();
+        foreach (var validator in app.Services.GetServices<IAsyncStartupValidator>())
+            await validator.ValidateAsync(CancellationToken.None);
         if (serves)
             ListeningAddresses.Check(app.Configuration);
         CheckPostgres(app.Configuration["Database:Postgres"]);

@@ -14,11 +14,11 @@ internal sealed class PostgresLists : PgTypeInfoResolverFactory, IPgTypeInfoReso
     public override IPgTypeInfoResolver? CreateArrayResolver() => null;
 
     public PgTypeInfo? GetTypeInfo(Type? type, DataTypeName? dataTypeName, PgSerializerOptions options) =>
-        type == typeof(ValueList) && dataTypeName is { } array ? new PgTypeInfo(options, new Converter(), array) : null;
+        type == typeof(ValueList) && dataTypeName is { } array ? PgConcreteTypeInfo.Create(options, new Converter(), array) : null;
 
     private sealed class Converter : PgStreamingConverter<ValueList>
     {
-        public override Size GetSize(SizeContext context, ValueList value, ref object? writeState) =>
+        protected override Size BindValue(in BindContext context, ValueList value, ref object? writeState) =>
             value.Bytes.Length;
 
         public override void Write(PgWriter writer, ValueList value) => writer.WriteBytes(value.Bytes.Span);

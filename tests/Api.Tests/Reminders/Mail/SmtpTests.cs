@@ -228,6 +228,16 @@ public sealed class SmtpTests
     }
 
     [Fact]
+    public async Task An_address_that_mixes_scripts_is_refused_for_good()
+    {
+        await using var server = await SmtpPeer.StartAsync();
+
+        var result = (await SendAsync(server, AMail.To("d\u0430ng@tỉnh-ủy.example")))[0].Recipients[0];
+
+        (result.Verdict, result.Stage).ShouldBe((MailVerdict.Permanent, MailStage.Recipient));
+    }
+
+    [Fact]
     public async Task A_closed_port_is_a_temporary_failure_for_every_email()
     {
         var settings = new Dictionary<string, string?>

@@ -73,9 +73,9 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
         new()
         {
             Description = description,
-            Content = new Dictionary<string, OpenApiMediaType>
+            Content = new Dictionary<string, IOpenApiMediaType>
             {
-                ["application/problem+json"] = new()
+                ["application/problem+json"] = new OpenApiMediaType
                 {
                     Schema = new OpenApiSchemaReference(Problem, document),
                     Example = ExampleOf(exampleCode),

@@ -99,7 +99,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     {
         if (
             (mail.From.NeedsSmtpUtf8 || mail.To.Any(mailbox => mailbox.NeedsSmtpUtf8))
-            && !Capabilities.HasFlag(SmtpCapabilities.UTF8)
+            && !Capabilities.Contains(SmtpCapability.UTF8)
         )
         {
             const string reason = "The server does not accept international addresses (SMTPUTF8).";
@@ -112,15 +112,9 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         try
         {
             using var message = MimeMail.Of(mail);
-            var answer = await SendAsync(
-                FormatOptions.Default,
-                message,
-                MimeMail.Address(mail.From),
-                mail.To.Select(MimeMail.Address),
-                cancellation,
-                this
-            );
-            RecordResult(new(MailVerdict.Accepted, MailStage.Content, (int)SmtpStatusCode.Ok, answer));
+            var request = new Request(this, message, mail) { TransferProgress = this };
+            var sent = await SendAsync(FormatOptions.Default, request, cancellation);
+            RecordResult(new(MailVerdict.Accepted, MailStage.Content, (int)SmtpStatusCode.Ok, sent.ResponseText));
         }
         catch (Exception e) when (FaultOf(e, cancellation) is { } fault)
         {
@@ -142,23 +136,6 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         MimeMessage message,
         CancellationToken cancellationToken
     ) => Task.FromResult(-1L);
-
-    protected override void OnSenderAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
-        stage = MailStage.Recipient;
-
-    protected override void OnSenderNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
-    {
-        // after the sender is refused, the replies about the recipients do not matter
-        RecordResult(SmtpOutcome.Of(MailStage.Sender, response));
-        base.OnSenderNotAccepted(message, mailbox, response);
-    }
-
-    /// <summary>Records the refusal. The other recipients still get the email.</summary>
-    protected override void OnRecipientNotAccepted(
-        MimeMessage message,
-        MailboxAddress mailbox,
-        SmtpResponse response
-    ) => RecordResult(SmtpOutcome.Of(MailStage.Recipient, response), mailbox.Address);
 
     void ITransferProgress.Report(long bytesTransferred) => MarkContentStarted();
 
@@ -184,5 +161,24 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         for (var i = 0; i < recipients.Length; i++)
             if (address is null || recipients[i].WireAddress == address)
                 results[i] ??= outcome.For(recipients[i]);
+    }
+
+    /// <summary>Tells the session what the server says of the sender and of each recipient.</summary>
+    private sealed class Request(SmtpSession session, MimeMessage message, MailMessage mail)
+        : SmtpSendRequest(message, MimeMail.Address(mail.From), mail.To.Select(MimeMail.Address))
+    {
+        public override void OnSenderAccepted(MailboxAddress sender, SmtpResponse response) =>
+            session.stage = MailStage.Recipient;
+
+        public override void OnSenderNotAccepted(MailboxAddress sender, SmtpResponse response)
+        {
+            // after the sender is refused, the replies about the recipients do not matter
+            session.RecordResult(SmtpOutcome.Of(MailStage.Sender, response));
+            base.OnSenderNotAccepted(sender, response);
+        }
+
+        /// <summary>Records the refusal. The other recipients still get the email.</summary>
+        public override void OnRecipientNotAccepted(MailboxAddress recipient, SmtpResponse response) =>
+            session.RecordResult(SmtpOutcome.Of(MailStage.Recipient, response), recipient.Address);
     }
 }
