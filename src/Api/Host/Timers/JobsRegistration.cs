@@ -3,6 +3,7 @@ using Procedures.Api.Application.Operation.Health;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Quartz;
+using Quartz.Impl.AdoJobStore;
 
 namespace Procedures.Api.Host.Timers;
 
@@ -77,9 +78,13 @@ internal static class JobsRegistration
         services.AddHostedService(provider => provider.GetRequiredService<SchedulerWatch>());
     }
 
-    /// <summary>After a wait for its lock has failed, Quartz asks again in the same transaction, which PostgreSQL has aborted.</summary>
+    /// <summary>
+    /// After a wait for its lock has failed, Quartz asks again in the same transaction, which PostgreSQL has aborted. The same
+    /// error while it looks for its tables only means that they are missing.
+    /// </summary>
     private static bool NeedsNewTransaction(Exception fault) =>
-        fault.GetBaseException() is PostgresException { SqlState: PostgresErrorCodes.InFailedSqlTransaction };
+        fault is LockException
+        && fault.GetBaseException() is PostgresException { SqlState: PostgresErrorCodes.InFailedSqlTransaction };
 
     private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan interval)
         where T : IJob =>

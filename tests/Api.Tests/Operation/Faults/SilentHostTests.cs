@@ -51,6 +51,18 @@ public sealed class SilentHostTests(PostgresServer postgres)
     }
 
     [Fact]
+    [Trait("group", "slow")]
+    public async Task The_tables_of_an_earlier_Quartz_are_replaced()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        await ScalarAsync(database, "create table qrtz_fired_triggers (sched_name text, entry_id text)");
+
+        await using var host = await TimersHost.StartAsync(clock: null, postgres: database);
+
+        await ShouldRunJobAsync(host);
+    }
+
+    [Fact]
     [Trait("group", "stress")]
     public async Task A_trigger_that_Quartz_has_given_up_fires_again()
     {

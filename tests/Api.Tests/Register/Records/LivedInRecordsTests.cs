@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -23,6 +25,7 @@ public sealed class LivedInRecordsTests(LivedInHost host)
         await own.InitializeAsync();
         var before = await own.PrintAllAsync(stored: false);
         before.Count.ShouldBeGreaterThan(50);
+        var directory = own.Get<ReferenceDataCache>().Current.Directory;
 
         await own.ChangeEverythingAsync(await own.AsAsync(Administrator));
         // the demo has frozen its papers at its start, so they are frozen once more after the changes
@@ -37,7 +40,16 @@ public sealed class LivedInRecordsTests(LivedInHost host)
         await own.Get<FrozenPapers>().FreezeWaitingAsync();
 
         (await own.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
-        (await own.PrintAllAsync(stored: true)).ShouldHaveSameTextsAs(before);
+        var after = await own.PrintAllAsync(stored: true);
+        // the minutes of a count on many cases take corrected names, and nothing else
+        foreach (var (found, paper) in await own.PapersAsync())
+            if (ListMinutes.IsListMinutes(paper, found.Definition) && $"{found.State.Number} {paper.Id}" is var key)
+                after[key] = Regex.Replace(
+                    after[key],
+                    @"Tên Mới (\d+)",
+                    name => directory.NameOf(new PersonId(int.Parse(name.Groups[1].Value, CultureInfo.InvariantCulture)))!
+                );
+        after.ShouldHaveSameTextsAs(before);
         await own.ShouldVerifyAsync();
     }
 

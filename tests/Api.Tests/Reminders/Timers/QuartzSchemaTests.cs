@@ -9,8 +9,8 @@ public sealed class QuartzSchemaTests
 {
     private const string Script = "Quartz.Impl.AdoJobStore.Schema.create_postgres.sql";
 
-    /// <summary>The statements of Quartz 4.7.3, which every release so far has used.</summary>
-    private const string ReleasedStatements = "7129448b9aa2e149e1818fa5fc5022b0e9f5813315a9d3693df3bbdbc7ccfc1a";
+    /// <summary>The statements of Quartz 4.11.0. A migration of format 27 drops the tables of earlier versions.</summary>
+    private const string ReleasedStatements = "72923d7c63a55a549b8bcbc1cda197d778f635efb41571195ca030634956dacd";
 
     [Fact]
     public void Quartz_expects_the_tables_that_the_releases_have_created()

@@ -13,11 +13,11 @@ WHERE kind = 3 OR (kind IN (0, 2) AND user_name IN (SELECT user_name FROM accoun
 -- A session of the identity provider (kind 1) cannot be prolonged.
 DELETE FROM sessions WHERE kind = 1 AND own_device;
 
--- Quartz has stored class names that are gone. It creates its own tables, and the host schedules its jobs again at each start.
-DO $$ BEGIN
-    IF to_regclass('qrtz_job_details') IS NOT NULL THEN
-        TRUNCATE qrtz_job_details, qrtz_fired_triggers CASCADE;
-    END IF;
+-- Quartz has new columns, and its jobs have new class names. It creates its tables again, and the host schedules the jobs.
+DO $$ DECLARE name text; BEGIN
+    FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = current_schema() AND starts_with(tablename, 'qrtz_') LOOP
+        EXECUTE format('DROP TABLE IF EXISTS %I CASCADE', name);
+    END LOOP;
 END $$;
 
 -- For seven days, the password alone adds a first factor that needs no confirmation (Account.FirstFactorUntil).
