@@ -18,6 +18,8 @@ export default defineConfig({
     chunkSizeWarningLimit: 1500,
     rolldownOptions: {
       input: 'main.tsx',
+      // a package of React Flow has a directive for React's compiler, which the bundle does not need
+      checks: { moduleLevelDirective: false },
       output: {
         entryFileNames: 'designer.js',
         chunkFileNames: '[name].js',

@@ -228,7 +228,7 @@ function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): re
     return step === undefined ? { x: 0, y: 0 } : positionOf(step);
   };
   const across = runsAcross(
-    readConnections(root as JsonObject).map(
+    readConnections(root).map(
       (exit) => [originalPosition(exit.from), originalPosition(exit.to)] as const,
     ),
   );

@@ -50,7 +50,7 @@ describe('merging two drafts', () => {
   });
 
   it('changes nothing when neither side did', () => {
-    expect(deepEqual(mergeDrafts(base, admission, admission).workflow as JsonObject, admission as JsonObject)).toBe(
+    expect(deepEqual(mergeDrafts(base, admission, admission).workflow, admission)).toBe(
       true,
     );
   });
