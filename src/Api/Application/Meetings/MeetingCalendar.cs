@@ -95,9 +95,8 @@ internal static class MeetingCalendar
     /// <summary>An address may have characters that mean something else in a URI, such as / and ? (RFC 6068).</summary>
     private static Uri Address(Mailbox mailbox)
     {
-        var parts = mailbox.WireAddress.Split('@');
         // calendars compare the address with their owner's, so a plus stays as it is
-        var local = string.Join('+', parts[0].Split('+').Select(Uri.EscapeDataString));
-        return new($"mailto:{local}@{parts[1]}");
+        var local = string.Join('+', mailbox.Address.Split('@')[0].Split('+').Select(Uri.EscapeDataString));
+        return new($"mailto:{local}@{mailbox.AsciiDomain}");
     }
 }

@@ -29,7 +29,7 @@ public sealed partial class SenderDomainChecks(IOptions<SmtpOptions> options)
     {
         if (!Smtp.IsConfigured)
             return [];
-        var domain = Smtp.Sender.WireAddress.Split('@')[^1];
+        var domain = Smtp.Sender.AsciiDomain;
         return await Task.WhenAll(
             CheckAsync(Spf, domain, CheckSpfAsync),
             CheckAsync(Dkim, domain, CheckDkimAsync),

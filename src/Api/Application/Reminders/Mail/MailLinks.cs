@@ -30,7 +30,7 @@ public sealed class MailLinks
         // use the sender's domain: it belongs to us and stays the same after a restart
         Domain =
             configuration["Smtp:From"] is { } from && Mailbox.IsAddress(from)
-                ? new Mailbox(from).WireAddress.Split('@')[1]
+                ? new Mailbox(from).AsciiDomain
                 : "procedures.invalid";
     }
 

@@ -24,9 +24,15 @@ public sealed record Mailbox
     public string Address { get; }
     public string? Name { get; }
 
-    /// <summary>The address for the wire: an international domain in its ASCII form, so that only an international local part needs SMTPUTF8.</summary>
+    /// <summary>
+    /// The address for the wire. An international domain is in its ASCII form, so that only an international local part needs
+    /// SMTPUTF8. Beside such a part, the domain must be in Unicode too.
+    /// </summary>
     [JsonIgnore]
-    public string WireAddress => Local(Address) + "@" + Idn.GetAscii(Domain(Address));
+    public string WireAddress => Local(Address) + "@" + (NeedsSmtpUtf8 ? Idn.GetUnicode(AsciiDomain) : AsciiDomain);
+
+    [JsonIgnore]
+    public string AsciiDomain => Idn.GetAscii(Domain(Address));
 
     [JsonIgnore]
     public bool NeedsSmtpUtf8 => !Ascii.IsValid(Local(Address));
