@@ -17,7 +17,7 @@ internal sealed class PaperForm
         (
             new("^Quyết định kết nạp"),
             [
-                "Điều lệ Đảng.*nghị quyết số .*Điều 1",
+                "Điều lệ Đảng.*(nghị quyết số |báo cáo .* không đủ tỷ lệ).*Điều 1",
                 "quần chúng",
                 "sinh ngày",
                 "quê quán",
