@@ -45,6 +45,7 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             "openedOn",
             "number",
             "daysSuspended",
+            "datesSuspended",
             "others",
             "alike",
         ],

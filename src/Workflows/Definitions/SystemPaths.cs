@@ -187,6 +187,7 @@ public static class SystemPaths
             "number",
             new("Số ngày hồ sơ chưa xem xét theo quy trình", "Days deferred under the workflow")
         ),
+        new("case.datesSuspended", "date", new("Những ngày hồ sơ chưa xem xét", "Dates deferred under the workflow")),
         new("today", "date", new("Hôm nay", "Today")),
         new("outcome", "text", new("Kết quả đang chọn", "Selected outcome")),
         new("competence.case", "text", new("Trường hợp thẩm quyền", "Applicable competence rule")),

@@ -423,12 +423,20 @@ internal sealed class CaseValues(
             "number" => Value.Of(State.Number),
             "others" => Value.Of([.. run.Joining.OpenAboutSameSubject().Select(other => Value.Of(other.Number))]),
             "alike" => Value.Of([.. run.Joining.WaitingAtSameStep(step).Select(other => Value.Of(other.Number))]),
-            "daysSuspended" => Value.Of(
-                (State.Rests ?? []).Sum(rest => rest.Days)
-                    + (State.Suspension is { } now ? now.EndingOn(now.Until ?? run.Today)?.Days ?? 0 : 0)
-            ),
+            "daysSuspended" => Value.Of(Deferrals().Sum(rest => rest.Days)),
+            "datesSuspended" => Value.Of([
+                .. from rest in Deferrals()
+                from day in Enumerable.Range(0, rest.Days)
+                select Value.Of(rest.From.AddDays(day)),
+            ]),
             _ => Value.Empty,
         };
+
+    /// <summary>The periods in which the workflow suspended the case. One that is still running counts up to its planned end.</summary>
+    private IEnumerable<Rest> Deferrals() =>
+        State.Suspension is { } now && now.EndingOn(now.Until ?? run.Today) is { } running
+            ? (State.Rests ?? []).Append(running)
+            : State.Rests ?? [];
 
     private Value Period(string name) =>
         State.Occasion is not { } occasion
