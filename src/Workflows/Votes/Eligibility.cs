@@ -155,7 +155,7 @@ public static class Eligibility
 }
 
 /// <summary>Why a member is not rated. Workflows and the register's records use these ids.</summary>
-internal static class NotRatedGrounds
+public static class NotRatedGrounds
 {
     public const string Exempt = "exempt",
         Suspended = "suspended",

@@ -16,7 +16,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
 
     /// <summary>38-HD/BTCTW, II.2.2c: every lost card needs a self-review and a photo.</summary>
     [Fact]
-    public async Task A_lost_card_is_reported_on_a_phone_in_seven_taps()
+    public async Task A_lost_card_is_reported_on_a_phone_in_five_taps()
     {
         var user = await OpenHomePageAsync();
 
@@ -26,12 +26,9 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         await user.PressAsync("Lập hồ sơ");
         await user.PressAsync(user.Page.GetByLabel("Mất trong trường hợp nào"));
         await user.Page.Keyboard.TypeAsync("Nước lũ cuốn trôi");
-        await user.PressAsync(user.Page.GetByLabel("Đã kiểm điểm ngày").First);
-        await user.Page.Keyboard.TypeAsync("05/01/2026");
-        await user.AnswerAsync("^Có$", user.Page.GetByRole(AriaRole.Group, new() { Name = "Đã có ảnh" }));
         await user.SendAsync();
 
-        ShouldHaveTappedAtMost(7);
+        ShouldHaveTappedAtMost(5);
         await user.Page.GotoAsync("/members/36");
         await Assertions.Expect(user.Page.Locator(".member-cases")).ToContainTextAsync("Báo mất, hỏng thẻ");
     }

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Meetings.Ratings;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
+using Procedures.Votes;
 
 namespace Procedures.Api.Application.Designing;
 
@@ -25,6 +26,13 @@ public sealed record BuiltInNames(
             new(RegisterRecord.Returned, new("Đã trả lại", "Returned")),
         ],
         ["mark"] = [.. MemberMark.All.Select(mark => new WordView(mark.Id, mark.Name))],
+        ["notRated"] =
+        [
+            new(NotRatedGrounds.Gone, new("Không còn trong danh sách", "No longer on the list")),
+            new(NotRatedGrounds.Exempt, new("Được miễn sinh hoạt", "Exempt")),
+            new(NotRatedGrounds.Suspended, new("Bị đình chỉ", "Suspended")),
+            new(NotRatedGrounds.New, new("Mới kết nạp", "Recently admitted")),
+        ],
         ["flags"] = Words(OrganisationFlags.All, OrganisationFlags.LabelOf),
         ["area"] = Words(OrganisationAreas.All),
         ["kind"] = Words(OrganisationKinds.All),
