@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Running;
@@ -53,6 +54,15 @@ public sealed class EarlierStepsTests
             .RefusesAt("on", @case.Completing("decide", "approve", data: On("2026-02-19")))
             .ShouldContain("20/02/2026");
         @case.Completes("decide", "approve", data: On("2026-02-20"));
+    }
+
+    [Fact]
+    public void A_step_is_not_corrected_to_a_day_after_it_was_entered()
+    {
+        var @case = AfterTheResolution().On("20-03-2026");
+        var correction = new CorrectStep("read", JsonElement.Parse(On("2026-03-10")), "Gõ nhầm") { By = ACase.Officer };
+
+        @case.RefusesAt("on", correction).ShouldStartWith("This step was entered on 02/03/2026");
     }
 
     [Fact]

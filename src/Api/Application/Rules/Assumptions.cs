@@ -37,8 +37,8 @@ public sealed class Assumptions(
 {
     public static readonly AuditAct Act = new("assumption-accepted", (row, _) =>
         new(
-            $"Chấp nhận giá trị giả định: {row.OtherName} ({row.Detail}).",
-            $"Accepted an assumed value: {row.OtherName} ({row.Detail})."
+            $"Chấp nhận giá trị giả định: {row.OtherName}.",
+            $"Accepted an assumed value: {row.OtherName}."
         )
     );
 

@@ -91,6 +91,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     {
         var entry = sent.Entry;
         var done = sent.Done;
+        RefuseDateAfterEntry(sent, typed);
         var before = Facts.StateBefore(entry.Number) with { Agenda = State.Agenda };
         var (oldForm, _, errorsBefore) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
         var (newForm, settled, errors) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, typed);
@@ -112,6 +113,23 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .. newForm.EnumerateObject().Where(field => changedIds.Contains(field.Name)),
         ]);
         return (data, settled, changedIds);
+    }
+
+    /// <summary>The form is read as of the day on which it was sent, so its own check would call a later day “the future”.</summary>
+    private void RefuseDateAfterEntry(SentForm sent, JsonElement typed)
+    {
+        var step = StepOf(sent.Done);
+        var entered = sent.Entry.At.Day;
+        if (entered == Today || step.EventDate is not { } id || step.Field(id) is not { Future: false })
+            return;
+        RefuseUnless(
+            !(TypedDay.Read(Value.TextAt(typed, id)) > entered),
+            Refusal.Invalid(
+                id,
+                $"Bước này đã được nhập ngày {entered.Print()}, nên không thể diễn ra sau ngày đó.",
+                $"This step was entered on {entered.Print()}, so it cannot have happened later."
+            )
+        );
     }
 
     /// <summary>Returns the fields of a vote that a change of its meeting changes, with their new values.</summary>

@@ -1,4 +1,5 @@
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Meetings.Sittings;
 
@@ -28,11 +29,18 @@ internal static class FollowUpRefusals
         [
             .. refusal.Errors.SelectMany(error => error.Value).Distinct().DefaultIfEmpty(refusal.Sentence),
         ];
-        return new(
+        var blocked = new Refusal(
             Code,
             $"Hồ sơ {name} của cùng cuộc họp không sửa theo được. {string.Join(' ', causes.Select(cause => cause.Vi))}",
             $"Case {name} of the same meeting cannot follow. {string.Join(' ', causes.Select(cause => cause.En))}"
         );
+        // the date is the same field in every record of a meeting
+        return refusal.Errors.ContainsKey(MeetingFields.MeetingDate)
+            ? blocked with
+            {
+                Errors = blocked.Errors.Add(MeetingFields.MeetingDate, [blocked.Sentence]),
+            }
+            : blocked;
     }
 
     /// <summary>Names all cases that cannot follow at once, so that nobody finds them one by one.</summary>
