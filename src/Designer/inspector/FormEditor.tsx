@@ -178,6 +178,9 @@ function FieldSettings({
   const columnSources = [...paths.values()]
     .filter(({ type, label, group }) => isShortText(type) && label.includes(' › ') && group !== stepGroup)
     .map(({ path }) => ({ id: path, label: text(t('Cột: ', 'Column: ') + describePath(path, paths)) }));
+  const termSources = [...paths.values()]
+    .filter(({ path, type }) => path.startsWith('terms.') && type === 'any')
+    .map(({ path, label }) => ({ id: path, label: text(t('Giá trị tính sẵn: ', 'Named value: ') + label) }));
   const ruleSources = vocabulary.rules
     .filter((rule) => ['grades', 'bands', 'list'].includes(rule.kind))
     .map((rule) => ({
@@ -213,7 +216,7 @@ function FieldSettings({
           options={[
             ...optionSources,
             ...rowSources,
-            ...(hasOptionList ? [...columnSources, ...caseSources, ...ruleSources] : []),
+            ...(hasOptionList ? [...columnSources, ...termSources, ...caseSources, ...ruleSources] : []),
           ]}
           empty={t('Không', 'None')}
         />

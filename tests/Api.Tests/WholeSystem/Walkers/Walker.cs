@@ -333,7 +333,9 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
             [.. definition.Interrupts.SelectMany(interrupt => interrupt.Who), .. definition.Start.Who],
             @case.Organisation
         );
-        foreach (var person in holders.Concat(named).Distinct())
+        // after a move, the committee that decided is no longer above the case
+        var earlier = @case.Visits.Values.Select(visit => visit.By);
+        foreach (var person in holders.Concat(named).Concat(earlier).Distinct())
         {
             if (!await office.HasAccountAsync(person))
                 continue;
