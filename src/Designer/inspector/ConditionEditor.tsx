@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
-import { deepEqual, isList, isObject, listOf, stringOf } from '../model/json';
+import { deepEqual, isList, isObject, listOf, objectOf, stringOf } from '../model/json';
 import { localise, t } from '../words/locale';
 import { isRows, rowFieldsOf } from '../words/paths';
 import { describeCondition, operatorLabels } from '../words/sentences';
@@ -140,9 +140,7 @@ function Condition({
       return (
         <div className="condition">
           {head}
-          <WithOptions options={[]}>
-            <Row edits={edits} condition={condition} rows={rows} />
-          </WithOptions>
+          <Row edits={edits} condition={condition} rows={rows} />
         </div>
       );
     case 'not':
@@ -318,7 +316,9 @@ function Row({
     : t('So với quy định hoặc trường khác', 'Compare with a rule or another field');
   return (
     <div className="condition-row">
-      <Term label={t('Trường', 'Field')} edits={{ ...put('field'), change: setField }} rows={columns} />
+      <WithOptions options={optionsAt(objectOf(value)['field'], { paths, vocabulary })}>
+        <Term label={t('Trường', 'Field')} edits={{ ...put('field'), change: setField }} rows={columns} />
+      </WithOptions>
       {isLength(field) && <DateOrder term={field} />}
       <select
         aria-label={t('So sánh', 'Comparison')}

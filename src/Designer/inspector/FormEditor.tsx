@@ -9,7 +9,7 @@ import { procedureOf, withProcedure } from '../model/workflow';
 import { labelFor } from '../words/describe';
 import { localise, t } from '../words/locale';
 import { describePath, stepGroup } from '../words/paths';
-import { isFixedRows } from '../words/sentences';
+import { mayGiveFixedRows } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
 import type { Edits } from './context';
 import { asList, at, useInspector, withProperty } from './context';
@@ -273,7 +273,7 @@ function FieldSettings({
             <Bounds label={upper} edits={at(edits, 'notAfter')} first={firstBound} columns={columns} />
           </>
         )}
-        <InRow of={isFixedRows(field['prefill']) ? id : ''}>
+        <InRow of={mayGiveFixedRows(field['prefill']) ? id : ''}>
           <TermField
             label={t('Điền sẵn', 'Default value')}
             edits={at(edits, 'prefill')}

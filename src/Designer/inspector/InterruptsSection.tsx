@@ -12,7 +12,7 @@ import { ListEditor } from './ListEditor';
 import { StepField } from './pickers';
 import { Interrupt } from './procedureParts';
 import { Section } from './Section';
-import { EffectsEditor } from './stepLists';
+import { ChecksEditor, EffectsEditor } from './stepLists';
 import { papersOf } from './suggestions';
 import { TermField } from './TermEditor';
 
@@ -59,8 +59,16 @@ export function InterruptsSection({ interrupts }: { readonly interrupts: ListEdi
             />
             <AssigneesField label={t('Ai được làm', 'Who can record it')} edits={at(item, 'who')} />
             <StepField label={t('Chỉ khi đang ở bước', 'Only at these steps')} edits={at(item, 'at')} many />
-            <StepField label={t('Sau khi xong bước', 'After step')} edits={at(item, 'after')} />
-            <StepField label={t('Trước khi xong bước', 'Before step')} edits={at(item, 'before')} />
+            <StepField
+              label={t('Sau khi xong bước', 'After step')}
+              edits={at(item, 'after')}
+              interrupts={interrupts.value}
+            />
+            <StepField
+              label={t('Trước khi xong bước', 'Before step')}
+              edits={at(item, 'before')}
+              interrupts={interrupts.value}
+            />
             <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(item, 'when')} />
             <StepField
               label={t('Chuyển đến bước', 'Go to step')}
@@ -112,6 +120,10 @@ export function InterruptsSection({ interrupts }: { readonly interrupts: ListEdi
                 {t('Biểu mẫu (ngoài lý do và ngày)', 'Form (in addition to reason and date)')}
               </span>
               <FormEditor edits={at(item, 'fields')} name={t('Biểu mẫu', 'Form')} />
+            </div>
+            <div className="f">
+              <span className="label">{t('Điều kiện phải đạt', 'Checks')}</span>
+              <ChecksEditor edits={at(item, 'checks')} name={t('Điều kiện phải đạt', 'Checks')} ofInterrupt />
             </div>
             <div className="f">
               <span className="label">{t('Cập nhật danh sách', 'Register changes')}</span>

@@ -1,6 +1,6 @@
 import { objectOf, pathOf, stringOf, valueAt } from '../model/json';
 import { activityOf, procedureOf } from '../model/workflow';
-import { isFixedRows } from '../words/sentences';
+import { mayGiveFixedRows } from '../words/sentences';
 import { useInspector } from './context';
 import type { Control } from './fields';
 import { KeyedField } from './KeyedField';
@@ -28,15 +28,17 @@ export function PrefillEditor({ label, help, edits }: Control) {
       {isLoading && <Loading />}
       <KeyedField label={label} help={help} edits={edits} keys={fields.map(optionOf)}>
         {(entry, name, id) => (
-          <InRow of={isFixedRows(entry.value) ? id : rows}>
-            <TermField
-              label={name}
-              edits={entry}
-              options={fieldOptions(
-                fields.find((field) => field['id'] === id),
-                inspector,
-              )}
-            />
+          <InRow of={rows}>
+            <InRow of={mayGiveFixedRows(entry.value) ? id : ''}>
+              <TermField
+                label={name}
+                edits={entry}
+                options={fieldOptions(
+                  fields.find((field) => field['id'] === id),
+                  inspector,
+                )}
+              />
+            </InRow>
           </InRow>
         )}
       </KeyedField>

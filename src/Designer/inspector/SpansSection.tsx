@@ -1,6 +1,7 @@
 import type { Json, JsonObject } from '../model/json';
-import { stringOf, stringsOf } from '../model/json';
+import { objectsOf, stringOf, stringsOf } from '../model/json';
 import { textOf, uniqueId } from '../model/text';
+import { procedureOf } from '../model/workflow';
 import { ScheduleEditor } from './reminders/ScheduleEditor';
 import { describeDeadline } from '../words/describe';
 import { localise, t } from '../words/locale';
@@ -18,7 +19,8 @@ import { TermField } from './TermEditor';
 
 /** The deadlines that cover several steps. */
 export function SpansSection({ spans }: { readonly spans: ListEdits }) {
-  const { paths, vocabulary } = useInspector();
+  const { workflow, paths, vocabulary } = useInspector();
+  const interrupts = objectsOf(procedureOf(workflow)['interrupts']);
   return (
     <Section
       title={t('Thời hạn nhiều bước', 'Multi-step deadlines')}
@@ -53,6 +55,7 @@ export function SpansSection({ spans }: { readonly spans: ListEdits }) {
               label={t('Bắt đầu khi xong bước', 'Starts when this step is done')}
               help={t('Để trống: từ khi mở hồ sơ.', 'Leave empty to start when the case opens.')}
               edits={{ ...at(item, 'startsAt'), change: (value) => at(item, 'startsAt').change(value ?? null) }}
+              interrupts={interrupts}
             />
             <StepField
               label={t('Kết thúc khi xong bước', 'Ends when one of these is done')}
@@ -65,8 +68,14 @@ export function SpansSection({ spans }: { readonly spans: ListEdits }) {
               }}
               many
               outcomes
+              interrupts={interrupts}
             />
-            <StepField label={t('Không tính các bước', 'Excluded steps')} edits={at(item, 'without')} many />
+            <StepField
+              label={t('Không tính các bước', 'Excluded steps')}
+              edits={at(item, 'without')}
+              many
+              interrupts={interrupts}
+            />
             <AssigneesField label={t('Ai chịu trách nhiệm', 'Assignees')} edits={at(item, 'who')} />
             <CheckField
               label={t('Thời hạn pháp định', 'Statutory')}

@@ -6,7 +6,7 @@ import type { Session } from '../session/session';
 import { sessionOf, workflowOf } from '../session/session';
 import { add, emptyWorkflow, stepOf, withActivity } from '../model/edits';
 import type { Json } from '../model/json';
-import { objectOf, objectsOf, valueAt } from '../model/json';
+import { objectOf, objectsOf, valueAt, withValueAt } from '../model/json';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, lineId, procedureOf } from '../model/workflow';
 import { catalogue } from '../test/catalogue';
@@ -377,4 +377,51 @@ describe('email texts', () => {
     );
     expect(within(section).getByLabelText('Thư sẽ gửi').querySelectorAll('mark').length).toBeGreaterThan(2);
   });
+});
+
+describe('an interrupt', () => {
+  const check = { id: 'som', path: 'on', that: { field: 'on', op: 'is-not-empty' }, vi: 'Cần có ngày' };
+  const interrupt = { id: 'complaint', command: 'event', vi: 'Khiếu nại', who: [], checks: [check] };
+  const withInterrupt = (): Workflow =>
+    withValueAt(task(), ['customProperties', 'procedure'], {
+      ...procedureOf(task()),
+      interrupts: [interrupt],
+      spans: [{ id: 'han', vi: 'Hạn chung', until: 'complaint' }],
+    });
+  const stored = (session: Session) => objectsOf(procedureOf(workflowOf(session.state()))['interrupts'])[0];
+
+  it('keeps its checks, shows their fields by name, and adds one without outcomes', () => {
+    const session = show(withInterrupt());
+    const section = within(open('Sự việc giữa chừng'));
+    openEverything();
+    expect(section.getByLabelText('Hiện ở trường')).toHaveProperty('value', 'Ngày');
+    expect(section.queryByLabelText('Chỉ nhắc, vẫn gửi được')).toBeNull();
+    fireEvent.change(section.getByLabelText('Tên sự việc'), { target: { value: 'Tố cáo' } });
+    fireEvent.click(section.getByText('Thêm điều kiện phải đạt'));
+    expect(stored(session)?.['checks']).toEqual([
+      check,
+      { id: 'dieu-kien', path: 'reason', that: { field: '', op: 'is', value: '' }, vi: '' },
+    ]);
+  });
+
+  it('is named where it ends a deadline', () => {
+    show(withInterrupt());
+    const section = within(open('Thời hạn nhiều bước'));
+    openEverything();
+    expect(section.getByText('Khiếu nại', { selector: '.chip' })).toBeDefined();
+  });
+});
+
+it('names the fixed rows in the alternatives of a default value', () => {
+  const options = [{ id: 'youth-union', vi: 'Đoàn Thanh niên' }];
+  const list = {
+    id: 'opinions',
+    type: 'repeat',
+    vi: 'Ý kiến',
+    fields: [{ id: 'body', type: 'choice', vi: 'Nơi', options }],
+    prefill: { first: [{ is: { value: [{ body: 'youth-union' }] } }] },
+  };
+  show(withActivity('viec', (before) => ({ ...before, fields: [list] }))(task()), 'viec');
+  openEverything();
+  expect(screen.getByText('còn lại là Nơi: Đoàn Thanh niên')).toBeDefined();
 });

@@ -346,12 +346,15 @@ export function StepField({
   const [picking, setPicking] = useState(false);
   const ids = typeof edits.value === 'string' ? [edits.value] : stringsOf(edits.value);
   const others = [
-    ...interrupts.map((interrupt): Choice => ({
-      id: stringOf(interrupt['id']),
-      label: localise(textOf(interrupt)),
-      detail: stringOf(interrupt['id']),
-      group: t('Sự việc giữa chừng', 'Interrupts'),
-    })),
+    // several interrupts may share an id
+    ...interrupts
+      .filter(({ id }, index) => interrupts.findIndex((other) => other['id'] === id) === index)
+      .map((interrupt): Choice => ({
+        id: stringOf(interrupt['id']),
+        label: localise(textOf(interrupt)),
+        detail: stringOf(interrupt['id']),
+        group: t('Sự việc giữa chừng', 'Interrupts'),
+      })),
     ...(outcomes ? outcomeChoices(inspector) : []),
   ];
   const name = (id: string) => {

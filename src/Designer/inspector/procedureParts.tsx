@@ -8,7 +8,7 @@ import { termNameOf } from '../model/terms';
 import { camel } from '../model/text';
 import { activitiesOf } from '../model/workflow';
 import { formPaths } from '../words/workflowPaths';
-import { unlisted, withPaths } from '../words/paths';
+import { interruptGroup, unlisted, withPaths } from '../words/paths';
 import { t, localise } from '../words/locale';
 import { describeTerm } from '../words/sentences';
 import { optionsAt } from '../words/values';
@@ -24,12 +24,11 @@ import { TermsField } from './TermsField';
 /** The editors inside an interrupt refer to its form as a step refers to its own. Every interrupt also has a reason and a day. */
 export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObject; readonly children: ReactNode }) {
   const inspector = useInspector();
-  const here = t('Sự việc này', 'This interrupt');
   const interruptPaths = [
-    ...formPaths('', interrupt['fields'], here),
-    { path: 'on', label: t('Ngày', 'Date'), group: here, type: 'date', options: [] },
-    { path: 'reason', label: t('Lý do', 'Reason'), group: here, type: 'longText', options: [] },
-    ...(interrupt['command'] === 'move' ? [unlisted('organisation', t('Nơi đến', 'Destination'), here)] : []),
+    ...formPaths('', interrupt['fields'], interruptGroup),
+    { path: 'on', label: t('Ngày', 'Date'), group: interruptGroup, type: 'date', options: [] },
+    { path: 'reason', label: t('Lý do', 'Reason'), group: interruptGroup, type: 'longText', options: [] },
+    ...(interrupt['command'] === 'move' ? [unlisted('organisation', t('Nơi đến', 'Destination'), interruptGroup)] : []),
   ];
   return (
     <InspectorContext

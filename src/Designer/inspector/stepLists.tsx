@@ -94,7 +94,16 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
 }
 
 /** Edits the conditions that must hold before an outcome is taken. If one fails, the form shows its sentence at the field. */
-export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
+export function ChecksEditor({
+  edits,
+  name,
+  ofInterrupt = false,
+}: {
+  readonly edits: Edits;
+  readonly name: string;
+  /** The checks of an interrupt have no outcomes, and always block. */
+  readonly ofInterrupt?: boolean;
+}) {
   const inspector = useInspector();
   const { fields, paths, vocabulary } = inspector;
   const outcomes = useOutcomes();
@@ -119,8 +128,8 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
       detail={(check) => describeCondition(check['that'], { paths, vocabulary })}
       initial={() => ({
         id: uniqueId('dieu-kien', new Set(value.map((check) => stringOf(check['id'])))),
-        outcomes: outcomes.slice(0, 1).map((outcome) => outcome.id),
-        path: stringOf(fields[0]?.['id']),
+        ...(ofInterrupt ? {} : { outcomes: outcomes.slice(0, 1).map((outcome) => outcome.id) }),
+        path: stringOf(fields[0]?.['id']) || (ofInterrupt ? 'reason' : ''),
         that: { field: '', op: 'is', value: '' },
         vi: '',
       })}
@@ -128,16 +137,20 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
       empty={t('Không có điều kiện nào phải đạt.', 'No checks.')}
       body={(item, check) => (
         <>
-          <ManyField
-            label={t('Trước khi chọn', 'Before choosing')}
-            edits={at(item, 'outcomes')}
-            options={[...outcomes, ...parts]}
-          />
+          {!ofInterrupt && (
+            <ManyField
+              label={t('Trước khi chọn', 'Before choosing')}
+              edits={at(item, 'outcomes')}
+              options={[...outcomes, ...parts]}
+            />
+          )}
           <ConditionField label={t('Phải đúng', 'Condition')} edits={at(item, 'that')} />
           <InRow of={listOf(check)}>
             <TextPair label={t('Câu nói khi không đạt', 'Message if not met')} edits={item} control={MergeText} />
           </InRow>
-          <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Warn only, do not block')} edits={at(item, 'warns')} />
+          {!ofInterrupt && (
+            <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Warn only, do not block')} edits={at(item, 'warns')} />
+          )}
           <NamedField
             label={t('Hiện ở trường', 'Show at field')}
             edits={{ ...at(item, 'path'), change: (next, undoGroup) => at(item, 'path').change(next ?? '', undoGroup) }}

@@ -6,7 +6,7 @@ import { text, textOf } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, procedureOf } from '../model/workflow';
 import type { KnownPath, Paths } from '../words/paths';
-import { columnsOf, describePath, stepGroup } from '../words/paths';
+import { columnsOf, describePath, interruptGroup, stepGroup } from '../words/paths';
 import { localise } from '../words/locale';
 import { valuesOf } from '../words/values';
 import type { InspectorScope } from './context';
@@ -34,7 +34,7 @@ export const columnOptions = (paths: Paths, list: string): readonly Option[] =>
 /** Where a form may show the sentence of a check: at a field, or at a column of the row that fails. */
 export const checkPlaces = ({ paths }: InspectorScope, checkedList: string): readonly Option[] => [
   ...[...paths.values()]
-    .filter(({ group, path }) => group === stepGroup && path !== 'outcome')
+    .filter(({ group, path }) => (group === stepGroup || group === interruptGroup) && path !== 'outcome')
     .map(({ path, label }) => ({ id: path.replace('.', '[].'), label: text(label) })),
   ...(checkedList === '' ? [] : [{ id: checkedList, label: text(describePath(checkedList, paths)) }]),
 ];

@@ -1,7 +1,8 @@
 import type { Vocabulary } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
-import { textOf } from '../model/text';
+import type { Option } from '../model/kinds';
+import { text, textOf } from '../model/text';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, labelOf, procedureOf, unwrapped } from '../model/workflow';
 import type { KnownPath } from './paths';
@@ -27,12 +28,26 @@ export const issuedPaths = (workflow: Workflow): readonly KnownPath[] => {
   );
 };
 
+const dossierStates: readonly Option[] = [
+  { id: 'none', label: text('Chưa có', 'Missing') },
+  { id: 'have', label: text('Đã có, chưa kiểm tra', 'Received, not checked') },
+  { id: 'checked', label: text('Đã kiểm tra', 'Checked') },
+  { id: 'expired', label: text('Hết hạn', 'Expired') },
+  { id: 'lapsed', label: text('Hết hiệu lực', 'Lapsed') },
+];
+
 export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
   const group = t('Giấy tờ', 'Papers');
   return objectsOf(procedureOf(workflow)['dossier']).flatMap((line) => {
     const at = `dossier.${stringOf(line['code'])}`;
     return [
-      knownPath(`${at}.state`, t(`Tình trạng ${nameOf(line)}`, `Status of ${nameOf(line)}`), group, 'text'),
+      knownPath(
+        `${at}.state`,
+        t(`Tình trạng ${nameOf(line)}`, `Status of ${nameOf(line)}`),
+        group,
+        'choice',
+        dossierStates,
+      ),
       knownPath(`${at}.paperDate`, t(`Ngày ghi trên ${nameOf(line)}`, `Date on ${nameOf(line)}`), group, 'date'),
       knownPath(
         `${at}.validUntil`,
@@ -68,10 +83,16 @@ export const relatedCasePaths = (workflow: Workflow, vocabulary: Vocabulary): re
   ];
 };
 
-/** The paths that every interrupt has. */
+/** The paths that every interrupt has. It counts as a step whose only outcome is its own id. */
 export const interruptPaths = (interrupt: JsonObject): readonly KnownPath[] => {
   const [id, group] = [stringOf(interrupt['id']), localise(textOf(interrupt))];
+  const asStep = [
+    knownPath(`${id}.outcome`, t('Kết quả', 'Outcome'), group, 'choice', [{ id, label: textOf(interrupt) }]),
+    knownPath(`${id}.eventDate`, t('Ngày thực hiện', 'Event date'), group, 'date'),
+    knownPath(`${id}.handler`, t('Tổ chức xử lý', 'Handling organisation'), group, 'organisation'),
+  ];
   return [
+    ...asStep.map((known) => ({ ...known, isUnlisted: true })),
     knownPath(`${id}.reason`, t('Lý do', 'Reason'), group, 'longText'),
     knownPath(`${id}.on`, t('Ngày', 'Date'), group, 'date'),
     ...(interrupt['command'] === 'move'

@@ -45,6 +45,7 @@ export const unlisted = (path: string, label: string, group = '', options: reado
 /** The group of the paths that every case has. */
 export const caseGroup = t('Hồ sơ', 'Case');
 export const stepGroup = t('Bước này', 'This step');
+export const interruptGroup = t('Sự việc này', 'This interrupt');
 
 const isColumnOf = (list: string, { path }: KnownPath): boolean =>
   path.startsWith(`${list}.`) && !path.endsWith(TotalSuffix);
@@ -87,11 +88,16 @@ export const formColumns = (paths: Paths): readonly KnownPath[] => [
   unlisted('name', t('Họ và tên', 'Name')),
 ];
 
+/** The system's lists of ids. A condition asks about their items as about those of a multiple choice. */
+export const idLists: readonly string[] = ['subject.marks', 'organisation.flags'];
+
 /** The columns of a list, by their bare ids. If those of a named value are unknown, the forms' columns are used. */
 export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
   const known = paths.get(list);
   if (known !== undefined && isMultipleChoice(known.type))
     return [unlisted('row', t('Mục được chọn', 'Selected item'), '', known.options)];
+  if (known !== undefined && idLists.includes(list))
+    return [unlisted('row', t('Mục đang xét', 'Current item'), '', known.options)];
   const prefix = `${list.replace(/^previous\./, '')}.`;
   const columns = [...paths.values()]
     .filter((entry) => isColumnOf(prefix.slice(0, -1), entry))

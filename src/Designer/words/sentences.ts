@@ -11,7 +11,7 @@ import type { KnownPath, Names } from './paths';
 import { columnAt, columnsOf, describePath } from './paths';
 import { recordColumns } from './recordPaths';
 import { formatDate, language, localise, t } from './locale';
-import { optionsAt, withNamesFor } from './values';
+import { optionsAt, resultsOf, withNamesFor } from './values';
 
 /** One line under the step's name: its assignees, or what happens automatically. */
 export function stepSummary(activity: Activity, vocabulary: Vocabulary, workflow: Workflow, kinds: Kinds): string {
@@ -53,7 +53,8 @@ export function describeTerm(term: Json | undefined, names: Names): string {
       .join('; ');
   if ('value' in term) return describeLiteral(term['value'], withNamesFor(term['value'], names.options ?? [], names));
   if ('holds' in term) return t('có khi ', 'yes if ') + describeCondition(term['holds'], names);
-  if ('members' in term) return t('các đảng viên có ', 'the members with ') + describeCondition(term['members'], names);
+  if ('members' in term)
+    return t('các đảng viên', 'the members') + describeFilters([describeCondition(term['members'], names)]);
   if ('records' in term) return describeRecords(term, names);
   if ('first' in term)
     return objectsOf(term['first'])
@@ -67,6 +68,9 @@ export function describeTerm(term: Json | undefined, names: Names): string {
 }
 
 export const isFixedRows = (term: Json | undefined): boolean => objectsOf(objectOf(term)['value']).length > 0;
+
+/** Whether a term gives fixed rows, at least in one of its alternatives. */
+export const mayGiveFixedRows = (term: Json | undefined): boolean => resultsOf(term).some(isFixedRows);
 
 const describeFixedRow = (row: JsonObject, names: Names): string =>
   Object.entries(row)
@@ -98,8 +102,9 @@ const describeEqualities = (wanted: JsonObject, columns: readonly KnownPath[], n
     .filter(({ path }) => wanted[path] !== undefined)
     .map(({ path, label, options }) => label + t(' là ', ' is ') + describeTerm(wanted[path], { ...names, options }));
 
+/** A question about rows already begins with "có". */
 const describeFilters = (filters: readonly string[]): string =>
-  filters.length === 0 ? '' : t(' có ', ' with ') + filters.join(t(' và ', ' and '));
+  filters.length === 0 ? '' : t(' có ', ' with ') + filters.join(t(' và ', ' and ')).replace(/^có /, '');
 
 function describeRuleTerm(term: JsonObject, names: Names): string | undefined {
   const id = stringOf(term['rule'] ?? term['cap'] ?? term['needed'] ?? term['reached'] ?? term['rank']);
@@ -211,7 +216,8 @@ export function describeCondition(condition: Json | undefined, names: Names): st
 }
 
 function describeComparison({ field, op, value }: JsonObject, names: Names): string {
-  const left = describeTerm(field, names);
+  // a fixed value on the left is an option of the field on the right
+  const left = describeTerm(field, { ...names, options: optionsAt(objectOf(value)['field'], names) });
   // the label of a yes/no field already reads as a statement
   if (op === 'is' && value === true) return left;
   if ((op === 'is' && value === false) || (op === 'is-not' && value === true)) return t('không phải: ', 'not: ') + left;

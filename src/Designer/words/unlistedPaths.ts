@@ -1,11 +1,11 @@
 import type { Vocabulary } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
-import { objectsOf, stringOf } from '../model/json';
+import { objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, labelOf, procedureOf } from '../model/workflow';
 import type { KnownPath } from './paths';
-import { unlisted } from './paths';
+import { stepGroup, unlisted } from './paths';
 import { t, localise } from './locale';
 
 /** Paths that few workflows use. The designer shows their names, but does not offer them in lists. */
@@ -19,6 +19,21 @@ export const builtInPaths = (
 ): readonly KnownPath[] =>
   (vocabulary.builtIn?.paths[step.type] ?? []).map((builtIn) =>
     unlisted(prefix + builtIn.path, localise(builtIn.label), group, builtIn.options),
+  );
+
+/** A step that names no event date gets a field for it, if it changes the register or prints an undated paper. */
+export function stepDayPaths(step: Activity, workflow: Workflow): readonly KnownPath[] {
+  const prints = objectsOf(procedureOf(workflow)['papers']).some(
+    (paper) => paper['dateField'] === undefined && stringsOf(paper['of']).includes(step.id),
+  );
+  const hasField = stringOf(step['eventDate']) === '' && (prints || objectsOf(step['effects']).length > 0);
+  return hasField ? [unlisted('doneOn', t('Ngày thực hiện', 'Date of this step'), stepGroup)] : [];
+}
+
+/** These rows of an election have the member, although the kind lists only the columns that are printed. */
+const candidatePaths = (election: Activity): readonly KnownPath[] =>
+  ['names', 'ahead', 'counted'].map((rows) =>
+    unlisted(`${election.id}.${rows}.member`, t('Đảng viên', 'Member'), localise(labelOf(election))),
   );
 
 /** The milestones of the campaigns that open a procedure. If none does yet, those of all campaigns. */
@@ -73,12 +88,14 @@ export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): reado
     unlisted('case.today', t('Hôm nay', 'Today')),
     unlisted('period.id', t('Kỳ', 'Period')),
     unlisted('organisation.id', t('Tổ chức', 'Organisation')),
+    unlisted('organisation.committee.member', t('Cấp ủy viên', 'Committee member')),
     unlisted('subject.committees.organisation', t('Tổ chức đảng', 'Organisation')),
     unlisted('subject.heldOffices.name', t('Tên chức vụ', 'Name of the office')),
     unlisted('subject.heldOffices.organisation', t('Tổ chức đảng', 'Organisation')),
     unlisted('subject.heldOffices.role', t('Chức danh', 'Post')),
     unlisted('subject.heldOffices.body', t('Tập thể', 'Body')),
     ...steps.flatMap((step) => builtInPaths(`${step.id}.`, step, localise(labelOf(step)), vocabulary)),
+    ...steps.filter((step) => step.type === 'Procedures.Election').flatMap(candidatePaths),
     ...stepNames.map(({ id, label }) =>
       unlisted(
         `from.${id}`,

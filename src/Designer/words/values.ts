@@ -1,6 +1,6 @@
 import type { Vocabulary } from '../api/vocabulary';
 import type { Json } from '../model/json';
-import { isList, objectOf, stringOf, stringsOf } from '../model/json';
+import { isList, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { text } from '../model/text';
 import { ruleOf } from './describe';
@@ -58,6 +58,18 @@ export function optionsAt(field: Json | undefined, { paths, vocabulary, rows }: 
     ...valuesOf(property, vocabulary),
   ];
   return distinct(options);
+}
+
+/** What a term may give: itself, or the results of its alternatives. */
+export const resultsOf = (term: Json | undefined): readonly (Json | undefined)[] =>
+  'first' in objectOf(term) ? objectsOf(objectOf(term)['first']).flatMap((choice) => resultsOf(choice['is'])) : [term];
+
+/** The options of a term that only chooses between fixed values, if each of them has a name. */
+export function optionsOfResults(term: Json | undefined, names: Names): readonly Option[] {
+  const ids = [...new Set(resultsOf(term).map((result) => stringOf(objectOf(result)['value'])))];
+  if (ids.length < 2 || ids.includes('')) return [];
+  const options = withNamesFor(ids, [], names);
+  return options.length === ids.length ? options : [];
 }
 
 /** Words of the competence table and of rules that have no name there. */

@@ -10,11 +10,12 @@ import { textOf } from '../model/text';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflow';
 import { relatedCasePaths, dossierPaths, handlerPath, interruptPaths, issuedPaths } from './casePaths';
-import type { KnownPath, Paths } from './paths';
-import { caseGroup, columnsOf, knownPath, rowFieldsOf, stepGroup, unlisted } from './paths';
+import type { KnownPath, Names, Paths } from './paths';
+import { caseGroup, columnsOf, idLists, knownPath, rowFieldsOf, stepGroup, unlisted } from './paths';
 import { openedRecordPaths, termColumnPaths } from './recordPaths';
 import { t, localise } from './locale';
-import { builtInPaths, unlistedPaths } from './unlistedPaths';
+import { builtInPaths, stepDayPaths, unlistedPaths } from './unlistedPaths';
+import { optionsAt, optionsOfResults } from './values';
 
 const pathsByStep = memoizeByWorkflow(() => new Map<string, Paths>());
 
@@ -25,7 +26,10 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
   if (known !== undefined) return known;
   const paths = new Map(listedPaths(workflow, vocabulary, kinds, step).map((known) => [known.path, known]));
   const currentStep = activityOf(workflow, step ?? '');
-  const builtIn = currentStep === undefined ? [] : builtInPaths('', currentStep, stepGroup, vocabulary);
+  const builtIn =
+    currentStep === undefined
+      ? []
+      : [...builtInPaths('', currentStep, stepGroup, vocabulary), ...stepDayPaths(currentStep, workflow)];
   for (const extra of [...builtIn, ...answerPaths(workflow), ...unlistedPaths(workflow, vocabulary)]) {
     const listed = paths.get(extra.path);
     if (listed === undefined) paths.set(extra.path, extra);
@@ -35,6 +39,7 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
   for (const pending of activitiesOf(workflow).flatMap((other) => pendingRowPaths(other, paths)))
     paths.set(pending.path, pending);
   for (const column of termColumnPaths(procedureOf(workflow), { paths, vocabulary })) paths.set(column.path, column);
+  for (const known of pathsWithOptions(procedureOf(workflow), { paths, vocabulary })) paths.set(known.path, known);
   // a step that goes through rows one by one may refer to the current row
   const listPath = stringOf(currentStep?.['each']);
   for (const field of rowFieldsOf(paths, listPath))
@@ -49,6 +54,21 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
     );
   cache.set(step ?? '', paths);
   return paths;
+}
+
+/** The paths whose options no form lists: the system's lists of ids, and named values that choose between ids. */
+function pathsWithOptions(procedure: JsonObject, names: Names): readonly KnownPath[] {
+  const lists = idLists
+    .flatMap((path) => names.paths.get(path) ?? [])
+    .map((list) => ({ ...list, options: optionsAt(list.path, names) }));
+  const choices = Object.entries(objectOf(procedure['terms'])).flatMap(([name, term]) => {
+    const known = names.paths.get(`terms.${name}`);
+    const options = optionsOfResults(term, names);
+    return known === undefined || options.length === 0 || optionsAt(known.path, names).length > 0
+      ? []
+      : [{ ...known, options }];
+  });
+  return [...lists, ...choices];
 }
 
 /** The values that are computed from a field of scores. */
