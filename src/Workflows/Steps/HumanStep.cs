@@ -88,11 +88,26 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// </summary>
     public string? OnlyWith(Field field) =>
         field is { Required: false }
-        && (field.RequiredWhen ?? field.ShownWhen) is { } condition
-        && IsOfOutcome(condition)
+        && OutcomeConditionOf(field) is { } condition
         && Outcomes.Where(outcome => condition.Holds(new FormValues(this, outcome.Id, null!))).ToArray() is [var only]
             ? only.Id
             : null;
+
+    /// <summary>Returns the part of a field's conditions that reads only the outcome.</summary>
+    private Condition? OutcomeConditionOf(Field field)
+    {
+        if ((field.RequiredWhen ?? field.ShownWhen) is { } whole && IsOfOutcome(whole))
+            return whole;
+        // a computed outcome has no button beside which the field could stand
+        if (field.ShownWhen is not { } shown || Outcomes.Any(outcome => outcome.Computed))
+            return null;
+        return (shown is All all ? all.Conditions : [shown]).FirstOrDefault(IsOfOutcome);
+    }
+
+    /// <summary>Whether the field is required whenever its only outcome shows it.</summary>
+    public static bool IsRequiredWithOutcome(Field field) =>
+        field.RequiredWhen is { } required
+        && (IsOfOutcome(required) || field.ShownWhen is not { } shown || !IsOfOutcome(shown));
 
     /// <summary>
     /// Checks whether a condition reads only the chosen outcome. Such a condition needs no case, and means nothing until an outcome is

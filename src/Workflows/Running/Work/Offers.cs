@@ -108,7 +108,10 @@ internal sealed class Offers(Run run) : RunPart(run)
         {
             if (step.IsConfirmed && field.Id == PaperConfirmation.Id)
                 return !Run.Confirmations.IsOnPaper(step, context.Typed);
-            return field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown);
+            if (field.ShownWhen is not { } shown || HumanStep.IsOfOutcome(shown))
+                return false;
+            // no outcome is chosen yet, so a field that belongs to one is judged as if it were
+            return !shown.Holds(step.OnlyWith(field) is { } outcome ? Values(step, context.Typed, outcome) : values);
         }
     }
 

@@ -205,7 +205,7 @@ internal sealed class OpenWorkItem(
         return ScoreAndBallotFields.Of(field, offer, context) with
         {
             OnlyWith = defined is null ? null : step.OnlyWith(defined),
-            RequiredWithIt = defined?.RequiredWhen is not null,
+            RequiredWithIt = defined is not null && HumanStep.IsRequiredWithOutcome(defined),
             IsExpected =
                 offer.Expected.Contains(field.Id) || defined is { Key: true } or { Id: VoteSheetFields.AlsoPresent },
             // nothing tells yet whether a new case began on paper
