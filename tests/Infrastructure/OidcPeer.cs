@@ -25,7 +25,7 @@ public sealed class OidcPeer : IAsyncDisposable
             [Path.Combine(Repository.Peers, "oidc.mjs"), callback, clientAuthentication]
         );
         var ready = (await process.LinesAsync(line => line.StartsWith("{\"ready\"", StringComparison.Ordinal)))[0];
-        return new(process, JsonDocument.Parse(ready).RootElement.GetProperty("ready").GetInt32());
+        return new(process, JsonElement.Parse(ready).GetProperty("ready").GetInt32());
     }
 
     /// <summary>The settings with which the host signs people in here.</summary>
@@ -66,7 +66,7 @@ public sealed class OidcPeer : IAsyncDisposable
         var before = _process.Lines.Count(HasProperty);
         await cause();
         var lines = await _process.LinesAsync(HasProperty, before + 1);
-        return JsonDocument.Parse(lines[before]).RootElement.GetProperty(property).GetString()!;
+        return JsonElement.Parse(lines[before]).GetProperty(property).GetString()!;
     }
 
     private async Task SendCommandAsync(string command)

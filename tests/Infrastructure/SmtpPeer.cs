@@ -55,7 +55,7 @@ public sealed class SmtpPeer : IAsyncDisposable
         };
         await SendCommandAsync(process, new { start });
         var ready = process.Lines.Single(line => line.StartsWith(ReadyMark, StringComparison.Ordinal));
-        var greeting = JsonDocument.Parse(ready).RootElement;
+        var greeting = JsonElement.Parse(ready);
         return new(
             process,
             certificates,
@@ -72,7 +72,7 @@ public sealed class SmtpPeer : IAsyncDisposable
     public int PeakConnections =>
         Lines
             .Where(line => line.StartsWith(ConnectMark, StringComparison.Ordinal))
-            .Max(line => JsonDocument.Parse(line).RootElement.GetProperty("open").GetInt32());
+            .Max(line => JsonElement.Parse(line).GetProperty("open").GetInt32());
 
     /// <summary>Limits the emails that it accepts in a period of its own clock. Further emails get the reply.</summary>
     /// <param name="at">sender, recipient or content</param>
@@ -152,7 +152,7 @@ public sealed class SmtpPeer : IAsyncDisposable
     private static bool IsMail(string line) => line.StartsWith(MailMark, StringComparison.Ordinal);
 
     private static ReceivedMail Read(string line) =>
-        JsonDocument.Parse(line).RootElement.GetProperty("mail").Deserialize<ReceivedMail>(Json)!;
+        JsonElement.Parse(line).GetProperty("mail").Deserialize<ReceivedMail>(Json)!;
 }
 
 /// <summary>An email as an independent parser read it.</summary>

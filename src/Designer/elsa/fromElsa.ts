@@ -228,9 +228,7 @@ function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): re
     return step === undefined ? { x: 0, y: 0 } : positionOf(step);
   };
   const across = runsAcross(
-    readConnections(root).map(
-      (exit) => [originalPosition(exit.from), originalPosition(exit.to)] as const,
-    ),
+    readConnections(root).map((exit) => [originalPosition(exit.from), originalPosition(exit.to)] as const),
   );
   const places = computePositions(
     all.map(([id, piece]) => ({ at: originalPosition(id), columns: piece.columns, rows: Math.max(1, piece.rows) })),

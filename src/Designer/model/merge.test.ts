@@ -50,9 +50,7 @@ describe('merging two drafts', () => {
   });
 
   it('changes nothing when neither side did', () => {
-    expect(deepEqual(mergeDrafts(base, admission, admission).workflow, admission)).toBe(
-      true,
-    );
+    expect(deepEqual(mergeDrafts(base, admission, admission).workflow, admission)).toBe(true);
   });
 
   it('combines changes to different properties, fields and labels', () => {

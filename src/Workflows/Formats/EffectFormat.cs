@@ -12,7 +12,7 @@ internal static class EffectFormat
         field ??= ListOf(new NamedShape("effect", () => new KindShape("kind", [.. Kinds.Select(VariantOf)])));
 
     private static IList<JsonDerivedType> Kinds =>
-        JsonSerializerOptions.Web.GetTypeInfo(typeof(RegisterEffect)).PolymorphismOptions!.DerivedTypes;
+        JsonSerializerOptions.Web.GetTypeInfo<RegisterEffect>().PolymorphismOptions!.DerivedTypes;
 
     private static Variant VariantOf(JsonDerivedType kind)
     {

@@ -7,9 +7,9 @@ namespace Procedures.Api.Tests.Designing;
 internal static class Shipped
 {
     public static int Version(string procedure) =>
-        JsonDocument
+        JsonElement
             .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")))
-            .RootElement.GetProperty("version")
+            .GetProperty("version")
             .GetInt32();
 
     /// <summary>"admission-5".</summary>

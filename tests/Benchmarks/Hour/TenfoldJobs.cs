@@ -116,9 +116,14 @@ internal static class TenfoldJobs
         var watch = Stopwatch.StartNew();
         var running = Task.Run(() => command(stop.Token), stop.Token);
         var pace = double.NaN;
-        while (await Task.WhenAny(running, Task.Delay(500)) != running && !stop.IsCancellationRequested)
+        while (!running.IsCompleted && !stop.IsCancellationRequested)
+        {
             if (host.Get<CommandProgress>().Done is > 0 and var done)
                 pace = 1_000 * watch.Elapsed.TotalMilliseconds / done;
+            await ((Task)running)
+                .WaitAsync(TimeSpan.FromMilliseconds(500))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
         try
         {
             await running;

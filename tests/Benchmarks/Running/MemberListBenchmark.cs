@@ -37,7 +37,7 @@ internal static class MemberListBenchmark
             while (!export.IsCompleted)
             {
                 peak = Math.Max(peak, program.Resident);
-                await Task.WhenAny(export, Task.Delay(PollInterval));
+                await ((Task)export).WaitAsync(PollInterval).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
             size = await export;
             sample.Add(started);

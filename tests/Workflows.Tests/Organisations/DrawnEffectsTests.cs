@@ -13,7 +13,7 @@ public class DrawnEffectsTests
     public void Every_effect_drawn_in_a_shipped_procedure_has_the_values_its_kind_needs_and_no_others()
     {
         var kinds = JsonSerializerOptions
-            .Web.GetTypeInfo(typeof(RegisterEffect))
+            .Web.GetTypeInfo<RegisterEffect>()
             .PolymorphismOptions!.DerivedTypes.ToDictionary(
                 kind => (string)kind.TypeDiscriminator!,
                 kind => JsonSerializerOptions.Web.GetTypeInfo(kind.DerivedType).Properties

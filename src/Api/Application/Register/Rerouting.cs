@@ -99,7 +99,7 @@ public sealed class Rerouting(
                 log.LogError(exception, "Could not reassign open tasks after a change. Will retry.");
             }
         });
-        await Task.WhenAny(rerouting, Task.Delay(MaxWait));
+        await rerouting.WaitAsync(MaxWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Re-routes open tasks for every recorded change.</summary>

@@ -36,10 +36,7 @@ public sealed class Assumptions(
 )
 {
     public static readonly AuditAct Act = new("assumption-accepted", (row, _) =>
-        new(
-            $"Chấp nhận giá trị giả định: {row.OtherName}.",
-            $"Accepted an assumed value: {row.OtherName}."
-        )
+        new($"Chấp nhận giá trị giả định: {row.OtherName}.", $"Accepted an assumed value: {row.OtherName}.")
     );
 
     private static readonly Refusal NotAssumed = Refusal.Invalid(

@@ -14,7 +14,9 @@ internal sealed class PostgresLists : PgTypeInfoResolverFactory, IPgTypeInfoReso
     public override IPgTypeInfoResolver? CreateArrayResolver() => null;
 
     public PgTypeInfo? GetTypeInfo(Type? type, DataTypeName? dataTypeName, PgSerializerOptions options) =>
-        type == typeof(ValueList) && dataTypeName is { } array ? PgConcreteTypeInfo.Create(options, new Converter(), array) : null;
+        type == typeof(ValueList) && dataTypeName is { } array
+            ? PgConcreteTypeInfo.Create(options, new Converter(), array)
+            : null;
 
     private sealed class Converter : PgStreamingConverter<ValueList>
     {

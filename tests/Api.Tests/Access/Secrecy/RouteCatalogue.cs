@@ -296,7 +296,7 @@ internal sealed partial class RouteCatalogue
                             isPage || !route.Contains("/api/", StringComparison.Ordinal),
                             method == "GET" ? null
                                 : described ? schema
-                                : JsonDocument.Parse("{}").RootElement
+                                : JsonElement.Parse("{}")
                         )
                     );
                 bodies.Remove($"{method} {route}".ToUpperInvariant());

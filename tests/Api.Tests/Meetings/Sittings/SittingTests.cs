@@ -266,7 +266,9 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
             refusals.Single().ShouldBeNull();
             counted.SetResult();
             // the sitting has this long to overtake
-            await Task.WhenAny(confirming, Task.Delay(TimeSpan.FromSeconds(2)));
+            await ((Task)confirming)
+                .WaitAsync(TimeSpan.FromSeconds(2))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return await services.GetRequiredService<CaseRunner>().RunAsync(other.Id, command);
         }
     }

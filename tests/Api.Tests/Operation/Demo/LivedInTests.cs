@@ -258,7 +258,7 @@ public abstract class LivedInTests(AHost host)
             .ReadAsync(
                 default,
                 new Query(Morning.With(), row =>
-                    mails.Add((row.Int(0), row.Instant(1).Day, JsonDocument.Parse(row.Text(2)).RootElement))
+                    mails.Add((row.Int(0), row.Instant(1).Day, JsonElement.Parse(row.Text(2))))
                 )
             );
         mails.Select(mail => mail.On).Distinct().Count().ShouldBeGreaterThan(40, "there is something to count");

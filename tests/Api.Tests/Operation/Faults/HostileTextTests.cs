@@ -101,7 +101,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
         var answer = await officials.SendAsync(act with { Body = body.ToJsonString() });
         var errors = answer.IsSuccessStatusCode
             ? default
-            : JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement.GetProperty("errors");
+            : JsonElement.Parse(await answer.Content.ReadAsStringAsync()).GetProperty("errors");
         if (errors.ValueKind == JsonValueKind.Object)
         {
             foreach (var field in errors.EnumerateObject().Select(error => error.Name.Split('.', '[')[0]).Distinct())

@@ -46,7 +46,7 @@ public sealed class RaceTests(AHost host)
         var people = open.Items("assignees").Select(assignee => assignee.GetProperty("userName").GetString()!).Take(2);
         var answers = await Task.WhenAll(people.Select(user => officials.SendAsync(act with { User = user })));
         var late = answers.Single(answer => !answer.IsSuccessStatusCode);
-        var problem = JsonDocument.Parse(await late.Content.ReadAsStringAsync()).RootElement;
+        var problem = JsonElement.Parse(await late.Content.ReadAsStringAsync());
         late.StatusCode.ShouldBe(HttpStatusCode.Conflict, problem.ToString());
         problem.Text("title").Length.ShouldBeGreaterThan(10);
         await VerifyAsync();

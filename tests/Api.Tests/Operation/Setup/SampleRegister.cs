@@ -21,9 +21,7 @@ internal static class SampleRegister
     public static DateOnly Today => Instant.From(TimeProvider.System.GetUtcNow()).Day;
 
     public static JsonElement Expected { get; } =
-        JsonDocument
-            .Parse(File.ReadAllText(Path.Combine(Repository.Root, "tests", "Samples", "expected.json")))
-            .RootElement;
+        JsonElement.Parse(File.ReadAllText(Path.Combine(Repository.Root, "tests", "Samples", "expected.json")));
 
     private static readonly Dictionary<string, OrganisationId> Ids = Expected
         .GetProperty("organisations")

@@ -10,9 +10,7 @@ namespace Procedures.Api.Tests.Register.Imports;
 /// <summary>The files of tests/Samples and what must come out of them (expected.json).</summary>
 internal static class Samples
 {
-    public static readonly JsonElement Expected = JsonDocument
-        .Parse(File.ReadAllText(PathOf("expected.json")))
-        .RootElement;
+    public static readonly JsonElement Expected = JsonElement.Parse(File.ReadAllText(PathOf("expected.json")));
     public static readonly DateOnly Today = DateOnly.Parse(Expected.GetProperty("today").GetString()!);
 
     /// <summary>The twelve organisations of organisations.xlsx as the register has them once they are in.</summary>

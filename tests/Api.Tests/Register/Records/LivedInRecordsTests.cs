@@ -44,10 +44,8 @@ public sealed class LivedInRecordsTests(LivedInHost host)
         // the minutes of a count on many cases take corrected names, and nothing else
         foreach (var (found, paper) in await own.PapersAsync())
             if (ListMinutes.IsListMinutes(paper, found.Definition) && $"{found.State.Number} {paper.Id}" is var key)
-                after[key] = Regex.Replace(
-                    after[key],
-                    @"Tên Mới (\d+)",
-                    name => directory.NameOf(new PersonId(int.Parse(name.Groups[1].Value, CultureInfo.InvariantCulture)))!
+                after[key] = Regex.Replace(after[key], @"Tên Mới (\d+)", name =>
+                    directory.NameOf(new PersonId(int.Parse(name.Groups[1].Value, CultureInfo.InvariantCulture)))!
                 );
         after.ShouldHaveSameTextsAs(before);
         await own.ShouldVerifyAsync();

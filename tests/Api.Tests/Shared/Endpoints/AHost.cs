@@ -118,7 +118,7 @@ internal static class Answers
         answer.IsSuccessStatusCode.ShouldBeTrue(
             $"{(int)answer.StatusCode} {answer.RequestMessage?.RequestUri}: {text}"
         );
-        return JsonDocument.Parse(text).RootElement;
+        return JsonElement.Parse(text);
     }
 
     /// <summary>The answer must be a problem with this status and code.</summary>
@@ -128,7 +128,7 @@ internal static class Answers
         var text = await response.Content.ReadAsStringAsync();
         ((int)response.StatusCode).ShouldBe(status, text);
         response.Content.Headers.ContentType.ShouldNotBeNull().MediaType.ShouldBe("application/problem+json");
-        var problem = JsonDocument.Parse(text).RootElement;
+        var problem = JsonElement.Parse(text);
         problem.GetProperty("code").GetString().ShouldBe(code);
         problem.GetProperty("title").GetString().ShouldNotBeNullOrEmpty();
         return problem;

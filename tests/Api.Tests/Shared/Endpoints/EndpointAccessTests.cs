@@ -6,9 +6,13 @@ namespace Procedures.Api.Tests.Shared.Endpoints;
 public sealed class EndpointAccessTests(AHost host)
 {
     /// <summary>Framework endpoints declare no policy. The fallback policy requires a sign-in for them.</summary>
-    private static readonly string[] OfTheFramework = ["Fallback {**path:file}", "Blazor Opaque Redirection",
+    private static readonly string[] OfTheFramework =
+    [
+        "Fallback {**path:file}",
+        "Blazor Opaque Redirection",
         // only in the environment Development
-        "Browser tools Hot Reload settings"];
+        "Browser tools Hot Reload settings",
+    ];
 
     [Fact]
     public void Every_endpoint_says_who_may_use_it()

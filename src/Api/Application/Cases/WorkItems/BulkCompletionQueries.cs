@@ -437,7 +437,7 @@ public sealed class BulkCompletionQueries(
             field with
             {
                 Value = Values(field).OfType<string>().Distinct().ToArray() is [var only]
-                    ? JsonDocument.Parse(only).RootElement
+                    ? JsonElement.Parse(only)
                     : null,
             };
 

@@ -142,7 +142,7 @@ internal static class SharedSheetLayout
         return field with
         {
             Required = field.Required || isVotesForList,
-            Value = values is [var only] ? JsonDocument.Parse(only).RootElement : null,
+            Value = values is [var only] ? JsonElement.Parse(only) : null,
         };
     }
 

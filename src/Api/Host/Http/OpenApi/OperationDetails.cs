@@ -101,7 +101,10 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         {
             var bytes = new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" };
             response.Description = "A file";
-            response.Content = new Dictionary<string, IOpenApiMediaType> { ["*/*"] = new OpenApiMediaType { Schema = bytes } };
+            response.Content = new Dictionary<string, IOpenApiMediaType>
+            {
+                ["*/*"] = new OpenApiMediaType { Schema = bytes },
+            };
             return;
         }
         var types = context
@@ -113,6 +116,9 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         if (types.Length < 2)
             return;
         var choices = types.Select(type => new OpenApiSchemaReference(type.Name, context.Document));
-        response.Content["application/json"] = new OpenApiMediaType { Schema = new OpenApiSchema { AnyOf = [.. choices] } };
+        response.Content["application/json"] = new OpenApiMediaType
+        {
+            Schema = new OpenApiSchema { AnyOf = [.. choices] },
+        };
     }
 }

@@ -70,7 +70,10 @@ internal sealed class BlocksAhead : IAsyncDisposable
     public async Task<OpeningBlock?> PeekAsync(TimeSpan timeout)
     {
         if (decidedBlocks.Reader.Count == 0)
-            await Task.WhenAny(decidedBlocks.Reader.WaitToReadAsync().AsTask(), Task.Delay(timeout));
+        {
+            Task arrival = decidedBlocks.Reader.WaitToReadAsync().AsTask();
+            await arrival.WaitAsync(timeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
         return decidedBlocks.Reader.TryPeek(out var block) ? block : null;
     }
 

@@ -11,7 +11,8 @@ internal sealed record SmtpOutcome(MailVerdict Verdict, MailStage Stage, int Cod
 {
     public RecipientResult For(Mailbox recipient) => new(recipient.Address, Verdict, Stage, Code, Text);
 
-    public static SmtpOutcome Of(MailStage stage, SmtpResponse reply) => Of(stage, reply.StatusCode, reply.ResponseText);
+    public static SmtpOutcome Of(MailStage stage, SmtpResponse reply) =>
+        Of(stage, reply.StatusCode, reply.ResponseText);
 
     /// <summary>Returns null if the exception is our own fault, not one of the server or the network.</summary>
     public static SmtpOutcome? Of(Exception fault, MailStage stage, TimeSpan timeout) =>
