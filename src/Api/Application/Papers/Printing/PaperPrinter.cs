@@ -250,8 +250,11 @@ public sealed class PaperPrinter(
             people = await members.NamesAsync(named, namedAt);
             context = context with { Members = people };
         }
-        if (draftRows is null && (rows.Length > 1 || namedAt != paperEntry.At))
-            rows = await WithNamesThenAsync(rows, paper, context with { Now = namedAt });
+        if (draftRows is null && rows.Length > 1)
+            rows = ListedCases.InOrder(await WithNamesAtAsync(rows, paperEntry.At), paper.Date, context);
+        // a corrected name does not move its row, whose number an earlier print has
+        if (namedAt != paperEntry.At)
+            rows = await WithNamesAtAsync(rows, namedAt);
         var distinct = await DistinctNamesAsync(revision, people, state, rows, found, namedAt);
         context = context with
         {
@@ -320,15 +323,11 @@ public sealed class PaperPrinter(
     }
 
     /// <summary>The other cases of a list follow a corrected name, but their rows keep the name that the paper had.</summary>
-    private async Task<ImmutableArray<ListedCase>> WithNamesThenAsync(
-        ImmutableArray<ListedCase> rows,
-        CasePaper paper,
-        ViewContext context
-    )
+    private async Task<ImmutableArray<ListedCase>> WithNamesAtAsync(ImmutableArray<ListedCase> rows, Instant at)
     {
         var subjects = rows.Select(row => row.State.Subject.Person).OfType<PersonId>().Distinct();
-        var names = await members.NamesAsync([.. subjects], context.Now);
-        return ListedCases.InOrder(rows.Select(AsThen), paper.Date, context);
+        var names = await members.NamesAsync([.. subjects], at);
+        return [.. rows.Select(AsThen)];
 
         ListedCase AsThen(ListedCase row) =>
             row.State.Subject is { Person: { } person } subject && names.TryGetValue(person, out var name)
