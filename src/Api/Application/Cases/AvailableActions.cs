@@ -23,11 +23,13 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
         Command probe = offered.Resume
             ? new Resume(DummyReason, today) { By = by }
             : new Suspend(DummyReason, today) { By = by };
-        var needsPermissionCheck =
+        var mayManageCase =
             (offered.Suspend || offered.Resume)
-            && !context.Viewer.Administrator
-            && !CaseActionViews.HasWork(found.State, context);
-        var mayManageCase = !needsPermissionCheck || await HasPermissionAsync(probe, found);
+            && (
+                context.Viewer.Administrator
+                || CaseActionViews.HasWork(found.State, context)
+                || await HasPermissionAsync(probe, found)
+            );
 
         var interrupts = new List<InterruptView>();
         foreach (var interrupt in offered.Interrupts)

@@ -36,9 +36,9 @@ internal static class CaseActionViews
         var hasTask = HasWork(@case, context);
         var isSubject = @case.Subject.Person == context.Viewer.Person;
         var isAttended = @case.WorkItems.Values.Any(item => !definition.Step(item.Step).IsUnattended);
-        var interrupts = running && mayManage ? AvailableFor("event").DistinctBy(interrupt => interrupt.Id) : [];
+        var interrupts = running ? AvailableFor("event").DistinctBy(interrupt => interrupt.Id) : [];
         return new CaseActsView(
-            Withdraw: open && mayManage && AvailableFor("withdraw").Any(),
+            Withdraw: open && AvailableFor("withdraw").Any(),
             Suspend: running && mayManage,
             Resume: @case.Status == CaseStatus.Suspended && mayManage,
             Reassign: open && !isSubject && (context.Viewer.Administrator || hasTask) && isAttended,
@@ -57,7 +57,7 @@ internal static class CaseActionViews
         )
         {
             Withdrawal =
-                running && mayManage && AvailableFor("withdraw").FirstOrDefault() is { } withdrawal
+                running && AvailableFor("withdraw").FirstOrDefault() is { } withdrawal
                     ? Interrupt(withdrawal, NoOptions, context)
                     : null,
             Reopen = @case.Missed is not null && mayManage,
@@ -80,7 +80,15 @@ internal static class CaseActionViews
         };
 
         IEnumerable<Interrupt> AvailableFor(string command) =>
-            definition.Interrupts.Where(interrupt => interrupt.Command == command && IsAvailable(interrupt, @case));
+            definition
+                .Interrupts.Where(interrupt => interrupt.Command == command && IsAvailable(interrupt, @case))
+                .Where(interrupt => mayManage || !isSubject && interrupt.Who.Any(MayNameViewer));
+
+        // the engine says later whether the viewer holds the post at the right place
+        bool MayNameViewer(Who who) =>
+            who.Person is not null
+                ? @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)
+                : context.Viewer.Posts.Any(post => post.Role == who.Role);
     }
 
     private static readonly ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> NoOptions =
