@@ -155,6 +155,9 @@ public static class ElectionFields
         PaperConfirmation.Field,
     ];
 
+    /// <summary>Holds in a row of <see cref="Floor"/> whose nominee stands.</summary>
+    public static Condition AcceptsNomination => Is("agreed", true);
+
     private static Compare Is<T>(string field, T value) =>
         new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
 }

@@ -134,7 +134,14 @@ internal sealed class ElectionListWork : IElectionWork
     {
         var columns = field
             .Fields.Where(column => column.Id != "supporters" || step.Support is not null)
-            .Select(column => column.Id == "by" ? column with { OptionsFrom = null, Options = day.Choices } : column);
+            .Select(column =>
+                column.Id switch
+                {
+                    "by" => column with { OptionsFrom = null, Options = day.Choices },
+                    "supporters" => column with { RequiredWhen = ElectionFields.AcceptsNomination },
+                    _ => column,
+                }
+            );
         var standing = Proposed.Count(person => electorate.Rejection(person) is null);
         return field with { Required = standing < Seats(context.Typed), Fields = [.. columns] };
     }
@@ -185,7 +192,7 @@ internal sealed class ElectionListWork : IElectionWork
             .ToArray();
         var added = available
             .Where(person => electorate.Rejection(person) is null && !electorate.Committee.Contains(person))
-            .OrderBy(HasWonAPost)
+            .OrderBy(HasWonAnother)
             .Take(Math.Max(0, namesNeeded - names.Length))
             .ToArray();
         data[ElectionFields.Floor] = new JsonArray([
@@ -206,10 +213,14 @@ internal sealed class ElectionListWork : IElectionWork
         return data;
     }
 
-    private bool HasWonAPost(PersonId person) =>
-        day.EarlierElections.Any(other =>
-            other.Step.Role is not null && other.Record.Elected.Any(winner => winner.Member == person)
-        );
+    /// <summary>Whether the person won a post, or a seat that excludes this one, even at a meeting that broke off.</summary>
+    private bool HasWonAnother(PersonId person) =>
+        context
+            .Definition.Nodes.Values.OfType<Election>()
+            .Where(other => other.Meeting == step.Meeting && other.Id != step.Id)
+            .Where(other => other.Role is not null || Excludes(other, step))
+            .Select(other => ElectionRecord.Read(context.Visit(other.Id)?.Record))
+            .Any(record => record?.Elected.Any(winner => winner.Member == person) == true);
 
     public OfferedSheet Offer()
     {
