@@ -100,7 +100,8 @@ public class WalkedOffice : AHost
         {
             At = Get<CaseClock>().Now,
         };
-        await Get<IDatabase>().WriteAsync([OverrideStore.Adding(entry, administrator)]);
+        await Get<IDatabase>()
+            .WriteAsync([OverrideStore.Adding(entry, administrator), ReferenceDataCache.Invalidating()]);
         await Get<ReferenceDataCache>().RefreshAsync();
     }
 
