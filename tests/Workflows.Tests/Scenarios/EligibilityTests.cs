@@ -100,10 +100,17 @@ public sealed class EligibilityTests
         ScenarioRun Start,
         ScenarioStep[] Steps,
         ScenarioRun BeforeLastStep
-    );
+    )
+    {
+        public bool IsRedoneForSubject =>
+            BeforeLastStep.Case?.State is { } state && state.Subject.Person == Person && state.Visits.ContainsKey(Step);
+    }
 
     private static string? FaultOfEarlyBar(Appointment appointment, string bar)
     {
+        // a case's first form cannot know that a redone step will give the subject's office back
+        if (appointment.IsRedoneForSubject)
+            return null;
         var run = With(bar, appointment.Person, appointment.Start);
         var withoutBar = appointment.Start;
         foreach (var step in appointment.Steps)
