@@ -46,7 +46,7 @@ const scripts = readdirSync(wwwroot).filter((name) => name.endsWith('.js'));
 build(designer, ['designer-app/designer.js']);
 build(
   portal,
-  ['portal-app/portal.css', 'site.css', 'demo.css'],
+  ['portal-app/portal.css', 'site.css'],
   [
     ...scripts.map((name) => join(wwwroot, name)),
     ...['typedNumber.ts', 'cipher.ts'].map((name) => join(designer, 'model', name)),

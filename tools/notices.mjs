@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url';
  */
 
 /** A package under any other licence stops the build, until somebody has read that licence. */
-const accepted = ['MIT', 'ISC', 'Apache-2.0', 'BSD-3-Clause', 'PostgreSQL', 'blessing', 'EPL-2.0'];
+const accepted = ['MIT', 'ISC', 'Apache-2.0', 'BSD-3-Clause', 'PostgreSQL', 'blessing', 'EPL-2.0', 'OFL-1.1'];
 /** Packages that state their licence only as a file. */
 const licenceOf = new Map([
   ['fastenshtein', 'MIT'],
@@ -90,7 +90,7 @@ const [program = '', packages = ''] = process.argv.slice(2);
 const components = [
   ...nugetComponents(program, packages),
   ...npmComponents(designer, bundled),
-  ...npmComponents(portal, ['idb']),
+  ...npmComponents(portal, ['idb', '@fontsource-variable/inter']),
 ];
 const unread = components.filter((component) => !accepted.includes(component.licence));
 if (unread.length > 0) throw new Error(`Read the licence of: ${unread.map(({ name }) => name).join(', ')}`);

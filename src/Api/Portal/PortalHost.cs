@@ -70,6 +70,7 @@ public static class PortalHost
         app.UseExpiredForms();
         app.UseMiddleware<RepeatedForms>();
         app.Use(ShareReadsAsync);
+        app.Use(KeepFonts);
         app.MapStaticAssets().AllowAnonymous();
         app.MapRazorComponents<Root>();
         var forms = app.MapGroup("").ExcludeFromDescription();
@@ -117,5 +118,17 @@ public static class PortalHost
             form["q"].ToString().Take(SearchText.MaxLetters).Where(sign => !char.IsSurrogate(sign))
         );
         return Results.LocalRedirect(UnitAndDays.AddressAfter(form, "/search", ("s", words.Seal(typed))));
+    }
+
+    /// <summary>The style sheet names the fonts, so their addresses have no fingerprint. An outdated font does no harm.</summary>
+    private static Task KeepFonts(HttpContext http, RequestDelegate next)
+    {
+        if (http.Request.Path.Value?.EndsWith(".woff2", StringComparison.Ordinal) == true)
+            http.Response.OnStarting(() =>
+            {
+                http.Response.Headers.CacheControl = "max-age=2592000";
+                return Task.CompletedTask;
+            });
+        return next(http);
     }
 }

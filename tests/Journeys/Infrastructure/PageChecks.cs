@@ -49,7 +49,7 @@ internal static class PageChecks
     /// <summary>What each browser tab has passed. No test relies on what another has checked.</summary>
     private static readonly ConditionalWeakTable<IPage, HashSet<(string Structure, int? Width)>> PassedLayouts = [];
 
-    /// <summary>The page is accessible and fits, on a phone and at a desk. It is left at the width that it had.</summary>
+    /// <summary>The page is accessible on a phone and at a desk, and fits four widths. It is left at the width that it had.</summary>
     public static async Task ShouldSuitBothWidthsAsync(this IPage page)
     {
         await page.WaitUntilLoadedAsync();
@@ -62,6 +62,11 @@ internal static class PageChecks
         );
         await page.ShouldFitItsWidthAsync();
         await page.ShouldBeAccessibleAsync();
+        foreach (var width in (int[])[Widths.Laptop, Widths.Wide])
+        {
+            await page.SetViewportSizeAsync(width, originalSize.Height);
+            await page.ShouldFitItsWidthAsync();
+        }
         await page.SetViewportSizeAsync(originalSize.Width, originalSize.Height);
     }
 
@@ -113,7 +118,42 @@ internal static class PageChecks
         () => [...document.querySelectorAll('input:not([type=radio], [type=checkbox], [type=hidden])')].filter(input => input.checkVisibility() && input.getBoundingClientRect().width < 36).map(input => input.outerHTML)
         """;
 
-    /// <summary>Nothing has to be scrolled sideways, and no field is squeezed.</summary>
+    /// <summary>
+    /// Finds the controls whose middle lies under something else, even when they are scrolled to the middle of the
+    /// screen. What a user has opened may cover the page, and a diagram is moved by dragging.
+    /// </summary>
+    private const string CoveredControlsScript = """
+        () => {
+          const scope = document.querySelector('dialog:modal, :is(.who, .actions, .bar details)[open]') ?? document;
+          const scrolled = [...document.querySelectorAll('*')].filter(box => box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth);
+          const positions = scrolled.map(box => [box, box.scrollLeft, box.scrollTop]);
+          const isShown = control => control.checkVisibility({ visibilityProperty: true }) && control.offsetWidth > 1
+            && !control.closest('.skip, .unseen, .react-flow, .cards thead, [inert]');
+          const coverOf = control => {
+            const { x, y, width, height } = [...control.getClientRects()].find(line => line.width > 1);
+            const top = document.elementFromPoint(x + width / 2, y + height / 2);
+            return control.contains(top) || top?.closest('label')?.control === control ? null : top ?? document.documentElement;
+          };
+          const covered = [];
+          for (const control of [...scope.querySelectorAll('a[href], button, input, select, textarea, summary')].filter(isShown)) {
+            if (!coverOf(control)) continue;
+            control.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' });
+            const cover = coverOf(control);
+            if (cover) covered.push(`${control.outerHTML.slice(0, 160)} is under ${cover.cloneNode().outerHTML}`);
+          }
+          for (const [box, left, top] of positions) box.scrollTo({ left, top, behavior: 'instant' });
+          return covered;
+        }
+        """;
+
+    private const string MainButtonsScript = """
+        () => [...(document.querySelector('dialog:modal') ?? document).querySelectorAll('.button.main')].filter(button => button.checkVisibility()).map(button => button.innerText)
+        """;
+
+    /// <summary>
+    /// Nothing has to be scrolled sideways, no field is squeezed, no control is covered, and at most one button is the
+    /// main one.
+    /// </summary>
     public static async Task ShouldFitItsWidthAsync(this IPage page)
     {
         (
@@ -124,5 +164,9 @@ internal static class PageChecks
         (await page.EvaluateAsync<string[]>(NarrowInputsScript)).ShouldBeEmpty(
             $"{page.Url} at {page.ViewportSize?.Width} px"
         );
+        var place = $"{page.Url} at {page.ViewportSize?.Width} px";
+        (await page.EvaluateAsync<string[]>(CoveredControlsScript)).ShouldBeEmpty(place);
+        var mainButtons = await page.EvaluateAsync<string[]>(MainButtonsScript);
+        mainButtons.Length.ShouldBeLessThanOrEqualTo(1, $"{place}: {string.Join(", ", mainButtons)}");
     }
 }

@@ -4,7 +4,9 @@ namespace Procedures.Journeys;
 public static class Widths
 {
     public const int Phone = 360,
-        Desk = 1280;
+        Laptop = 1024,
+        Desk = 1280,
+        Wide = 1920;
 
     /// <summary>Just wide enough for the side menu, which leaves tables the least room.</summary>
     public const int Tablet = 820;

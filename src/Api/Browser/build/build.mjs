@@ -1,6 +1,6 @@
 // Compiles the portal's scripts and styles for the browsers in package.json.
 import { build, transform } from 'esbuild';
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import postcss from 'postcss';
 import presetEnv from 'postcss-preset-env';
 import { browsers, oldestBrowsers } from './browsers.mjs';
@@ -27,13 +27,13 @@ await build({
   charset: 'utf8',
 });
 
-const siteStyles = joinStyles('styles');
-const demoStyles = joinStyles('styles/demo');
-writeFileSync(`${wwwroot}/site.css`, siteStyles);
-writeFileSync(`${wwwroot}/demo.css`, demoStyles);
+const fonts = 'node_modules/@fontsource-variable/inter/files';
+for (const subset of ['latin', 'latin-ext', 'vietnamese'])
+  copyFileSync(`${fonts}/inter-${subset}-wght-normal.woff2`, `${outdir}/inter-${subset}.woff2`);
 
-// Layers become specificity, so files that share layers are compiled together.
-const styles = siteStyles + demoStyles;
+const styles = joinStyles('styles');
+writeFileSync(`${wwwroot}/site.css`, styles);
+
 const lowered = await postcss([presetEnv({ browsers, preserve: false })]).process(styles, { from: undefined });
 if (lowered.warnings().length > 0) throw new Error(lowered.warnings().join('\n'));
 const minified = await transform(lowered.css, { loader: 'css', target, minify: true, charset: 'utf8' });

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 
 const IMPORT = /^@import '\.\/(.+)';/gm;
 
@@ -8,7 +8,7 @@ const IMPORT = /^@import '\.\/(.+)';/gm;
  */
 export function joinStyles(folder) {
   const index = readFileSync(`${folder}/index.css`, 'utf8');
-  const components = readdirSync(folder).filter((name) => name.endsWith('.css') && name !== 'index.css');
+  const components = globSync('*/*.css', { cwd: folder }).map((path) => path.replaceAll('\\', '/'));
   const missing = components.filter((name) => !index.includes(`@import './${name}';`));
   if (missing.length > 0) throw new Error(`${folder}/index.css must import ${missing.join(', ')}.`);
 

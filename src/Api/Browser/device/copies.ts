@@ -182,6 +182,9 @@ async function fetchCopy(page: OfferedPage): Promise<boolean> {
     if (!fetched?.response.ok) return false;
     await cache.put(asset, storable(fetched));
   }
+  // a copy can be read without the font, so nothing waits for it
+  for (const font of html.querySelectorAll<HTMLLinkElement>('link[as=font]'))
+    void cache.add(font.getAttribute('href') ?? '').catch(() => undefined);
   await (isStored ? cache.put(page.address, storable(reply)) : cache.delete(page.address));
   const copy = { ...page, title: isStored ? page.title : '', fetchedAt, isStored, assets };
   await updateDevice((device) => ({

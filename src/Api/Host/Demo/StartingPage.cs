@@ -20,6 +20,8 @@ internal sealed class StartingPage : IHttpApplication<HttpContext>, IAsyncDispos
     {
         ["/site.css"] = "text/css",
         ["/starting.js"] = "text/javascript",
+        ["/portal-app/inter-latin.woff2"] = "font/woff2",
+        ["/portal-app/inter-vietnamese.woff2"] = "font/woff2",
     };
 
     private readonly DemoProgress progress;
@@ -96,7 +98,7 @@ internal sealed class StartingPage : IHttpApplication<HttpContext>, IAsyncDispos
                 <script type="module" src="/starting.js"></script>
               </head>
               <body>
-                <main>
+                <main class="bare">
                   <h1 id="title">Đang chuẩn bị bản dùng thử</h1>
                   <p>Chương trình đang tạo một tỉnh mẫu cùng hồ sơ của những tháng trước. Trang này sẽ tự mở khi xong.</p>
                   <p lang="en">The demo is creating a fictional province and its past cases. It will open here when ready.</p>

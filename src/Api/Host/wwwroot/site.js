@@ -39,6 +39,8 @@ for (const sheet of document.querySelectorAll("[data-sums]")) {
     const met = present === null || present >= Number(words.quorum);
     if (result) result.textContent = yes === null ? words.unknown : yes > (present ?? Number(words.base)) ? words.tooMany : !met ? words.noMeeting
       : yes >= needed ? words.reached.replace("#", yes) : words.missed.replace("#", yes).replace("{n}", needed - yes);
+    const passed = met && yes >= needed && yes <= (present ?? Number(words.base));
+    if (result) result.className = yes === null ? "need" : passed ? "need good" : "need bad";
   };
   sheet.addEventListener("input", count);
   count();

@@ -55,7 +55,7 @@ internal sealed record InboxArrangement(
             .ToArray();
 
         // overdue rows are not counted again as due this week
-        var sunday = context.Today.AddDays((7 - (int)context.Today.DayOfWeek) % 7);
+        var sunday = InboxQuery.EndOfWeek(context.Today);
         bool IsLate(InboxEntry row) => row.Binding?.Due < context.Today;
         bool IsThisWeek(InboxEntry row) => row.Binding?.Due >= context.Today && row.Binding?.Due <= sunday;
         var only = new InboxOnlyView(

@@ -29,6 +29,9 @@ public sealed record InboxQuery(
     /// <summary>The box "mine" also lists and counts the queue of the viewer's posts, so that no work is hidden in another tab.</summary>
     [JsonIgnore]
     public bool WithQueue { get; init; }
+
+    /// <summary>The last day of "this week": the next Sunday, or today if it is one.</summary>
+    public static DateOnly EndOfWeek(DateOnly today) => today.AddDays((7 - (int)today.DayOfWeek) % 7);
 }
 
 /// <summary>The inbox: one tab's rows with the counts of all tabs.</summary>

@@ -49,6 +49,10 @@ public sealed record StepReference(string Id, string Kind, string Name)
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Question { get; init; }
+
+    /// <summary>The icon of the step's kind.</summary>
+    [JsonIgnore]
+    public string Icon { get; init; } = "circle";
 }
 
 /// <summary>A deadline as of the case clock's day.</summary>

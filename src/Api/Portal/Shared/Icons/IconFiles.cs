@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Shared.Icons;
 internal static partial class IconFiles
 {
     private const string Frame = """
-        class="icon" viewBox="0 0 24 24" width="20" height="20" fill="none" stroke="currentColor" stroke-width="2" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true" focusable="false"
+        class="icon" viewBox="0 0 24 24" aria-hidden="true"
         """;
 
     private static readonly FrozenDictionary<string, string> Shapes = Read().ToFrozenDictionary();

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Reports.Leading;
 
 namespace Procedures.Api.Portal.Shared.Lists;
 
@@ -12,6 +13,24 @@ public static class Tones
             "soon" => "soon",
             "paused" => "paused",
             _ => "",
+        };
+
+    public static string Tone(this Signal signal) =>
+        signal switch
+        {
+            Signal.Poor => "late",
+            Signal.Watch => "soon",
+            Signal.Fine or Signal.Unknown or Signal.NotInUse => "",
+        };
+
+    /// <returns>null for a state that needs no attention</returns>
+    public static string? IconOf(string tone) =>
+        tone switch
+        {
+            "late" => "circle-alert",
+            "soon" => "clock",
+            "done" => "check",
+            _ => null,
         };
 
     public static string OfDossierLine(string state) =>
