@@ -76,8 +76,11 @@ public sealed class WelcomeJourney(Browser browser)
                 await addFrame();
             if (isOver)
                 return;
-            var continueButton = bar.GetByText(tutorial["Continue as"]).Or(bar.GetByText(tutorial["Open my task"]));
-            await page.RunAndWaitForLoadAsync(() => continueButton.ClickAsync());
+            var continueButton = bar.GetByText(tutorial["Continue as"])
+                .Or(page.Locator(".now-card .main").GetByText(tutorial["Open task"]));
+            // the same person's next step may have opened already
+            if (await continueButton.IsVisibleAsync())
+                await page.RunAndWaitForLoadAsync(() => continueButton.ClickAsync());
         }
     }
 

@@ -27,6 +27,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             $"/cases/{id}",
             $"/work-items/{item}",
             "/figures",
+            "/demo/components",
             "/nowhere"
         );
 
@@ -75,8 +76,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/work?box=done",
             "/cases",
             $"/cases/{id}",
-            $"/cases/{id}?tab=dossier",
-            $"/cases/{id}?tab=votes",
+            $"/cases/{id}?tab=content",
+            $"/cases/{id}?tab=diagram",
             $"/cases/{id}?tab=papers",
             $"/cases/{id}?tab=history",
             $"/cases/{id}/suspend",
@@ -133,8 +134,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/rules/vote.cell.admit"
         );
         await page.GotoAsync($"/cases/{id}");
-        if (width != 360)
-            await page.Locator(".drawn > summary").ClickAsync();
+        await page.Locator(".actions > summary").ClickAsync();
+        await page.ShouldSuitBothWidthsAsync();
         await page.GotoAsync("/members");
         await page.Locator("main table a").First.ClickAsync();
         await page.ShouldSuitBothWidthsAsync();

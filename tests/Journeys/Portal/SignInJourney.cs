@@ -70,11 +70,13 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
         );
         var page = official.Page;
         await page.GotoAsync("/work?box=queue");
+        await page.Locator(".who > summary").ClickAsync();
         await official.PressAsync("English");
         page.Url.ShouldEndWith("/work?box=queue");
         await Assertions.Expect(page.Locator("html")).ToHaveAttributeAsync("lang", "en");
         await page.GotoAsync("/members");
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Members" })).ToBeVisibleAsync();
+        await page.Locator(".who > summary").ClickAsync();
         await official.PressAsync("Tiếng Việt");
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đảng viên" })).ToBeVisibleAsync();
     }

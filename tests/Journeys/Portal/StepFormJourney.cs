@@ -60,9 +60,9 @@ public sealed class StepFormJourney(Browser browser, DemoApp app)
         await page.Context.SetOfflineAsync(false);
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Xem hồ sơ", Exact = true }).ClickAsync();
-        await page.GetByRole(AriaRole.Link, new() { Name = "Nội dung đã khai" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Nội dung", Exact = true }).ClickAsync();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Thôn gõ khi mất sóng");
-        await page.GotoAsync(page.Url.Replace("tab=content", "tab=dossier", StringComparison.Ordinal));
+        await page.GotoAsync(page.Url.Replace("tab=content", "tab=papers", StringComparison.Ordinal));
         var scan = await page.Locator(".scanned a").GetAttributeAsync("href");
         (await page.EvaluateAsync<int>(WidthOfPhoto, scan)).ShouldBe(2000);
     }

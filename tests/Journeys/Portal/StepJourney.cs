@@ -124,7 +124,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
         );
         var page = official.Page;
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 106");
-        await page.GotoAsync($"/cases/{id}?tab=dossier");
+        await page.GotoAsync($"/cases/{id}?tab=papers");
         await page.GetByRole(AriaRole.Link, new() { Name = "Cập nhật" }).First.ClickAsync();
         await page.GetByLabel("Đã kiểm, đạt").CheckAsync();
         await page.GetByLabel("Nơi lưu bản giấy").FillAsync("Tủ số 2");

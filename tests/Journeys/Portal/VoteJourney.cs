@@ -62,7 +62,7 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kết quả cần xác nhận" }))
             .ToBeVisibleAsync();
         await official.SubmitAsync();
-        await page.GotoAsync($"/cases/{id}?tab=votes");
+        await page.GotoAsync($"/cases/{id}?tab=content");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("14/20");
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Báo cáo" })).ToBeVisibleAsync();
         voteUrl.ShouldNotBe(page.Url);

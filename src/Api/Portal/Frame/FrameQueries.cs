@@ -3,7 +3,11 @@ using Procedures.Api.Application.Shared.Viewing;
 namespace Procedures.Api.Portal.Frame;
 
 /// <summary>What the frame of every page shows: whose page it is, and through which posts.</summary>
-public sealed record FrameView(string Organisation, string Name, IReadOnlyList<string> Posts, ViewerMenu Menu);
+public sealed record FrameView(string Organisation, string Name, IReadOnlyList<string> Posts, ViewerMenu Menu)
+{
+    /// <summary>The first post, without its organisation.</summary>
+    public string? Role { get; init; }
+}
 
 internal sealed class FrameQueries(ViewContexts views)
 {
@@ -23,6 +27,9 @@ internal sealed class FrameQueries(ViewContexts views)
             viewer.Name,
             posts,
             ViewerMenu.Of(context)
-        );
+        )
+        {
+            Role = viewer.Posts.Select(post => context.Role(post.Role)).FirstOrDefault(),
+        };
     }
 }

@@ -193,7 +193,7 @@ internal sealed partial class RouteCatalogue
             "&group=none&columns=step,returned,limit,next-limit,days",
             "&group=result"
         ),
-        ["/cases/{id}"] = ["?tab=content", "?tab=dossier", "?tab=papers", "?tab=history", "?tab=votes"],
+        ["/cases/{id}"] = ["?tab=content", "?tab=papers", "?tab=diagram", "?tab=history"],
         ["/work"] = ["?box=queue", "?box=waiting", "?box=done"],
         ["/statistics/cases"] = ["?procedure=circle", "?procedure=restricted"],
         ["/statistics"] = Reports("", "&view=cases", "&view=cases&group=none&columns=step"),

@@ -62,7 +62,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
                 output.WriteLine($"{typed} texts, refused: {string.Join(", ", refused)}");
                 typed.ShouldBeGreaterThan(10);
                 @case.GetProperty("data").GetRawText().ShouldContain("drop table cases");
-                foreach (var tab in (string[])["", "?tab=history", "?tab=dossier", "?tab=votes", "?tab=papers"])
+                foreach (var tab in (string[])["", "?tab=history", "?tab=diagram", "?tab=content", "?tab=papers"])
                     await ShowsAsTextAsync(secretary, $"/cases/{id}{tab}");
                 return @case;
             }

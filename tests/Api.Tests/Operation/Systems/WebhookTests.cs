@@ -38,7 +38,7 @@ public abstract class WebhookTests(ConnectedHost host)
         question.GetProperty("data").Text("answerBy").ShouldStartWith("2026-01-");
         var page = await Visitor.AtAsync(host, host.Secretary, $"/cases/{messageId.Case}?tab=history");
         page.Text.ShouldContain("xếp gửi sang hệ thống khác (số hồ sơ, Nội dung)");
-        await page.FollowAsync("Tiến trình");
+        await page.FollowAsync("Diễn biến");
         page.Texts("#sent-data ~ p .tag").ShouldBe(["Đã gửi", "Đã gửi"]);
     }
 

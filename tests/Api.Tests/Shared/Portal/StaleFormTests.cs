@@ -35,7 +35,7 @@ public sealed partial class StaleFormTests(LivedInHost host)
         ["ContactsPage"] = [Administrator, "/administration/contacts"],
         ["CorrectPage"] = ["bithu.thon1", "/cases/{admission}/correct/open-dossier?field=ethnicity"],
         ["DigestPage"] = ["bithu.thon1", "/digest"],
-        ["DossierLinePage"] = ["bithu.thon1", "/cases/{admission}?tab=dossier", "a[href*='/dossier/']"],
+        ["DossierLinePage"] = ["bithu.thon1", "/cases/{admission}?tab=papers", "a[href*='/dossier/']"],
         ["EarlierRecordsPage"] = [Officer, "/members/2/earlier-records"],
         ["EditSeatPage"] = [Officer, "/organisations/3/bodies", "a[href*='/bodies/seat']"],
         ["FigureNumbersPage"] = [Officer, "/figures/numbers"],

@@ -47,7 +47,7 @@ public sealed class FromPaperTests(WalkedRealOffice office) : IClassFixture<Walk
         await dossier.Page.UploadAsync(dossier.Page.Find("button[value=record]")!, "%PDF-1.7 scan"u8.ToArray());
 
         dossier.Page.Address.ShouldEndWith("done=from-paper", customMessage: dossier.Page.Errors);
-        var papers = await tasks.OpenAsync(OfficeTasks.Officer, $"/cases/{id}?tab=dossier");
+        var papers = await tasks.OpenAsync(OfficeTasks.Officer, $"/cases/{id}?tab=papers");
         papers.All("a[href^='/files/']").Select(link => link.GetAttribute("href")).Distinct().ShouldHaveSingleItem();
     }
 

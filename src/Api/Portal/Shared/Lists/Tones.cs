@@ -28,7 +28,7 @@ public static class Tones
         tone switch
         {
             "late" => "circle-alert",
-            "soon" => "clock",
+            "soon" => "triangle-alert",
             "done" => "check",
             _ => null,
         };
