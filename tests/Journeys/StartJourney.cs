@@ -32,7 +32,7 @@ public sealed class StartJourney(Browser browser)
         var response = await page.GotoAsync("/");
 
         response!.Status.ShouldBe(503);
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await demo.LinesAsync(line => line.EndsWith("50 %", StringComparison.Ordinal));
         await Assertions.Expect(page.GetByRole(AriaRole.Progressbar)).Not.ToHaveAttributeAsync("value", "0");
         await demo.LinesAsync(line => line.Contains("Open this address", StringComparison.Ordinal));

@@ -38,7 +38,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
         );
         var member = await host.OpenAsync($"/members/{before.Person}", await host.SignInAsync(Province));
         foreach (var shown in new[] { page, account, member })
-            shown.TextOf(".summary").ShouldNotBeNull().ShouldMatch("toi@example.org.*0900000012");
+            shown.TextOf(".summary, .facts").ShouldNotBeNull().ShouldMatch("toi@example.org.*0900000012");
         Screen.Words(account.Main).ShouldContain($"Ghi thư điện tử của đồng chí {before.Name}: toi@example.org.");
     }
 

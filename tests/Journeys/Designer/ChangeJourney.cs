@@ -35,7 +35,7 @@ public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
         await user.TickAsync("Tôi đã xem thay đổi");
         var publish = page.Locator("form button[type=submit]");
         await Assertions.Expect(publish).ToBeDisabledAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         if (updatesScenarios)
         {
             await user.PressAsync(scenarios.GetByRole(AriaRole.Button));
@@ -60,7 +60,7 @@ public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
             .Expect(page.GetByText("kịch bản không đúng: Sẽ viết lại sau)"))
             .ToHaveCountAsync(updatesScenarios ? 0 : 1);
         await Assertions.Expect(page.Locator(".changes")).ToContainTextAsync("“Đảng ủy duyệt”");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
         await Assertions.Expect(designer.Step("announce").Locator("[data-highlighted=true]")).ToBeInViewportAsync();
         (await page.OverflowingLabelsAsync()).ShouldBeEmpty();
         (await page.Locator(".canvas").EvaluateAsync<int>("box => box.scrollWidth - box.clientWidth")).ShouldBe(0);
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await page.GetByLabel("Hiện trên thẻ").SelectOptionAsync("details");
         await Assertions.Expect(designer.Step("cell-hearing")).ToContainTextAsync("Bí thư chi bộ");
@@ -81,10 +81,9 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
         );
         var page = official.Page;
         await page.GotoAsync($"/cases/{await official.StartAdmissionAsync("Người xin vào Đảng 361")}");
-        await Assertions
-            .Expect(page.Locator("details[open]:has(.progress)"))
-            .ToContainTextAsync("I. Nhận hồ sơ · đang ở đây");
-        await Assertions.Expect(page.GetByText("VI. Kết nạp · chưa đến")).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator(".phases [aria-current]")).ToHaveTextAsync("I. Nhận hồ sơ");
+        await Assertions.Expect(page.Locator(".phases li").Last).ToHaveTextAsync("VI. Kết nạp");
+        await page.GetByRole(AriaRole.Link, new() { Name = "Sơ đồ" }).ClickAsync();
         await page.GetByText("Đọc cả quy trình hiện hành").ClickAsync();
         await Assertions.Expect(page.Locator("#by-phase")).ToContainTextAsync("VI. Kết nạp");
     }

@@ -32,7 +32,7 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
         await page.Keyboard.TypeAsync("nơi làm lễ");
         await user.PressAsync(page.Locator("dialog dialog").GetByText("Nơi làm lễ"));
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("Điều lệ Đảng. Lễ tại [Nơi làm lễ]");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await user.PressAsync("Xong", page.Locator("dialog"));
         await designer.WaitUntilSavedAsync();
 

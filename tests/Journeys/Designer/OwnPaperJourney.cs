@@ -39,7 +39,7 @@ public sealed class OwnPaperJourney(Browser browser)
         }
         await user.PressAsync("Văn bản 1");
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("Điều 2. Nội dung: Mẫu");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await user.PressAsync("Công bố");
         await user.FillAsync("Lý do", "Quy trình mới");

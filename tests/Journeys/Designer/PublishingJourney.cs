@@ -74,7 +74,7 @@ public sealed class PublishingJourney(Browser browser)
                 designer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 1 hồ sơ ở bước") })
             )
             .ToHaveCountAsync(1);
-        await ShouldSuitBothWidthsAsync(designer);
+        await ShouldSuitAllWidthsAsync(designer);
         await group.GetByRole(AriaRole.Checkbox).CheckAsync();
         await Assertions
             .Expect(designer.Page.GetByText("2 hồ sơ đang chạy chuyển sang, trong đó 1 hồ sơ thành quá hạn"))
@@ -98,13 +98,13 @@ public sealed class PublishingJourney(Browser browser)
         // the case and the deadline list show the new date; other deadlines are unchanged
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/cases/{early}");
-        var deadline = page.Locator(".tasks li").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
+        var deadline = page.Locator(".now-card").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
         await Assertions.Expect(deadline).ToContainTextAsync("Hạn 10/01/2026");
         await Assertions.Expect(deadline).ToContainTextAsync("Quá hạn");
         (await OtherDeadlinesAsync(app.Url, early)).ShouldBe(otherDeadlines);
         await page.GotoAsync($"/cases/{late}");
         await Assertions
-            .Expect(page.Locator(".tasks li").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" }))
+            .Expect(page.Locator(".now-card").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" }))
             .ToContainTextAsync("Hạn 20/01/2026");
         await page.GotoAsync("/deadlines?state=late");
         await Assertions
@@ -164,7 +164,7 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions
             .Expect(designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Thử rút ngắn" }))
             .ToContainTextAsync("Đã thu hồi");
-        await ShouldSuitBothWidthsAsync(designer);
+        await ShouldSuitAllWidthsAsync(designer);
 
         // the step durations appear on the diagram and in a table
         await designer
@@ -178,7 +178,7 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["1", "1"]);
         await Assertions.Expect(designer.Page.Locator(".chart .often").First).ToContainTextAsync("2 đang chờ");
         await Assertions.Expect(designer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
-        await ShouldSuitBothWidthsAsync(designer);
+        await ShouldSuitAllWidthsAsync(designer);
     }
 
     [Fact]
@@ -236,7 +236,7 @@ public sealed class PublishingJourney(Browser browser)
         await designer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
         var button = designer.Page.Locator("form button[type=submit]");
         await Assertions.Expect(button).ToBeDisabledAsync();
-        await ShouldSuitBothWidthsAsync(designer);
+        await ShouldSuitAllWidthsAsync(designer);
         await designer
             .Page.GetByLabel("Bước này không còn; chuyển đến")
             .SelectOptionAsync(new SelectOptionValue { Value = "enter" });
@@ -247,7 +247,7 @@ public sealed class PublishingJourney(Browser browser)
 
         await official.ProcessCaseAsync(id);
         await official.Page.GotoAsync($"/cases/{id}");
-        await Assertions.Expect(official.Page.Locator("main .head")).ToContainTextAsync("Đã vào sổ");
+        await Assertions.Expect(official.Page.Locator(".now-card")).ToContainTextAsync("Đã vào sổ");
         await official.Page.GotoAsync($"/cases/{id}?tab=history");
         await Assertions.Expect(official.Page.Locator(".history")).ToContainTextAsync("Tiếp nhận đơn và vào sổ");
     }
@@ -267,7 +267,7 @@ public sealed class PublishingJourney(Browser browser)
         await designer.Page.Locator("form button[type=submit]").ClickAsync();
     }
 
-    private static async Task ShouldSuitBothWidthsAsync(DesignerDriver designer)
+    private static async Task ShouldSuitAllWidthsAsync(DesignerDriver designer)
     {
         foreach (var width in (int[])[360, 1280])
         {

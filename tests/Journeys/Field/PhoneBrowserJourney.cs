@@ -121,6 +121,7 @@ public sealed class PhoneBrowserJourney(Browser browser, DemoApp app)
         (await SharedAsync(phone, count: 2)).ShouldEndWith(".docx PK");
 
         await phone.Page.GotoAsync("/cases");
+        await phone.Page.OpenActionsAsync();
         await phone.PressAsync("Tải về Excel");
         await phone.PressAsync("Lưu hoặc gửi tệp");
         (await SharedAsync(phone, count: 1)).ShouldEndWith(".xlsx PK");

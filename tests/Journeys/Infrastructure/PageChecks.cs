@@ -11,7 +11,7 @@ internal static class PageChecks
         Path.Combine(Repository.Peers, "node_modules", "axe-core", "axe.min.js")
     );
 
-    /// <summary>Describes a page's structure without its text and numbers. Similar rows of a list count once.</summary>
+    /// <summary>Describes a page's theme and structure without its text and numbers. Similar rows of a list count once.</summary>
     private const string StructureScript = """
         () => {
           const withValue = ['id', 'for', 'name', 'role', 'type', 'lang', 'tabindex', 'style', 'hidden', 'disabled', 'open'];
@@ -27,7 +27,7 @@ internal static class PageChecks
             const withoutRepeats = inside.filter((child, index) => child !== inside[index - 1]);
             return `${element.localName}.${element.getAttribute('class') ?? ''}[${own}](${withoutRepeats})`;
           };
-          return build(document.documentElement);
+          return matchMedia('(prefers-color-scheme: dark)').matches + build(document.documentElement);
         }
         """;
 
@@ -50,7 +50,7 @@ internal static class PageChecks
     private static readonly ConditionalWeakTable<IPage, HashSet<(string Structure, int? Width)>> PassedLayouts = [];
 
     /// <summary>The page is accessible on a phone and at a desk, and fits four widths. It is left at the width that it had.</summary>
-    public static async Task ShouldSuitBothWidthsAsync(this IPage page)
+    public static async Task ShouldSuitAllWidthsAsync(this IPage page)
     {
         await page.WaitUntilLoadedAsync();
         var originalSize = page.ViewportSize!;
@@ -76,6 +76,13 @@ internal static class PageChecks
         await page.SetViewportSizeAsync(Widths.Tablet, originalSize.Height);
         await page.ShouldFitItsWidthAsync();
         await page.SetViewportSizeAsync(originalSize.Width, originalSize.Height);
+    }
+
+    public static async Task ShouldBeAccessibleInTheDarkAsync(this IPage page)
+    {
+        await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
+        await page.ShouldBeAccessibleAsync();
+        await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Light });
     }
 
     /// <summary>

@@ -17,9 +17,9 @@ public sealed class TourJourney(Browser browser)
 
         await EnterAsync(DemoDoor.Admission);
         await ClickAsync(".trail a[href^='/cases/']");
-        await ShouldShowAsync(".drawn", picture: "case");
+        await ShouldShowAsync(".timeline", picture: "case");
         await page.GotoAsync("/work");
-        await ShouldShowAsync(".tasks", picture: "inbox");
+        await ShouldShowAsync(".task-groups", picture: "inbox");
         await page.SaveScreenshotAsync("inbox-360", width: 360);
 
         await EnterAsync(DemoDoor.Leader);

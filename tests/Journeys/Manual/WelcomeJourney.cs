@@ -19,7 +19,7 @@ public sealed class WelcomeJourney(Browser browser)
         using var animation = new Animation(page, "admission");
 
         await page.GotoAsync("/");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.SaveScreenshotAsync("welcome", height: 900);
         await animation.AddFrameAsync();
         await OpenAsync("Admission", "for admission?");
@@ -71,7 +71,7 @@ public sealed class WelcomeJourney(Browser browser)
             (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
             var isOver = await bar.GetByText("This case is finished").IsVisibleAsync();
             if (step == 0)
-                await page.ShouldSuitBothWidthsAsync();
+                await page.ShouldSuitAllWidthsAsync();
             if (step == 0 || isOver)
                 await addFrame();
             if (isOver)

@@ -18,9 +18,9 @@ public sealed class AbsenceJourney(Browser browser)
         var second = await official.StartAdmissionAsync("Người xin vào Đảng 802");
 
         await page.GotoAsync("/account");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Ghi vắng mặt" }).ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Vắng từ ngày").FillAsync("12/01/2026");
         await page.GetByLabel("Đến hết ngày").FillAsync("16/01/2026");
         await page.GetByLabel("Tìm đồng chí có tài khoản theo tên").FillAsync(Substitute);
@@ -28,10 +28,10 @@ public sealed class AbsenceJourney(Browser browser)
         (await page.GetByLabel("Vắng từ ngày").InputValueAsync()).ShouldBe("12/01/2026");
         await page.Locator("input[name=substitute]").First.CheckAsync();
         await official.PressAsync("Tiếp tục");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Ghi vắng mặt");
         await Assertions.Expect(page.GetByText("Đã ghi vắng mặt.")).ToBeVisibleAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await MoveClockAsync(official, "12/01/2026");
         await official.SignInAsync(Substitute);
@@ -63,19 +63,19 @@ public sealed class AbsenceJourney(Browser browser)
         var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.Administrator);
         var page = official.Page;
         await page.GotoAsync("/administration/users");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Tạo tài khoản" }).ClickAsync();
         await page.GetByLabel("Họ và tên trong danh sách").FillAsync("van mau");
         await SearchAsync(page);
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         var user = new Uri(page.Url).Segments[3].TrimEnd('/');
         await official.PressAsync("Tiếp tục");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Tạo tài khoản");
         await official.ApproveAsAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         var name = await page.Locator("main dl dd strong").InnerTextAsync();
         var password = await page.Locator("code.secret").InnerTextAsync();
 
@@ -86,19 +86,19 @@ public sealed class AbsenceJourney(Browser browser)
         await page.Locator("input[name=organisation]").First.CheckAsync();
         await page.GetByLabel("Chức danh", new() { Exact = true }).SelectOptionAsync("cell-deputy");
         await official.PressAsync("Tiếp tục");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Giao chức danh");
         await official.ApproveAsAsync();
         await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync($"/administration/users/{user}");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         foreach (var action in new[] { "disable", "password", "subject", "absence" })
         {
             await page.GotoAsync($"/administration/users/{user}/{action}");
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
         }
         await page.GotoAsync("/administration/protocol");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await page.Context.ClearCookiesAsync();
         await page.GotoAsync("/sign-in");
@@ -109,7 +109,7 @@ public sealed class AbsenceJourney(Browser browser)
         await page.GetByLabel("Mật khẩu mới", new() { Exact = true }).FillAsync("123456789012");
         await page.GetByLabel("Nhập lại mật khẩu mới").FillAsync("123456789012");
         await official.PressAsync("Đặt mật khẩu");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Mật khẩu mới", new() { Exact = true }).FillAsync("Sông Hồng nước lũ");
         await page.GetByLabel("Nhập lại mật khẩu mới").FillAsync("Sông Hồng nước lũ");
         await official.PressAsync("Đặt mật khẩu");

@@ -41,7 +41,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator(".typing")).ToContainTextAsync("Có tệp không gửi được");
         await page.CancelNavigationWaitAsync();
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         var scan = Encoding.ASCII.GetBytes("%PDF-1.4\n1 0 obj <<>> endobj\ntrailer <<>>\n%%EOF\n");
         // the session ends meanwhile: the text and the file both come back
@@ -66,7 +66,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
 
         await official.PressInMenuAsync("Lưu nháp");
         var attachmentLink = page.GetByRole(AriaRole.Link, new() { Name = "Tệp đã gửi 1" });
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         var download = await page.APIRequest.GetAsync((await attachmentLink.GetAttributeAsync("href"))!);
         (await download.BodyAsync()).ShouldBe(scan);
         download.Headers["content-disposition"].ShouldStartWith("attachment");
@@ -75,10 +75,10 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
 
         await official.SwitchUserAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/trouble");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Xử lý", Exact = true }).ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Xử lý");
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("chọn cách xử lý");
         // moving without a target step shows an error and keeps the reason
@@ -87,7 +87,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Xử lý");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-to']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Danh sách đã đúng, không cần ghi");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Bỏ qua bước").CheckAsync();
         await official.PressAsync("Xử lý");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã xử lý lỗi");
@@ -116,7 +116,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.SubmitAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Sửa bước vừa gửi" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "làm lại bước này" }).ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Mở lại để sửa");
         await Assertions.Expect(page.GetByText("Bước này đã mở lại")).ToBeVisibleAsync();
         await Assertions
@@ -135,15 +135,16 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         var official = await SecretaryAsync(width);
         var page = official.Page;
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 303-{width}");
+        await page.OpenActionsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Tạm dừng", Exact = true }).ClickAsync();
         await official.PressAsync("Tạm dừng hồ sơ");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-reason']")).ToHaveCountAsync(1);
         await page.GetByLabel("Lý do").FillAsync("Có đơn thư cần xác minh");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Tạm dừng hồ sơ");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã tạm dừng");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Có đơn thư cần xác minh");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Giải quyết tiếp" }).ClickAsync();
         await page.GetByLabel("Ngày xảy ra").FillAsync("31/02/2026");
         await page.GetByLabel("Lý do").FillAsync("Đã xác minh xong");
@@ -151,7 +152,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator(".errors a[href$='#f-on']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Đã xác minh xong");
         await Assertions.Expect(page.GetByLabel("Ngày xảy ra")).ToHaveValueAsync("31/02/2026");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Ngày xảy ra").FillAsync("05/01/2026");
         await official.PressAsync("Giải quyết tiếp");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("được giải quyết tiếp");
@@ -173,7 +174,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Điền mẫu");
 
         await Assertions.Expect(paper).ToContainTextAsync(new Regex(@"Số \d+-NQ/CB"));
-        await official.Page.ShouldSuitBothWidthsAsync();
+        await official.Page.ShouldSuitAllWidthsAsync();
     }
 
     [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
@@ -201,32 +202,34 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
             .Expect(page.Locator("article.paper"))
             .ToContainTextAsync($"Tán thành: {vote.GetProperty("for")}/20");
         await Assertions.Expect(page.Locator("article.paper")).ToContainTextAsync("Căn cứ Điều lệ Đảng");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.Locator("main .acts .main").ClickAsync();
         await official.CompleteAsync(item);
 
         await page.GotoAsync($"/cases/{id}?tab=papers");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Biên bản họp, kiểm phiếu của chi bộ" }).ClickAsync();
         await Assertions.Expect(page.Locator("article.paper")).ToContainTextAsync("Phải đạt");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         // the secretary of the body that will decide extends the statutory span
         await official.SwitchUserAsync("bithu.xa01");
         await page.GotoAsync($"/cases/{id}");
+        await page.OpenActionsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Gia hạn:" }).ClickAsync();
         await page.GetByLabel("Gia hạn thêm (ngày làm việc)").FillAsync("31");
         await page.GetByLabel("Lý do").FillAsync("Chờ kết luận của tỉnh");
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-workingDays']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Chờ kết luận của tỉnh");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Gia hạn thêm (ngày làm việc)").FillAsync("10");
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("Chờ kết luận của tỉnh");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Gia hạn");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã gia hạn");
+        await page.OpenActionsAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Gia hạn:" })).ToHaveCountAsync(0);
     }
 
@@ -242,11 +245,11 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-reason']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Đưa ra khỏi danh sách")).ToBeCheckedAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Lý do").FillAsync("Theo đơn <b>đề nghị</b>");
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("Đưa ra khỏi danh sách");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Quay lại sửa");
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Theo đơn <b>đề nghị</b>");
         await page.GetByLabel("Giữ trong danh sách cảm tình Đảng").CheckAsync();
@@ -282,10 +285,10 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator(".errors")).ToHaveCountAsync(0);
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-newHelper']")).ToHaveCountAsync(1);
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Người giúp đỡ ở chi bộ mới").SelectOptionAsync(new SelectOptionValue { Index = 2 });
         await official.PressAsync("Tiếp tục");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Chuyển hồ sơ");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã chuyển hồ sơ");
         await page.GotoAsync("/members");

@@ -48,7 +48,7 @@ public sealed class AdmissionJourney(Browser browser)
         await official.ProcessCaseAsync(recognition);
         await page.GotoAsync($"/cases/{recognition}");
         await Assertions
-            .Expect(page.Locator("main .head"))
+            .Expect(page.Locator(".now-card"))
             .ToContainTextAsync("công nhận", new() { IgnoreCase = true });
 
         await official.SignInAsync(Accounts.CellSecretary);

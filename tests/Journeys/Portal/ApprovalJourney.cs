@@ -23,7 +23,7 @@ public sealed class ApprovalJourney(Browser browser)
         await Assertions.Expect(main).ToContainTextAsync("chỉ có hiệu lực sau khi");
         await official.PressAsync("Giao chức danh");
         await Assertions.Expect(main).ToContainTextAsync("Đã gửi đề nghị.");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GotoAsync(inspector);
         await Assertions.Expect(main).Not.ToContainTextAsync("Chủ nhiệm ủy ban kiểm tra");
 
@@ -31,16 +31,16 @@ public sealed class ApprovalJourney(Browser browser)
         await main.GetByRole(AriaRole.Link, new() { Name = "Giao chức danh cho đồng chí" }).ClickAsync();
         await official.PressAsync("Không đồng ý");
         await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("lý do");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Đồng ý");
         await Assertions.Expect(main).ToContainTextAsync("Đã duyệt");
         await page.GotoAsync("/approvals/audit-log");
         await Assertions.Expect(main).ToContainTextAsync("chức danh chủ nhiệm ủy ban kiểm tra");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GotoAsync("/approvals/confirm-account");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GotoAsync("/approvals/access-log");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync(inspector);

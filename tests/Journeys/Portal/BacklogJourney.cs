@@ -50,20 +50,21 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
 
         await phone.TapAsync(page.Locator("summary:visible", new() { HasText = "Thêm" }).Last, "menu");
         await FollowAsync("Hồ sơ");
+        await phone.TapAsync(page.Locator(".actions > summary"), "actions");
         await FollowAsync("Đóng hồ sơ tồn");
         // first submit without a reason
         await PressAsync();
         await Expect(page.Locator(".errors")).ToContainTextAsync("chọn một lý do");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await phone.TapAsync(page.GetByLabel("Không thực hiện"), "reason");
         await PressAsync();
         await Expect(page.Locator("main")).ToContainTextAsync($"Sẽ đóng {backlog.Count} hồ sơ");
         await page.Locator(".closing-groups details").First.EvaluateAsync("group => group.open = true");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await PressAsync();
 
         await Expect(page.GetByRole(AriaRole.Status)).ToHaveTextAsync($"Đã đóng {backlog.Count} hồ sơ.");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         output.WriteLine($"{backlog.Count} cases closed in {phone.Taps.Count} clicks; left out: {backlog.Left}");
         phone.Taps.Count.ShouldBeLessThanOrEqualTo(MostClicks);
         backlog.Count.ShouldBeGreaterThanOrEqualTo(fewestCases);
@@ -72,7 +73,7 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
         (await InboxesAsync(api)).Count.ShouldBeLessThan(inboxes.Count);
 
         await FollowAsync("Hoàn tác");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await PressAsync();
 
         await Expect(page.GetByRole(AriaRole.Status)).ToHaveTextAsync($"Đã mở lại {backlog.Count} hồ sơ.");

@@ -23,11 +23,11 @@ public sealed class CampaignJourney(Browser browser)
 
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await Assertions.Expect(page.GetByText("hồ sơ sẽ được mở")).ToBeVisibleAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.SubmitAsync();
 
         await page.GotoAsync("/campaigns");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
         await Assertions
             .Expect(page.Locator(".headline"))
@@ -37,15 +37,15 @@ public sealed class CampaignJourney(Browser browser)
         await page.GetByLabel("Đến ngày").FillAsync("16/02/2026");
         await official.PressAsync("Chuyển đến ngày này");
         await page.GotoAsync($"/campaigns/{id}");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await page.Locator("main tbody a.clock.late").First.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToHaveTextAsync("Chưa có lịch");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GoBackAsync();
         await page.Locator("input.pick").First.CheckAsync();
         await official.PressAsync("Xem thư nhắc");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Gửi 1 thư");
         await Assertions.Expect(page.GetByText("Đã gửi 1 thư nhắc.")).ToBeVisibleAsync();
 
@@ -55,12 +55,12 @@ public sealed class CampaignJourney(Browser browser)
         await official.PressAsync("Dời mốc");
         await Assertions.Expect(page.GetByText("Đề nghị ghi rõ lý do").First).ToBeVisibleAsync();
         (await page.GetByLabel("Ngày mới").InputValueAsync()).ShouldBe("02/03/2026");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         // below a grassroots committee there are no units: its late cells are ticked one by one
         await official.SwitchUserAsync("tochuc.trungtam");
         await page.GotoAsync($"/campaigns/{id}");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.Locator("input.pick").First.CheckAsync();
         await official.PressAsync("Xem thư nhắc");
         await official.PressAsync("Gửi 1 thư");
@@ -68,7 +68,7 @@ public sealed class CampaignJourney(Browser browser)
 
         await official.SwitchUserAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/campaigns/{id}");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await Assertions.Expect(page.Locator(".steps li").First).ToContainTextAsync("Có lịch");
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Làm tiếp" })).ToBeVisibleAsync();
     }

@@ -22,7 +22,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Số dư 1/1");
-        await ShouldSuitBothWidthsAsync(page);
+        await ShouldSuitAllWidthsAsync(page);
         await official.SubmitAsync();
 
         // a tie for the last seat is shown while typing
@@ -38,7 +38,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
             await votes.Nth(index).FillAsync($"{count}");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Trúng cử 2/3");
         await Assertions.Expect(page.Locator(".typed .result").Last).ToContainTextAsync("bằng phiếu, bầu lại");
-        await ShouldSuitBothWidthsAsync(page);
+        await ShouldSuitAllWidthsAsync(page);
         await SendAndConfirmAsync(official, congress);
 
         // the second ballot is between the two
@@ -66,7 +66,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
     }
 
     /// <summary>Checks the page at phone and desktop widths.</summary>
-    private static async Task ShouldSuitBothWidthsAsync(IPage page)
+    private static async Task ShouldSuitAllWidthsAsync(IPage page)
     {
         foreach (var width in (int[])[360, 1280])
         {

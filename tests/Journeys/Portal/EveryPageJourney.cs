@@ -42,7 +42,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         var consoleErrors = CollectConsoleErrors(page);
 
         await page.GotoAsync("/sign-in");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 12{width % 7}");
         await VisitAsync(
@@ -56,10 +56,10 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/cases/start/recognition"
         );
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.GoToLastScreenAsync();
         await page.Locator("main button[value=send]").ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         // the phone run completes the steps in the browser, and the desktop run uses the faster API
         await (
             width == 360
@@ -134,16 +134,16 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/rules/vote.cell.admit"
         );
         await page.GotoAsync($"/cases/{id}");
-        await page.Locator(".actions > summary").ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.OpenActionsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GotoAsync("/members");
         await page.Locator("main table a").First.ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await official.OpenTaskAsync(item);
         await official.PressAsync("Điền mẫu");
         await page.Locator("main button[value=send]").ClickAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await official.SignInAsync(Accounts.Administrator);
         await VisitAsync(
             page,
@@ -203,7 +203,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         );
         await page.GetByLabel("Lý do thay đổi").FillAsync("Thử xem trước");
         await official.PressAsync("Xem trước thời hạn bị dời");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         consoleErrors.ShouldBeEmpty();
     }
 
@@ -224,8 +224,9 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         foreach (var path in paths)
         {
             await page.GotoAsync(path);
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
             await page.ShouldFitATabletAsync();
+            await page.ShouldBeAccessibleInTheDarkAsync();
         }
     }
 }

@@ -30,10 +30,10 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         var clicks = 0;
 
         await SignInFirstTimeAsync("quantri", oneTimePassword);
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Tạo khóa truy cập trên máy này" }));
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/administration/begin$"));
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await ImportAsync("Tổ chức đảng", "organisations.xlsx", "Ghi 12 dòng vào sổ");
         await ImportAsync("Đảng viên", "members.xlsx", "Ghi 40 dòng vào sổ");
 
@@ -43,10 +43,10 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await AssignPostAsync("Bí thư đảng ủy", "Võ Văn Mẫu 0013");
         await AssignPostAsync("Cán bộ tổ chức", "le thi mau 0014");
         await page.GetByLabel("giữ chức danh từ ngày").FillAsync("1/7/2025");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Giao chức danh, tài khoản" }));
         await page.GetByRole(AriaRole.Heading, new() { Name = "Đã giao tài khoản" }).WaitForAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         var slips = await page.Locator(".slip")
             .EvaluateAllAsync<string[][]>(
                 "slips => slips.map(slip => [slip.querySelector('p').innerText, ...[...slip.querySelectorAll('dd')].map(detail => detail.textContent)])"
@@ -72,7 +72,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await page.GetByLabel("Ngày sinh").FillAsync("10/3/1998");
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }));
         var id = await page.StartedCaseAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await SignInFirstTimeAsync(officer.User, officer.Password);
         await SignInFirstTimeAsync(leader.User, leader.Password);
@@ -82,11 +82,11 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Cấp ủy cơ sở chứng nhận lý lịch" }));
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Lý lịch rõ ràng, gia đình chấp hành tốt.");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Nguyễn Văn Mẫu 9001");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await ClickAsync(page.Locator(".lacking label"));
         await ClickAsync(page.Locator("main button[value=send]"));
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done="));
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         output.WriteLine(
             $"{clicks} clicks, {stopwatch.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read"
         );
@@ -118,13 +118,13 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         {
             await page.GotoAsync("/administration/begin");
             await ClickAsync(page.Locator("main").GetByRole(AriaRole.Link, new() { Name = line, Exact = true }));
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
             await page.SetInputFilesAsync("#f-file", Path.Combine(Repository.Root, "tests", "Samples", file));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Xem trước" }));
             // the page refreshes until the file has been read
             var button = page.GetByRole(AriaRole.Button, new() { Name = confirmLabel });
             await button.WaitForAsync();
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
             await ClickAsync(button);
             await Assertions
                 .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 }))
@@ -138,12 +138,12 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             await ClickAsync(page.Locator("#group-transfers"));
             await ClickAsync(page.GetByLabel("Đảng bộ xã Mẫu 201"));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Xem trước" }));
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Bật ngay cho 1 đơn vị" }));
             await Assertions
                 .Expect(page.Locator(".switch.on"))
                 .ToHaveTextAsync(new Regex(@"Phát triển đảng viên, Đảng bộ xã Mẫu 201:\s+Đang bật\s*$"));
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
         }
 
         // the commune's own posts come first

@@ -27,7 +27,7 @@ public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper 
         await TypeAsync("Tên đăng nhập", Accounts.CellSecretary);
         await TapAsync(page.GetByRole(AriaRole.Button, new() { Name = "Gửi mã cho tôi" }));
         await TypeAsync("Mã 8 số", await CodeAsync(smtp, count: 2));
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await TypeAsync("Mật khẩu mới", NewPassword);
         await TypeAsync("Nhập lại mật khẩu mới", NewPassword);
         await TapAsync(page.GetByRole(AriaRole.Button, new() { Name = "Đặt mật khẩu" }));
@@ -38,7 +38,7 @@ public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper 
         await page.GotoAsync("/work");
         await page.GetByRole(AriaRole.Link, new() { Name = "Cách mở" }).ClickAsync();
         await Expect(page.Locator("#confirmation-code")).ToHaveTextAsync(new Regex(@"^\d{6}$"));
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         async Task TapAsync(ILocator target)
         {
@@ -65,7 +65,7 @@ public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper 
         await page.GetByRole(AriaRole.Link, new() { Name = "Ghi nơi nhận mã" }).ClickAsync();
         await page.GetByLabel("Địa chỉ thư điện tử").FillAsync("bithu@example.org");
         await page.GetByLabel("Mật khẩu hiện tại").FillAsync("demo");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await secretary.PressAsync("Gửi mã để xác nhận");
         await page.GetByLabel("Mã 8 số").FillAsync(await CodeAsync(smtp, count: 1));
         await secretary.PressAsync("Xác nhận");

@@ -30,6 +30,6 @@ public sealed class FormsJourney(Browser browser, DemoApp app)
 
         await official.PressAsync("Chốt số liệu");
         await Assertions.Expect(page.GetByText("Đã chốt lúc").First).ToBeVisibleAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
     }
 }

@@ -20,7 +20,7 @@ public sealed class LeaderJourney(Browser browser)
             page.Locator(".late-work > li", new() { HasTextRegex = new("Mẫu 0001, bí thư chi bộ") }).First,
             "Đôn đốc"
         );
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await leader.PressAsync("Gửi đôn đốc");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã đôn đốc");
 
@@ -29,7 +29,7 @@ public sealed class LeaderJourney(Browser browser)
         await assignee.Page.GetByLabel("Lý do chậm").FillAsync("Chờ xác minh");
         await assignee.Page.GetByLabel("Hẹn xong ngày").FillAsync("32/1/2026");
         await assignee.PressAsync("Gửi trả lời");
-        await assignee.Page.ShouldSuitBothWidthsAsync();
+        await assignee.Page.ShouldSuitAllWidthsAsync();
         await assignee.Page.GetByLabel("Hẹn xong ngày").FillAsync("9/1/2026");
         await assignee.PressAsync("Gửi trả lời");
 
@@ -62,7 +62,7 @@ public sealed class LeaderJourney(Browser browser)
         foreach (var address in addresses)
         {
             (await page.GotoAsync(address))!.Status.ShouldBe(200, address);
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
         }
 
         var pdf = Encoding.Latin1.GetString(await page.PdfAsync(new() { Format = "A4" }));
@@ -75,7 +75,7 @@ public sealed class LeaderJourney(Browser browser)
 
     private static async Task TapAsync(ILocator within, string link)
     {
-        await within.Page.ShouldSuitBothWidthsAsync();
+        await within.Page.ShouldSuitAllWidthsAsync();
         await within.GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync();
         await within.Page.WaitUntilLoadedAsync();
     }

@@ -68,7 +68,7 @@ public sealed class MistakesJourney(Browser browser)
         await official.SignInAsync(Officer);
         await Page.GotoAsync("/work");
         await Page.Locator("main a[href$='/answer']").ClickAsync();
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         await PressAsync("Đồng ý");
         await Expect(Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã sửa");
 
@@ -141,7 +141,7 @@ public sealed class MistakesJourney(Browser browser)
         await Page.RunAndWaitForLoadAsync(() =>
             Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync()
         );
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
     }
 
     private async Task PressAsync(string button)
@@ -149,7 +149,7 @@ public sealed class MistakesJourney(Browser browser)
         await Page.RunAndWaitForLoadAsync(() =>
             Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync()
         );
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
     }
 
     private sealed record Member(int Id, string Name);

@@ -38,7 +38,7 @@ public sealed class OutboxJourney(Browser browser)
 
         await page.GotoAsync("/administration/outbox?state=bounced");
         await Assertions.Expect(page.GetByText(QuotaSpent)).ToBeVisibleAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await server.AcceptAllAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Gửi lại mọi thư lỗi" }).ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã xếp 2 thư");

@@ -27,7 +27,7 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByLabel("Đã dùng trước khi có chương trình")).ToBeCheckedAsync();
         await official.PressAsync("Ghi vào sổ");
         await Assertions.Expect(page.GetByText("Chưa rõ:")).ToBeHiddenAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
     }
 
     [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]

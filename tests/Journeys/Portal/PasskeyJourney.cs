@@ -21,7 +21,7 @@ public sealed class PasskeyJourney(Browser browser)
         await page.GotoAsync("/account/second-factor");
         await page.GetByText("Tạo khóa truy cập trên máy này").ClickAsync();
         await Expect(page.Locator("main")).ToContainTextAsync("Đã thêm khóa truy cập");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         var signIn = await page.RunAndWaitForRequestAsync(
             () => UsePasskeyAsync(page),

@@ -14,11 +14,12 @@ public sealed class PrintJourney(Browser browser, DemoApp app)
         await official.SwitchUserAsync(Accounts.CellSecretary);
         var page = official.Page;
         await page.GotoAsync($"/cases/{await official.StartAdmissionAsync("Người xin vào Đảng 131")}");
-        var collapsedItem = page.Locator("details.why ol.progress li").Last;
+        var collapsedItem = page.Locator("details.why ol.timeline li").Last;
         await Assertions.Expect(collapsedItem).ToBeHiddenAsync();
 
         await page.EmulateMediaAsync(new() { Media = Media.Print });
         await Assertions.Expect(collapsedItem).ToBeVisibleAsync();
+        await page.GotoAsync($"{page.Url}?tab=diagram");
         var sheets = page.Locator(".chart > .on-paper");
         var diagramHeight = await page.Locator(".on-desk > svg")
             .EvaluateAsync<double>("svg => svg.viewBox.baseVal.height");

@@ -55,7 +55,7 @@ public sealed class RatingSheetJourney(Browser browser)
         await VoteAsync(1, null, "16", "0");
         await Assertions.Expect(Row(1).Locator("[data-result]")).ToHaveTextAsync("Cộng được 16, phải bằng 17");
         await Input(1, "votes.good").FillAsync("17");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await SendAsync("Chờ xác nhận");
 
         await official.SignInAsync(Accounts.CellDeputy);
@@ -83,7 +83,7 @@ public sealed class RatingSheetJourney(Browser browser)
             page.GetByRole(AriaRole.Button, new() { Name = "Bằng nhau ở chỉ tiêu cuối" }).ClickAsync()
         );
         await Assertions.Expect(Row(1)).ToBeHiddenAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await FillHeaderAsync("present");
         await page.Locator("[name='f.listFor']").FillAsync("17");
         await Input(0, "tieFor").FillAsync("12");
@@ -106,7 +106,7 @@ public sealed class RatingSheetJourney(Browser browser)
         {
             await page.GotoAsync("/work");
             await page.RunAndWaitForLoadAsync(() => page.Locator($"a[href^='/work/sheets/{sheet}.']").ClickAsync());
-            await page.ShouldSuitBothWidthsAsync();
+            await page.ShouldSuitAllWidthsAsync();
         }
 
         async Task FillHeaderAsync(params string[] counts)

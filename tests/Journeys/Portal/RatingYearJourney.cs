@@ -155,7 +155,7 @@ public sealed class RatingYearJourney(Browser browser)
             await Row(leader).Locator(".pick").UncheckAsync();
         await TapAsync(Button("Ghi kết quả"));
         await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync("2 đồng chí bằng nhau");
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         await TypeAsync(Input(17, "tieFor"), 6);
         await TypeAsync(Input(6, "tieFor"), 3);
         await TapAsync(Button("Ghi kết quả"));
@@ -179,7 +179,7 @@ public sealed class RatingYearJourney(Browser browser)
         await Page.GetByLabel("Tìm theo họ tên").FillAsync(NameOf(Complainant));
         await TapAsync(Page.Locator("main").GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }));
         await Page.Locator($".chooser input[value='{Complainant}']").CheckAsync();
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         await TapAsync(Button("Lập hồ sơ"));
         var id = await Page.StartedCaseAsync();
         await official.ProcessCaseAsync(id, "verify");
@@ -194,7 +194,7 @@ public sealed class RatingYearJourney(Browser browser)
     private async Task MemberPageShouldShowAsync(int member, params string[] expectedTexts)
     {
         await Page.GotoAsync($"/members/{member}");
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         foreach (var text in expectedTexts)
             await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(text);
     }
@@ -235,7 +235,7 @@ public sealed class RatingYearJourney(Browser browser)
 
     private async Task SendAsync(string expectedText)
     {
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         await TapAsync(Page.Locator("button[value=send]"));
         (await Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(expectedText);

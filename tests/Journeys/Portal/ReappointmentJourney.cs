@@ -54,11 +54,11 @@ public sealed class ReappointmentJourney(Browser browser)
 
         await official.SignInAsync(Officer);
         await Page.GotoAsync("/work");
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         while (await api.NextTaskAsync(id) is not null)
             await DoNextAsync(id);
         await ShouldSayAsync("Đã bổ nhiệm lại");
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
 
         await Page.GotoAsync($"/cases/{id}?tab=papers");
         await Link("Quyết định bổ nhiệm lại").First.ClickAsync();
@@ -70,6 +70,7 @@ public sealed class ReappointmentJourney(Browser browser)
     {
         await official.SignInAsync("bithu.xa01");
         await Page.GotoAsync($"/organisations/{Commune}");
+        await Page.OpenActionsAsync();
         await Page.RunAndWaitForLoadAsync(() => Link("Duyệt, ký văn bản").ClickAsync());
         await Main.Locator("button.main").ClickAsync();
         await ShouldSayAsync("Đang bật");
@@ -84,7 +85,7 @@ public sealed class ReappointmentJourney(Browser browser)
         await official.PressAsync("Điền mẫu");
         await official.OpenTaskAsync(item);
         await Page.GetByLabel("Đến hết ngày").First.FillAsync(lastDay);
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         await official.SubmitAsync();
         await DoNextAsync(id);
     }
@@ -93,7 +94,7 @@ public sealed class ReappointmentJourney(Browser browser)
     {
         var item = await official.TakeNextTaskAsync(id);
         await official.OpenTaskAsync(item);
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
         await official.CompleteAsync(item);
     }
 
@@ -114,7 +115,7 @@ public sealed class ReappointmentJourney(Browser browser)
             );
         await Main.Locator("button.main").ClickAsync();
         await ShouldSayAsync("Trùng tên người ký ghi trên văn bản");
-        await Page.ShouldSuitBothWidthsAsync();
+        await Page.ShouldSuitAllWidthsAsync();
     }
 
     private static async Task<string[]> ReappointmentsAsync(DemoApi api)

@@ -25,16 +25,16 @@ public sealed class SecondFactorJourney(Browser browser)
         await GivePasswordAsync(home);
         await GiveCodeAsync(home, "12345");
         await Expect(home.Page.Locator(".errors")).ToContainTextAsync("Mã không đúng");
-        await home.Page.ShouldSuitBothWidthsAsync();
+        await home.Page.ShouldSuitAllWidthsAsync();
         await GiveCodeAsync(home, await Oathtool.CodeAsync(key, Now.AddSeconds(30)));
         await Expect(home.Page).ToHaveURLAsync(new Regex("/account$"));
         await Expect(home.Page.Locator("main")).ToContainTextAsync("Lần đăng nhập trước");
-        await home.Page.ShouldSuitBothWidthsAsync();
+        await home.Page.ShouldSuitAllWidthsAsync();
 
         // The browser in the office is still signed in, and is signed out from here.
         await home.Page.GetByRole(AriaRole.Link, new() { Name = "Nơi đang đăng nhập" }).ClickAsync();
         await Expect(home.Page.Locator("main")).ToContainTextAsync("đúng mật khẩu, sai mã xác thực");
-        await home.Page.ShouldSuitBothWidthsAsync();
+        await home.Page.ShouldSuitAllWidthsAsync();
         await home.PressAsync("Đăng xuất nơi này");
 
         // The phone is lost. A recovery code leads to setting up a new one.
@@ -57,7 +57,7 @@ public sealed class SecondFactorJourney(Browser browser)
         await Expect(page.Locator("#recovery-codes code")).ToHaveCountAsync(10);
         var recoveryCodes = await page.Locator("#recovery-codes code").AllInnerTextsAsync();
         var key = await page.Locator("#authenticator-key").InnerTextAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Mã 6 số").FillAsync(await Oathtool.CodeAsync(key, Now));
         await official.PressAsync("Bật xác thực hai bước");
         await Expect(page.Locator("main")).ToContainTextAsync("Đã cài ứng dụng");

@@ -72,6 +72,7 @@ public sealed class SigningJourney(Browser browser)
     private async Task SwitchOnAsync()
     {
         await signer.Page.GotoAsync($"/organisations/{Commune}");
+        await signer.Page.OpenActionsAsync();
         await TapAsync(Link(signer, "Duyệt, ký văn bản"));
         await TapAsync(MainButton(signer));
         await ShouldSayAsync(signer, "Đang bật");
@@ -163,7 +164,7 @@ public sealed class SigningJourney(Browser browser)
         await target.Page.WaitUntilLoadedAsync();
     }
 
-    private static Task CheckPageAsync(Official official) => official.Page.ShouldSuitBothWidthsAsync();
+    private static Task CheckPageAsync(Official official) => official.Page.ShouldSuitAllWidthsAsync();
 
     private static ILocator Link(Official official, string name) =>
         official.Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = name });

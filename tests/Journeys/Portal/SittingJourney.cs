@@ -171,7 +171,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         taps++;
         await target.ClickAsync();
         await target.Page.WaitUntilLoadedAsync();
-        await target.Page.ShouldSuitBothWidthsAsync();
+        await target.Page.ShouldSuitAllWidthsAsync();
     }
 
     private async Task TypeAsync(ILocator input, string text)

@@ -16,12 +16,12 @@ public sealed class StepFormJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator("[name='f.fullName']")).ToBeHiddenAsync();
         await Assertions.Expect(page.Locator("[name='f.religion']")).ToBeHiddenAsync();
         await Assertions.Expect(page.Locator(".dossier-lines :checked")).ToHaveCountAsync(0);
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await official.SubmitOutcomeAsync("refuse");
         await page.Locator(".errors a[href='#f-comment']").ClickAsync();
         await Assertions.Expect(page.Locator(".ending[open] #f-comment")).ToBeVisibleAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await official.PressAsync("Điền mẫu");
         await official.SubmitAsync();

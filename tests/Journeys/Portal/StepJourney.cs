@@ -99,6 +99,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
         );
         var page = official.Page;
         await official.StartAdmissionAsync("Người xin vào Đảng 105");
+        await page.OpenActionsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Tạm dừng" }).ClickAsync();
         await official.PressAsync("Tạm dừng hồ sơ");
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("Đề nghị ghi rõ lý do.");

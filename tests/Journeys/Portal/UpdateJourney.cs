@@ -20,14 +20,14 @@ public sealed class UpdateJourney(Browser browser)
             .GetByRole(AriaRole.Link)
             .ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Kết nạp đảng viên", Exact = true }).WaitForAsync();
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Kết nạp đảng viên", Exact = true }).ClickAsync();
 
         // the conflict is left open on purpose
         await official.PressAsync("Tiếp tục công bố");
         await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Công văn không kết nạp");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Thẩm định lần hai");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Của đơn vị: 7 ngày làm việc").CheckAsync();
         await official.PressAsync("Tiếp tục công bố");
 
@@ -45,7 +45,7 @@ public sealed class UpdateJourney(Browser browser)
         await Assertions
             .Expect(page.Locator(".note", new() { HasText = "Công nhận đảng viên" }))
             .ToContainTextAsync("đã chuyển 7 hồ sơ");
-        await page.ShouldSuitBothWidthsAsync();
+        await page.ShouldSuitAllWidthsAsync();
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Hoàn tác: Công nhận đảng viên" }).ClickAsync();
         await Assertions

@@ -157,13 +157,13 @@ public sealed class FlowchartTests(AHost host)
     [Fact]
     public async Task A_link_on_the_case_page_unfolds_side_paths_without_the_restricted_step()
     {
-        var address = $"/cases/{(await host.OpenAdmissionAsync()).Text("id")}";
+        var address = $"/cases/{(await host.OpenAdmissionAsync()).Text("id")}?tab=diagram";
         var page = await Visitor.AtAsync(host, host.Secretary, address);
         page.Page.QuerySelector("#on-phone-readmission-check").ShouldBeNull();
 
         await page.OpenAsync(page.Values(".chart > p > a", "href").Single());
 
-        page.Page.QuerySelector("details[open] #on-phone-readmission-check").ShouldNotBeNull();
+        page.Page.QuerySelector("#on-phone-readmission-check").ShouldNotBeNull();
         page.Page.DocumentElement.OuterHtml.ShouldNotContain("political-review");
     }
 

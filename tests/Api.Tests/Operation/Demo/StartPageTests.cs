@@ -90,6 +90,7 @@ public sealed class StartPageTests(LivedInHost host)
                 "/api/demo/accounts",
                 "/api/simulation/clock",
                 "/clock",
+                "/demo/components",
                 DemoAddresses.StartPage,
                 DemoAddresses.Enter,
                 DemoAddresses.Continue,

@@ -156,7 +156,7 @@ public sealed class NeglectTests : IAsyncLifetime
         page.Texts(".news b")
             .SkipWhile(lead => lead.Contains("hạn pháp định"))
             .ShouldAllBe(lead => Regex.IsMatch(lead, @"^(Đảng|Chi) bộ .+: .*\d"), "a unit and a number");
-        page.Texts(".heat .overall polyline").Length.ShouldBe(3, "meetings, admissions and late work have a curve");
+        page.Texts(".overall polyline").Length.ShouldBe(3, "meetings, admissions and late work have a curve");
 
         var counted = page.Page.QuerySelectorAll(".news a[href*='/lists/']");
         counted.Length.ShouldBeGreaterThan(1);

@@ -22,13 +22,13 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
 
         page.Values(".tiles a", "href").Length.ShouldBe(3);
         var flaggedUnits = page.Values(".tiles :is(.is-poor, .is-watch)", "href");
-        var rows = page.Values(".heat tbody tr:not(.overall) th a", "href");
+        var rows = page.Values(".heat tbody tr th a", "href");
         rows.ShouldBe(flaggedUnits, ignoreOrder: true);
         rows[0].ShouldBe("/units/2", "it has most late work");
         page.Values(".heat td.is-watch .signal", "aria-label").Distinct().ShouldBe(["cần để ý"]);
 
         await page.FollowAsync("2 ổn");
-        page.Texts(".heat tbody tr:not(.overall) th")
+        page.Texts(".heat tbody tr th")
             .ShouldBe(["Đảng bộ các cơ quan Đảng tỉnh Mẫu", "Đảng bộ xã Mẫu 02"]);
         await page.OpenAsync("/units/1/below?row=2&by=nothing");
         page.Text.ShouldContain("0 đơn vị");

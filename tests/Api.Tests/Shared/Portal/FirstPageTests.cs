@@ -70,8 +70,7 @@ public sealed class FirstPageTests(AHost host)
             var visitor = await Visitor.AtAsync(host, user, "/guide");
 
             visitor.Texts(".side > ul > li").Length.ShouldBeInRange(4, 8, user);
-            var onPhone = visitor.Values(".bar a", "href").Except(["/digest", "/account"]);
-            visitor.Values(".side a", "href").ShouldBe(onPhone, ignoreOrder: true, user);
+            visitor.Values(".side a", "href").ShouldBe(visitor.Values(".bar a", "href"), ignoreOrder: true, user);
         }
 
         static string KindOf(string user) => string.Concat(user.Where(letter => !char.IsAsciiDigit(letter)));
