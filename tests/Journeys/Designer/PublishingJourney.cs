@@ -74,7 +74,7 @@ public sealed class PublishingJourney(Browser browser)
                 designer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 1 hồ sơ ở bước") })
             )
             .ToHaveCountAsync(1);
-        await ShouldSuitAllWidthsAsync(designer);
+        await designer.Page.ShouldSuitAllWidthsAsync();
         await group.GetByRole(AriaRole.Checkbox).CheckAsync();
         await Assertions
             .Expect(designer.Page.GetByText("2 hồ sơ đang chạy chuyển sang, trong đó 1 hồ sơ thành quá hạn"))
@@ -164,7 +164,7 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions
             .Expect(designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Thử rút ngắn" }))
             .ToContainTextAsync("Đã thu hồi");
-        await ShouldSuitAllWidthsAsync(designer);
+        await designer.Page.ShouldSuitAllWidthsAsync();
 
         // the step durations appear on the diagram and in a table
         await designer
@@ -178,7 +178,7 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["1", "1"]);
         await Assertions.Expect(designer.Page.Locator(".chart .often").First).ToContainTextAsync("2 đang chờ");
         await Assertions.Expect(designer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
-        await ShouldSuitAllWidthsAsync(designer);
+        await designer.Page.ShouldSuitAllWidthsAsync();
     }
 
     [Fact]
@@ -236,7 +236,7 @@ public sealed class PublishingJourney(Browser browser)
         await designer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
         var button = designer.Page.Locator("form button[type=submit]");
         await Assertions.Expect(button).ToBeDisabledAsync();
-        await ShouldSuitAllWidthsAsync(designer);
+        await designer.Page.ShouldSuitAllWidthsAsync();
         await designer
             .Page.GetByLabel("Bước này không còn; chuyển đến")
             .SelectOptionAsync(new SelectOptionValue { Value = "enter" });
@@ -265,16 +265,6 @@ public sealed class PublishingJourney(Browser browser)
         await designer.Page.GetByLabel("Lý do").FillAsync(reason);
         await designer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
         await designer.Page.Locator("form button[type=submit]").ClickAsync();
-    }
-
-    private static async Task ShouldSuitAllWidthsAsync(DesignerDriver designer)
-    {
-        foreach (var width in (int[])[360, 1280])
-        {
-            await designer.Page.SetViewportSizeAsync(width, 800);
-            await designer.Page.ShouldBeAccessibleAsync();
-            await designer.Page.ShouldFitItsWidthAsync();
-        }
     }
 
     /// <summary>Starts an admission and advances it until the sponsors' statements are due.</summary>

@@ -22,7 +22,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Số dư 1/1");
-        await ShouldSuitAllWidthsAsync(page);
+        await page.ShouldSuitAllWidthsAsync();
         await official.SubmitAsync();
 
         // a tie for the last seat is shown while typing
@@ -38,7 +38,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
             await votes.Nth(index).FillAsync($"{count}");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Trúng cử 2/3");
         await Assertions.Expect(page.Locator(".typed .result").Last).ToContainTextAsync("bằng phiếu, bầu lại");
-        await ShouldSuitAllWidthsAsync(page);
+        await page.ShouldSuitAllWidthsAsync();
         await SendAndConfirmAsync(official, congress);
 
         // the second ballot is between the two
@@ -63,17 +63,6 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync($"({ballots / 2 + 1} phiếu) trúng cử.");
         await page.EmulateMediaAsync(new() { Media = Media.Print });
         await Assertions.Expect(page.Locator(".paper table").Last).ToBeVisibleAsync();
-    }
-
-    /// <summary>Checks the page at phone and desktop widths.</summary>
-    private static async Task ShouldSuitAllWidthsAsync(IPage page)
-    {
-        foreach (var width in (int[])[360, 1280])
-        {
-            await page.SetViewportSizeAsync(width, 900);
-            await page.ShouldFitItsWidthAsync();
-            await page.ShouldBeAccessibleAsync();
-        }
     }
 
     /// <summary>The second teller confirms if they have an account. Otherwise the form asks whether they have signed on paper.</summary>
