@@ -307,7 +307,7 @@ internal static class VoteKind
                 "Để trống: hội nghị tự chọn hình thức",
                 "Leave empty to let the meeting choose",
                 (VoteSheetFields.SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
-                (VoteSheetFields.MemberCard, new("Giơ tay, giơ thẻ", "Show of hands or cards"))
+                (VoteSheetFields.MemberCard, VoteSheetFields.ShowOfCards)
             ),
             VoteInputs.SharesMeeting,
             .. StepKind.HumanInputs,

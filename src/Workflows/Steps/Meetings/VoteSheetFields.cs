@@ -33,8 +33,16 @@ public static partial class VoteSheetFields
         MemberCard = "member-card",
         WrittenOpinion = "written-opinion";
 
-    /// <summary>What <see cref="MemberCard"/> is called at a sitting of a committee, where nobody raises a card.</summary>
-    public static readonly Text ShowOfHands = new("Giơ tay", "Show of hands");
+    internal static readonly Text ShowOfCards = new("Giơ thẻ đảng viên", "Show of membership cards");
+
+    private static readonly Text ShowOfHands = new("Giơ tay", "Show of hands");
+
+    /// <summary>
+    /// What <see cref="MemberCard"/> is called at a sitting of a committee. Members raise their hands there, unless the
+    /// step prescribes cards.
+    /// </summary>
+    public static Text OpenVoteAtSitting(HumanStep? step) =>
+        step is Vote vote && vote.Forms.Contains(MemberCard) ? ShowOfCards : ShowOfHands;
 
     /// <summary>What one meeting has in common for all the cases it decides. Counts and what is said of a person stay in their case.</summary>
     public static readonly ImmutableArray<string> OfMeeting =
@@ -100,7 +108,7 @@ public static partial class VoteSheetFields
         ImmutableArray<FieldOption> forms =
         [
             new(SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
-            new(MemberCard, new("Giơ thẻ đảng viên", "Show of membership cards")),
+            new(MemberCard, ShowOfCards),
         ];
         if (!body.IsCell)
             forms = forms.Add(new(WrittenOpinion, new("Lấy ý kiến bằng văn bản", "Written vote")));

@@ -47,6 +47,20 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         Regex.Unescape(content.GetRawText()).ShouldContain("Giơ tay");
     }
 
+    [Fact]
+    public async Task A_step_that_prescribes_cards_is_not_recorded_as_a_show_of_hands()
+    {
+        await BeginAsync();
+        var byCards = new VoteProcedure("cards") { More = "\"forms\": [\"secret-ballot\", \"member-card\"]," };
+        var vote = (await VotesAsync(1, byCards))[0];
+
+        await RecordAsync(await SittingAsync(vote), Roll(9), Items(InBlock(vote)));
+
+        var content = Regex.Unescape((await GetAsync(B, $"/api/cases/{vote.Case}/content")).GetRawText());
+        content.ShouldContain("Giơ thẻ đảng viên");
+        content.ShouldNotContain("Giơ tay");
+    }
+
     [
         Theory,
         InlineData("", "2027-04-22", "lý do hoãn"),

@@ -37,7 +37,10 @@ internal sealed class FieldWords(
             && field.Id == VoteSheetFields.Form
             && value.ToString() == VoteSheetFields.MemberCard
         )
-            return context.Say(VoteSheetFields.ShowOfHands);
+        {
+            var step = submission.Definition.Nodes.GetValueOrDefault(submission.Step) as HumanStep;
+            return context.Say(VoteSheetFields.OpenVoteAtSitting(step));
+        }
         if (field.OptionsFrom is { } from && ChoiceLabel(from, value, submission) is { } chosen)
             return chosen;
         var atEntry = context with { NamedAt = submission.Entry.At };

@@ -189,16 +189,16 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             if (isOfCell && field.Id is VoteSheetFields.For or VoteSheetFields.Against)
                 return field;
             if (!isOfCell && field.Id == VoteSheetFields.Form)
-                return WithVotingMethods(field, context);
+                return WithVotingMethods(field, vote.Step, context);
             return field with { Value = field.Value ?? FieldViews.At(offer.Prefill, field.Id) };
         }
     }
 
-    private static FieldView WithVotingMethods(FieldView field, ViewContext context)
+    private static FieldView WithVotingMethods(FieldView field, HumanStep step, ViewContext context)
     {
         OptionView[] all =
         [
-            new(VoteSheetFields.MemberCard, context.Say(VoteSheetFields.ShowOfHands)),
+            new(VoteSheetFields.MemberCard, context.Say(VoteSheetFields.OpenVoteAtSitting(step))),
             new(VoteSheetFields.SecretBallot, context.Say("Bỏ phiếu kín", "Secret ballot")),
         ];
         var permitted = all.IntersectBy(field.Options!.Select(option => option.Id), option => option.Id).ToArray();

@@ -114,7 +114,9 @@ internal sealed class MinutesMergeFields(
         Put("vote.question", step.Question?.Vi.Replace("{name}", subject, StringComparison.Ordinal) ?? step.Label.Vi);
         Put(
             "vote.form",
-            IsByHands ? VoteSheetFields.ShowOfHands.Vi : mergeFields.GetValueOrDefault(VoteSheetFields.Form)
+            IsOpenAtSitting
+                ? VoteSheetFields.OpenVoteAtSitting(step).Vi
+                : mergeFields.GetValueOrDefault(VoteSheetFields.Form)
         );
         Put("vote.details", Details());
         foreach (var count in Counts)
@@ -126,7 +128,7 @@ internal sealed class MinutesMergeFields(
         Put("vote.sent", request?.Asked ?? FormValue(VoteSheetFields.Issued).Whole);
     }
 
-    private bool IsByHands =>
+    private bool IsOpenAtSitting =>
         visit.Sitting is not null
         && step is not Vote { Body.IsCell: true }
         && FormValue(VoteSheetFields.Form).Print() == VoteSheetFields.MemberCard;
