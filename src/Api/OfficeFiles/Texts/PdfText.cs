@@ -55,7 +55,8 @@ internal static class PdfText
     private static List<Line> PiecesOn(Page page)
     {
         var pieces = new List<Line>();
-        foreach (var letter in page.Letters.Where(letter => letter.Value.Length > 0))
+        var strikes = new PdfStrikes(page);
+        foreach (var letter in page.Letters.Where(letter => letter.Value.Length > 0 && !strikes.Cross(letter)))
             if (pieces is [.., var last] && IsOn(last, letter))
                 last.Letters.Add(letter);
             else

@@ -32,6 +32,21 @@ public sealed class WordTextTests
         text.Cited("Điều 1, khoản 2, điểm b").ShouldBe([6]);
     }
 
+    [Theory]
+    [InlineData("65 703 m 85 703 l S", "within 20 days")]
+    [InlineData("65 702.7 20 0.6 re f", "within 20 days")]
+    [InlineData("65 698.5 m 85 698.5 l S", "within 30 20 days")]
+    [InlineData("1 1 0 rg 65 697 20 12 re f", "within 30 20 days")]
+    public void A_PDF_is_read_without_its_struck_out_words_but_with_underlined_and_highlighted_ones(
+        string drawn,
+        string expected
+    )
+    {
+        const string Words = "BT /F 10 Tf 20 700 Td (within) Tj 50 0 Td (30) Tj 20 0 Td (20 days) Tj ET";
+
+        PdfText.Read(Pdf(Stream($"q {drawn} Q {Words}"))).Last().Lines.ShouldHaveSingleItem().Text.ShouldBe(expected);
+    }
+
     [Fact]
     public void A_PDF_with_a_password_is_refused_for_that_cause() =>
         new TextJob(Sample("with-password.pdf"), IsPdf: true).Run().Fault.ShouldBe(TextFault.HasPassword);
