@@ -17,6 +17,7 @@ public sealed partial class OrganisationDirectory
     private readonly Dictionary<(OrganisationId, string), ImmutableArray<BodyMember>> bodies;
     private readonly Dictionary<PersonId, string> names = [];
     private readonly Lazy<ILookup<PersonId, BodyMember>> seatsOfPerson;
+    private readonly ILookup<OrganisationId, Organisation> predecessors;
     private readonly Recent<(OrganisationId, DateOnly), string> paths;
 
     /// <summary>
@@ -49,6 +50,8 @@ public sealed partial class OrganisationDirectory
             )
             .GroupBy(link => link.Parent, link => link.Child)
             .ToDictionary(group => group.Key, group => group.Order().ToImmutableArray());
+        predecessors = all.Where(organisation => organisation.Successor is not null)
+            .ToLookup(organisation => organisation.Successor!.Value);
         var held = positions.OrderBy(post => post.Id).ToArray();
         posts = held.GroupBy(post => (post.Organisation, post.Role))
             .ToDictionary(group => group.Key, group => group.ToImmutableArray());
@@ -305,6 +308,19 @@ public sealed partial class OrganisationDirectory
             successor = next;
         }
         return successor;
+    }
+
+    /// <summary>Returns the cells that have merged into a cell by a day, directly or through others.</summary>
+    public IReadOnlyList<OrganisationId> MergedInto(OrganisationId cell, DateOnly on)
+    {
+        if (!predecessors.Contains(cell) || !OrganisationTypes.IsCell(TypeAt(cell, on)))
+            return [];
+        List<OrganisationId> cells = [cell];
+        for (var next = 0; next < cells.Count; next++)
+            foreach (var former in predecessors[cells[next]])
+                if (former.Dissolved < on && !cells.Contains(former.Id))
+                    cells.Add(former.Id);
+        return cells[1..];
     }
 
     private static OrganisationId RootOf(Organisation[] all)

@@ -264,10 +264,15 @@ public sealed class Facts(
     /// Returns the members that the cell counts. Temporary members are left out: they are counted, and vote, in their own cell.
     /// </summary>
     internal ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on) =>
-        [.. MeetingMembers(cell, on).Where(member => !member.TemporaryHere)];
+        [.. Listed(cell, on).Where(member => !member.TemporaryHere)];
 
     /// <summary>Returns everybody who belongs to the cell's meetings, including temporary members.</summary>
     internal ImmutableArray<RollMember> MeetingMembers(OrganisationId cell, DateOnly on) =>
+        Organisations
+            .MergedInto(cell, on)
+            .Aggregate(Listed(cell, on), (roll, former) => RollMember.WithGuestsOf(roll, Listed(former, on)));
+
+    private ImmutableArray<RollMember> Listed(OrganisationId cell, DateOnly on) =>
         (ImmutableArray<RollMember>)Get(new RollFact(cell, on))!;
 
     /// <summary>Returns the full records of all members that these cells count.</summary>

@@ -11,7 +11,7 @@ namespace Procedures.Simulation;
 public sealed partial class SimulatedProvince
 {
     /// <summary>Asks the engine, loading the facts it needs until it answers.</summary>
-    private T WithFacts<T>(SimulatedCase? @case, Func<Facts, T> query, WorkingCalendar? calendar = null)
+    internal T WithFacts<T>(SimulatedCase? @case, Func<Facts, T> query, WorkingCalendar? calendar = null)
     {
         var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province)
         {

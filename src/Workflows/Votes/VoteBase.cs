@@ -24,6 +24,12 @@ public sealed record RollMember(
     bool AwayOnBusiness
 )
 {
+    /// <summary>Adds the guests of a cell that has merged into this one. The register still names their first host.</summary>
+    public static ImmutableArray<RollMember> WithGuestsOf(
+        ImmutableArray<RollMember> roll,
+        ImmutableArray<RollMember> former
+    ) => [.. roll.UnionBy(former.Where(member => member.TemporaryHere), member => member.Person)];
+
     /// <summary>
     /// The member is in temporary Party activity here. They are on the roll of a meeting, but vote in their own organisation.
     /// </summary>

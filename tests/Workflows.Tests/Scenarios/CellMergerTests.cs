@@ -69,6 +69,33 @@ public sealed class CellMergerTests
         province.Simulated.Organisations.All.Single(unit => unit.Name == "Chi bộ thôn 9");
 
     [Fact]
+    public void A_guest_follows_the_host_into_the_merged_cell()
+    {
+        var province = new AProvince("2027-03-01", Twelve, "cell-merge");
+        var member = province.Simulated.Register.Member(
+            SceneTree.Official(5),
+            Day("2027-03-01"),
+            province.Simulated.Now
+        )!;
+        var guest = member with
+        {
+            Id = new PersonId(891),
+            Name = "Đảng viên 891",
+            Cell = SceneTree.OtherCommuneCell,
+            TemporaryElsewhere = true,
+            Host = SceneTree.Cell,
+        };
+        province.Simulated.Record(guest, Day("2027-03-01"));
+
+        Merged(province, "2027-04-01");
+        province.On("2027-04-01");
+
+        var merged = MergedCell(province).Id;
+        var roll = province.Simulated.WithFacts(null, facts => facts.MeetingMembers(merged, Day("2027-04-01")));
+        roll.Where(listed => listed.TemporaryHere).ShouldHaveSingleItem().Person.ShouldBe(guest.Id);
+    }
+
+    [Fact]
     public void Two_grassroots_cells_merge_into_a_grassroots_cell()
     {
         var province = new AProvince("2026-03-02", Twelve with { Kind = "grassroots-cell" }, "cell-merge");

@@ -123,7 +123,13 @@ public sealed class MemberStore(
     )
     {
         var loader = new FactLoader(database.Reader(cancel), clock.Now);
-        return (ImmutableArray<RollMember>)(await loader.LoadAsync(new RollFact(cell, on)))!;
+        var roll = await ListedAsync(cell);
+        foreach (var former in referenceData.Current.Directory.MergedInto(cell, on))
+            roll = RollMember.WithGuestsOf(roll, await ListedAsync(former));
+        return roll;
+
+        async Task<ImmutableArray<RollMember>> ListedAsync(OrganisationId id) =>
+            (ImmutableArray<RollMember>)(await loader.LoadAsync(new RollFact(id, on)))!;
     }
 
     /// <summary>Returns the day of an organisation's last congress if its election is not ratified yet; otherwise null.</summary>

@@ -116,7 +116,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
     private bool MayHoldCaseOfSubject(OrganisationId cell) =>
         State.Subject is not { Kind: Subject.Member, Person: { } person }
         || Facts.Member(person, Today) is not { IsMember: true } member
-        || member.ListedIn(cell) is not null;
+        || Facts.Organisations.MergedInto(cell, Today).Prepend(cell).Any(host => member.ListedIn(host) is not null);
 
     private static Refusal NotTheMembersCell =>
         Refusal.Invalid(

@@ -86,9 +86,12 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (who.Person is { } path)
             return CasePerson(path, who.Own, restricted)
                 ?? (who.OrElse is { } other ? Assignees(other, acting, before, restricted) : []);
-        return who.Role is not null && PlaceOf(who, acting, before) is { } place
-            ? Holders(who.Role!, place, who.Own, restricted)
-            : [];
+        if (who.Role is null || PlaceOf(who, acting, before) is not { } place)
+            return [];
+        // a cell that was named in a form may have merged since
+        if (who.Of is { } of && Places.IsPath(of))
+            place = Facts.Organisations.SuccessorAt(place, Today) ?? place;
+        return Holders(who.Role, place, who.Own, restricted);
     }
 
     /// <summary>
