@@ -1,10 +1,12 @@
+using System.Text.Json;
 using Procedures.Rules;
+using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Workflows.Tests.Rules;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>Discipline under changed rule values, which a scenario file cannot set.</summary>
+/// <summary>Discipline with changed rule values and corrections, which a scenario file cannot express.</summary>
 public sealed class DisciplineTests
 {
     [Fact]
@@ -32,5 +34,36 @@ public sealed class DisciplineTests
             """
         );
         ScenarioRun.Of(scenario, scenario.Cases[0], tables, Shipped.Definitions).Failures.ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData(null, "2024-05-01", "")]
+    [InlineData("2024-05-02", "2024-05-01", "")]
+    [InlineData("2024-05-02", "2026-05-01", "nuôi con nhỏ")]
+    public void The_author_corrects_a_childs_date_of_birth_unless_the_case_would_have_had_to_wait(
+        string? typed,
+        string right,
+        string refusal
+    )
+    {
+        var province = new AProvince("2026-09-07", null, "member-discipline");
+        var officer = province.Holder("inspection-officer", SceneTree.Commune);
+        var subject = new Subject(Subject.Member, SceneTree.Official(5), null, "");
+        var @case = province.Simulated.Open("member-discipline", SceneTree.Cell, subject, officer).Case!;
+        province.RunsTo(@case, "screen").Does(@case, "screen", data: new { childBorn = typed });
+        province.RunsTo(@case, "announce");
+
+        var correction = new CorrectStep(
+            "screen",
+            JsonSerializer.SerializeToElement(new { childBorn = right }),
+            "Gõ nhầm"
+        )
+        {
+            By = officer,
+        };
+        var answer = AProvince.RefusalText(province.Simulated.Handle(@case, correction));
+
+        answer.ShouldContain(refusal);
+        (answer.Length == 0).ShouldBe(refusal.Length == 0, answer);
     }
 }

@@ -359,7 +359,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
                 mention.Condition is { } condition
                 && (isOfBranch || mention.References.All(reference => reference.Rows.IsEmpty))
             )
-                return condition.Holds(values).ToString();
+                return (AppliedCheck(mention) ?? condition).Holds(values).ToString();
             var paths = mention
                 .References.Where(reference => !reference.IsRule)
                 .SelectMany(reference => reference.Rows.Take(1).Append(reference.Name));
@@ -370,6 +370,12 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             return fault.Sentence.En;
         }
     }
+
+    /// <summary>The check of a finished step as it was applied: it has also passed if its limit was still empty.</summary>
+    private Condition? AppliedCheck(Mention mention) =>
+        mention.Node is { } node && State.Visits.ContainsKey(node) && Definition.Nodes[node] is HumanStep step
+            ? step.Checks.FirstOrDefault(check => mention.Path == $"checks[{check.Id}].that")?.Applied
+            : null;
 
     /// <summary>Formats a value for comparison. Elected people are compared by id and by the columns that the workflow reads.</summary>
     private string? ComparableText(Value value, string path, Mention mention)

@@ -126,6 +126,15 @@ public sealed class LivedInRecordsTests(LivedInHost host)
     }
 
     [Fact]
+    public async Task A_closed_discipline_case_names_somebody_to_whom_a_mistake_is_reported()
+    {
+        var helps = await new OfferedFields(host).HelpInClosedCasesAsync("member-discipline");
+
+        helps.ShouldNotBeEmpty();
+        helps.Where(help => help is { Colleagues: [], Others: [] }).Select(help => help.Why).ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task A_miscount_that_elects_the_same_people_is_corrected_without_a_new_election()
     {
         var congresses = await host.GetAsync(Province, "/api/cases?procedure=branch-congress&state=finished");

@@ -41,6 +41,27 @@ internal sealed class OfferedFields(AHost host)
         }
     }
 
+    /// <summary>Returns what the authors are told when they want to redo a step of a closed case.</summary>
+    public async Task<List<FixHelp>> HelpInClosedCasesAsync(string procedure)
+    {
+        var helps = new List<FixHelp>();
+        var ofProcedure = new Statement("select id from cases where procedure = $1:text");
+        foreach (var id in await host.Get<IDatabase>().ListAsync(ofProcedure.With(procedure), row => row.Case(0)))
+        {
+            var @case = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.State;
+            foreach (var (step, visit) in @case.Visits.Where(visit => @case.IsClosed && visit.Value.Number > 1))
+            {
+                if (await ViewerOfAsync(visit.By) is not { } author)
+                    continue;
+                var redo = new StepCorrection(step, default, "Gõ nhầm") { Reopens = true };
+                var (plan, _) = await host.Get<FixPlanner>().PlanAsync(author, id, redo, Language.English);
+                if (plan?.Help is { } help)
+                    helps.Add(help);
+            }
+        }
+        return helps;
+    }
+
     private async Task<Viewer?> ViewerOfAsync(PersonId person)
     {
         if (await host.Get<AccountStore>().OfAsync(person) is not { } account)

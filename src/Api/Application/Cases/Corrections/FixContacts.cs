@@ -139,14 +139,21 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
 
         var officials = OfficialsWho(mayFix, found, context).ToList();
         var isRestricted = found.State.Class.IsNeedToKnow();
-        if (isRestricted)
+        // a closed case admits nobody, but whoever is not involved in it may still be told of the mistake
+        if (isRestricted && found.State.IsClosed)
+            officials.RemoveAll(post => IsInvolved(post.Person, found.State));
+        else if (isRestricted)
             officials = await WhoMayRequestAccessAsync(officials, found.State);
         return help with
         {
             Others = [.. officials.Take(MaxNamed).Select(post => NameOf(post, context))],
             IsRestricted = isRestricted,
+            IsClosed = found.State.IsClosed,
         };
     }
+
+    private static bool IsInvolved(PersonId person, CaseState @case) =>
+        @case.Circle?.Values.Any(row => row.As == Knower.Involved && row.Person == person) == true;
 
     /// <summary>Keeps the officials who may request access. The others could not open the case.</summary>
     private async Task<List<Position>> WhoMayRequestAccessAsync(List<Position> officials, CaseState @case)

@@ -53,6 +53,9 @@ public sealed record FixHelp(
     /// <summary>The case is restricted, so the others must first ask for access.</summary>
     public bool IsRestricted { get; init; }
 
+    /// <summary>The case has ended, so nobody can ask for access any more.</summary>
+    public bool IsClosed { get; init; }
+
     /// <summary>The viewer needs no help after all.</summary>
     public bool IsOwn { get; init; }
 }
