@@ -128,8 +128,8 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
             "related" => tail.Split('.') is [var id, .. var question]
                 && definition.Related.Any(related => related.Id == id)
                 && Campaigns.Related.SupportsPath(question),
-            "place" when tail.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => PropertiesByRoot[head]
-                .Contains(tail[..^CaseValues.NameOfPlace.Length]),
+            "place" when tail.Split('.') is [var place, var property] => PropertiesByRoot[head].Contains(place)
+                && CaseValues.PropertiesOfPlace.Contains(property),
             _ when PropertiesByRoot.TryGetValue(head, out var properties) => properties.Contains(tail),
             _ when tail is "outcome" or "eventDate" or "handler" => IsStepOrInterrupt(definition, head),
             _ when tail.StartsWith("outcomes.", StringComparison.Ordinal) => IsStepOrInterrupt(definition, head),

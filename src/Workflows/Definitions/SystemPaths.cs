@@ -199,6 +199,16 @@ public static class SystemPaths
         new("place.sectional", "organisation", new("Đảng ủy bộ phận (nếu có)", "Sectional committee (if any)")),
         new("place.grassroots", "organisation", new("Đảng ủy cơ sở", "Grassroots committee")),
         new("place.grassroots.name", "text", new("Tên đảng ủy cơ sở", "Name of the grassroots committee")),
+        new(
+            "place.grassroots.kind",
+            "text",
+            new("Loại hình của đảng bộ cơ sở", "Sector of the grassroots organisation")
+        ),
+        new(
+            "place.grassroots.firstType",
+            "text",
+            new("Cấp ban đầu của đảng bộ cơ sở", "Earliest type of the grassroots organisation")
+        ),
         new("place.above", "organisation", new("Cấp ủy cấp trên trực tiếp", "Parent committee")),
         new(
             "from.above",

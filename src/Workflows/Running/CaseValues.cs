@@ -157,8 +157,8 @@ internal sealed class CaseValues(
                 : Value.Empty,
             "from" => From(rest),
             "competence" => Competence(rest),
-            "place" => rest.EndsWith(NameOfPlace, StringComparison.Ordinal)
-                ? NameAt(rest[..^NameOfPlace.Length])
+            "place" => rest.Split('.') is [var place, var property] && PropertiesOfPlace.Contains(property)
+                ? PropertyAt(place, property)
                 : Organisation(run.Routing.PlaceOf(rest)),
             "roll" => rest == "official" ? Value.Of(run.Bodies.CellBase(on).Size) : Value.Empty,
             "dossier" => Dossier(rest),
@@ -468,13 +468,22 @@ internal sealed class CaseValues(
         return Value.Of(ownDate ?? (milestone.Due is PathTerm planned ? ValueFromParent(planned.Path).Day : null));
     }
 
-    /// <summary>The suffix after a place that gives the place's name, for use in sentences.</summary>
-    internal const string NameOfPlace = ".name";
+    /// <summary>What may follow a place in a path.</summary>
+    internal static readonly ImmutableArray<string> PropertiesOfPlace = ["name", "kind", "firstType"];
 
-    private Value NameAt(string place) =>
-        run.Routing.PlaceOf(place) is { } organisation
-            ? Value.Of(run.Facts.Organisations.NameOf(organisation))
-            : Value.Empty;
+    private Value PropertyAt(string place, string property)
+    {
+        if (run.Routing.PlaceOf(place) is not { } id)
+            return Value.Empty;
+        var tree = run.Facts.Organisations;
+        var text = property switch
+        {
+            "name" => tree.NameOf(id),
+            "kind" => tree.Find(id)?.KindAt(on),
+            _ => tree.Find(id)?.Types.MinBy(type => type.From)?.Value,
+        };
+        return text is null ? Value.Empty : Value.Of(text);
+    }
 
     private static Value Organisation(OrganisationId? id) =>
         id is { } organisation ? Value.Of(organisation.Value) : Value.Empty;

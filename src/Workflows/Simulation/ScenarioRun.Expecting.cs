@@ -521,9 +521,7 @@ public sealed partial class ScenarioRun
     {
         if (expected.Competence is not { } competence)
             return;
-        var table = Province.Evaluate(Current, run => run.Competence.On(competence.On)) is { IsByGrade: true } byGrade
-            ? byGrade
-            : Province.CompetentIn(scenario.Procedure, Home, competence.On);
+        var table = Province.Evaluate(Current, run => run.Competence.On(competence.On));
         compare.Same(
             new(["competence", "case"], "the applicable competence rule", "Dòng của bảng thẩm quyền"),
             competence.Case,
