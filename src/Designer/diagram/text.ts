@@ -9,6 +9,9 @@ export const LineHeight = 14;
 
 export const fontFamily = getComputedStyle(document.body).fontFamily;
 
+/** An exported picture cannot load the page's font, so a text must also fit in the next one. */
+const families = [fontFamily, fontFamily.replace(/^[^,]*,/, '')];
+
 /** Relative to the size of the font. It serves where no canvas can measure. */
 const AverageLetterWidth = 0.55;
 const ruler = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
@@ -19,8 +22,11 @@ export function widthOf(text: string, { size, weight }: Font): number {
   const key = `${weight} ${size} ${text}`;
   let width = widths.get(key);
   if (width === undefined) {
-    ruler.font = `${weight} ${size}px ${fontFamily}`;
-    width = ruler.measureText(text).width;
+    width = 0;
+    for (const family of families) {
+      ruler.font = `${weight} ${size}px ${family}`;
+      width = Math.max(width, ruler.measureText(text).width);
+    }
     widths.set(key, width);
   }
   return width;

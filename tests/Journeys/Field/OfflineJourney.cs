@@ -11,6 +11,7 @@ namespace Procedures.Journeys.Field;
 public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelper log)
 {
     private const int MostBytesOfStepPage = 80_000;
+    private const int MostBytesOfFonts = 60_000;
 
     [Fact]
     public async Task A_meeting_with_a_photo_is_recorded_without_a_signal_and_arrives_after_a_restart()
@@ -50,7 +51,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     }
 
     [Fact]
-    public async Task A_first_visit_to_a_step_loads_at_most_80_kB_compressed()
+    public async Task A_first_visit_to_a_step_loads_at_most_80_kB_compressed_and_60_kB_of_fonts()
     {
         using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o24");
         var official = await Official.CreateAsync(browser, await app.UrlAsync(), Widths.Phone);
@@ -64,7 +65,8 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         );
 
         var bytes = 0L;
-        foreach (var response in responses)
+        var byIsFont = responses.ToLookup(response => response.Request.ResourceType == "font");
+        foreach (var response in byIsFont[false])
         {
             using var compressed = new MemoryStream();
             await using (var gzip = new GZipStream(compressed, CompressionLevel.Optimal, leaveOpen: true))
@@ -74,6 +76,8 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         }
         responses.ShouldContain(response => response.Request.ResourceType == "script");
         bytes.ShouldBeLessThanOrEqualTo(MostBytesOfStepPage);
+        var fonts = await Task.WhenAll(byIsFont[true].Select(font => font.BodyAsync()));
+        fonts.Sum(font => font.Length).ShouldBeInRange(1, MostBytesOfFonts);
     }
 
     [Fact, Trait("group", "browser")]

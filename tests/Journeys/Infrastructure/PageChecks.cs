@@ -131,13 +131,16 @@ internal static class PageChecks
     /// </summary>
     private const string CoveredControlsScript = """
         () => {
-          const scope = document.querySelector('dialog:modal, :is(.who, .actions, .bar details)[open]') ?? document;
+          const panel = [...document.querySelectorAll('.inspector')].find(box => getComputedStyle(box).position === 'fixed');
+          const scope = document.querySelector('dialog:modal, :is(.who, .actions, .bar details)[open]') ?? panel ?? document;
           const scrolled = [...document.querySelectorAll('*')].filter(box => box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth);
           const positions = scrolled.map(box => [box, box.scrollLeft, box.scrollTop]);
           const isShown = control => control.checkVisibility({ visibilityProperty: true }) && control.offsetWidth > 1
             && !control.closest('.skip, .unseen, .react-flow, .cards thead, [inert]');
           const coverOf = control => {
-            const { x, y, width, height } = [...control.getClientRects()].find(line => line.width > 1);
+            // a whole row may open a fold-out and have inputs on it, so its chevron counts
+            const target = control.matches('.below summary') ? control.querySelector('.icon') : control;
+            const { x, y, width, height } = [...target.getClientRects()].find(line => line.width > 1);
             const top = document.elementFromPoint(x + width / 2, y + height / 2);
             return control.contains(top) || top?.closest('label')?.control === control ? null : top ?? document.documentElement;
           };

@@ -56,7 +56,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await page.GotoAsync($"/cases/{congress}?tab=papers");
         var minutes = page.GetByRole(AriaRole.Row)
             .Filter(new() { HasText = "Biên bản kiểm phiếu" })
-            .GetByRole(AriaRole.Link);
+            .Locator("a[href*='/papers/']");
         await Assertions.Expect(minutes).ToHaveCountAsync(2);
         await minutes.Last.ClickAsync();
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("lần bầu thứ 2");
