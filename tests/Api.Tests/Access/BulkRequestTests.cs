@@ -39,7 +39,7 @@ public sealed class BulkRequestTests(ReachableHost host)
         await accounts.SaveAsync(new("da.co", "its own", new(members[0].Id), true, members[0].Name));
         await host.RunSqlAsync($"update persons set email = 'khac@example.org' where id = {members[1].Id}");
         var page = await host.OpenAsync(request.Replace("/api", ""), await host.SignInAsync(SecondPerson.OfProvince));
-        Screen.Words(page.Main).ShouldMatch("Đồng ý.*Không đồng ý.*xã Mẫu 01.*12 người.*Từng người");
+        Screen.Words(page.Main).ShouldMatch("Đồng ý.*Không đồng ý.*xã An Lạc.*12 người.*Từng người");
         await page.SendAsync();
 
         page.TextOf("h1").ShouldBe("Đã giao tài khoản cho 10 người");

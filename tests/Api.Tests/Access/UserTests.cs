@@ -310,7 +310,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
                     .Select(user => user.Text("userName")),
             ];
         (await FindAsync("bithu.thon1")).ShouldContain("bithu.thon1");
-        (await FindAsync("chi bo thon 1")).ShouldContain("bithu.thon1");
+        (await FindAsync("chi bo thon binh minh")).ShouldContain("bithu.thon1");
         var name = (await http.PostAsJsonAsync("/api/users/search", new { q = "bithu.thon1" }).JsonAsync())
             .Items()[0]
             .Text("name");

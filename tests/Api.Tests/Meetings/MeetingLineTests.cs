@@ -72,13 +72,13 @@ public sealed class MeetingLineTests(AHost host)
     [Fact]
     public async Task A_secretary_sees_the_neighbouring_cells_at_once_and_finds_any_other_by_name()
     {
-        const string Far = "Chi bộ Trạm Y tế xã Mẫu 02";
+        const string Far = "Chi bộ Trạm Y tế xã Sơn Hà";
         var transfer = await OpenAsync(await host.AsAsync(host.Secretary), Member + 1);
         var address = $"/work-items/{ACase.FirstItem(transfer)}/pick?field=toCell";
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var near = WebUtility.HtmlDecode(await browser.GetAsync(address));
-        near.ShouldContain("Chi bộ thôn 3");
-        near[..near.IndexOf("Chi bộ thôn 5", StringComparison.Ordinal)].ShouldNotContain(Far);
+        near.ShouldContain("Chi bộ thôn Tân Lập");
+        near[..near.IndexOf("Chi bộ thôn Suối Đá", StringComparison.Ordinal)].ShouldNotContain(Far);
         near.ShouldNotContain("<strong>Đảng bộ");
         var found = await browser.PostAsync(address, browser.Page, "find", ("q", "tram y te"));
         WebUtility.HtmlDecode(await browser.GetAsync(found.Headers.Location!.OriginalString)).ShouldContain(Far);

@@ -18,7 +18,7 @@ public sealed class RenamedIssuerTests(AHost host) : IClassFixture<AHost>
         var renaming = new { name = "Chi bộ thôn Sông Mới", from = "2026-02-02" };
         await host.DoAsync(TheRecords.Province, $"/api/organisations/{host.Cell}/change", renaming);
 
-        before.ShouldContain("Chi bộ thôn 1");
+        before.ShouldContain("Chi bộ thôn Bình Minh");
         (await IssuersAsync()).ShouldBe(before);
 
         async Task<string[]> IssuersAsync() =>

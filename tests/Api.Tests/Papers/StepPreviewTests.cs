@@ -255,7 +255,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         preview.GetProperty("ready").GetBoolean().ShouldBeFalse();
         var minutes = PrintedText(preview.Items("papers")[0]);
         minutes.ShouldContain("ĐẢNG ỦY KHU TRUNG TÂM", Case.Sensitive);
-        minutes.ShouldNotContain("CHI BỘ THÔN 1", Case.Sensitive);
+        minutes.ShouldNotContain("CHI BỘ THÔN BÌNH MINH", Case.Sensitive);
     }
 
     [Fact]

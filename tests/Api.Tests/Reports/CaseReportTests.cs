@@ -46,8 +46,8 @@ public sealed class CaseReportTests(AHost host)
         var procedure = await WithThreeCasesAsync("pay-sums");
 
         (await procedure.LinesAsync()).ShouldBe([
-            "Đảng bộ xã Mẫu 02: 1, 2000000",
-            "Đảng bộ xã Mẫu 01: 2, 1500000",
+            "Đảng bộ xã Sơn Hà: 1, 2000000",
+            "Đảng bộ xã An Lạc: 2, 1500000",
             "Tổng: 3, 3500000",
         ]);
         (await procedure.LinesAsync("group=request.kind")).ShouldBe([

@@ -19,7 +19,7 @@ public sealed class DemoReportTests(LivedInHost host)
 
         var sentence = page.Texts(".bottleneck").Single();
         sentence.ShouldStartWith("Hồ sơ chờ nhiều nhất ở “Kết quả thẩm tra”: 7 việc đang chờ");
-        sentence.ShouldEndWith("Trong đó 5 việc ở Đảng bộ xã Mẫu 02.");
+        sentence.ShouldEndWith("Trong đó 5 việc ở Đảng bộ xã Sơn Hà.");
         page.Texts(".time-bars tbody th")[0].ShouldBe("Kết quả thẩm tra");
         page.Texts(".returns small")[0].ShouldBe("3 × Lý lịch chưa ghi rõ nơi công tác trước năm 2020.");
         page.Texts(".report-tiles li")[2].ShouldContain("1 hồ sơ đến hạn trong 7 ngày tới");
@@ -32,7 +32,7 @@ public sealed class DemoReportTests(LivedInHost host)
 
         brief.Subject.ShouldContain("1 hạn pháp định sẽ hết trong 7 ngày tới");
         Regex.Count(brief.Text, "lâu nhất 15 ngày làm việc").ShouldBe(1);
-        brief.Text.ShouldContain("Đảng bộ xã Mẫu 02: 4 hồ sơ, số tiền 8.500.000 đồng");
+        brief.Text.ShouldContain("Đảng bộ xã Sơn Hà: 4 hồ sơ, số tiền 8.500.000 đồng");
     }
 
     [Fact]
@@ -43,6 +43,6 @@ public sealed class DemoReportTests(LivedInHost host)
 
         await page.FollowAsync("Xem thời hạn");
 
-        page.Texts("tbody tr").ShouldHaveSingleItem().ShouldContain("Mẫu 044");
+        page.Texts("tbody tr").ShouldHaveSingleItem().ShouldContain("Phạm Văn Việt");
     }
 }

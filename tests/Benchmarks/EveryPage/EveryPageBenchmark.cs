@@ -35,9 +35,9 @@ internal static class EveryPageBenchmark
         "mất thẻ",
         "KN 2025/7",
         "1-QĐ/ĐU",
-        "thôn 6 tháng 12",
-        "thôn 3 xã Mẫu 77",
-        "sinh hoạt thôn 3",
+        "thôn Đồng Tâm tháng 12",
+        "thôn Tân Lập xã Nghĩa Lộc",
+        "sinh hoạt thôn Tân Lập",
         "không ai tên này",
     ];
 

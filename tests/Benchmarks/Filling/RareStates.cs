@@ -16,7 +16,7 @@ internal static class RareStates
         (await officer.PostAsJsonAsync("/api/account/absences", absence)).EnsureSuccessStatusCode();
 
         using var list = new ByteArrayContent(
-            "Họ và tên;Ngày sinh;Chi bộ\nLê Văn Mẫu;01/02/1980;Chi bộ thôn 1"u8.ToArray()
+            "Họ và tên;Ngày sinh;Chi bộ\nLê Văn Mẫu;01/02/1980;Chi bộ thôn Bình Minh"u8.ToArray()
         );
         list.Headers.ContentType = new("application/octet-stream");
         var imports = new Uri("/api/imports?kind=members&name=list.csv", UriKind.Relative);

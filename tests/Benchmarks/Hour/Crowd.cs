@@ -143,7 +143,7 @@ internal sealed class Crowd
             0 => new(UserOf(cellsToRate.Dequeue(), Roles.CellSecretary), Visits.SendRatingsAsync),
             5 => new(UserOf(cellsToMeet.Dequeue(), Roles.CellSecretary), Visits.SendMeetingAsync),
             2 => new(officer, tab => Visits.SearchAsync(tab, level, "a name", accounts[commune].First().Name)),
-            7 => new(officer, tab => Visits.SearchAsync(tab, level, "meetings", "sinh hoạt thôn 3")),
+            7 => new(officer, tab => Visits.SearchAsync(tab, level, "meetings", "sinh hoạt thôn Tân Lập")),
             3 or 8 => new(leader, tab => tab.OpenAsync($"first page: {level}", "/")),
             _ => new(officer, tab => tab.OpenAsync($"inbox: {level}", "/work")),
         };

@@ -11,12 +11,12 @@ internal static class SearchBenchmark
 
     private static readonly (string What, string Words)[] Searches =
     [
-        ("a whole name", "Huỳnh Thị Mẫu 0016"),
+        ("a whole name", "Ngô Thị Mỹ Hồng"),
         ("a common part of names", "Huỳnh Thị"),
         ("a name that nobody has", "Lò Quyết Chiến"),
         ("an applicant", "người xin vào Đảng 025"),
-        ("the meetings of a cell", "sinh hoạt thôn 3 xã Mẫu 77"),
-        ("the meetings of namesake cells", "sinh hoạt thôn 3"),
+        ("the meetings of a cell", "sinh hoạt thôn Tân Lập xã Nghĩa Lộc"),
+        ("the meetings of namesake cells", "sinh hoạt thôn Tân Lập"),
         ("typed words", "lý lịch rõ ràng"),
     ];
 

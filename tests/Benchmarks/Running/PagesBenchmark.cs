@@ -69,7 +69,7 @@ internal static class PagesBenchmark
             await PageAsync(browser, "/work", whose);
             await PageAsync(browser, "/work?group=organisation&only=late", whose);
             // as the page searches, without the seal of its address
-            await PageAsync(browser, "/api/work-items?q=mau+1&group=step", whose);
+            await PageAsync(browser, "/api/work-items?q=nguyen+van&group=step", whose);
             await PageAsync(browser, $"/cases/{inbox.Case}", whose);
             await PageAsync(browser, "/cases", whose);
         }

@@ -23,13 +23,13 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
         var before = await holders.Locator("strong").InnerTextAsync();
 
         await holders.GetByRole(AriaRole.Button, new() { Name = "Xem ở đơn vị khác" }).ClickAsync();
-        await designer.Inspector.GetByLabel("Tên đơn vị").FillAsync("chi bo thon 3");
+        await designer.Inspector.GetByLabel("Tên đơn vị").FillAsync("chi bo thon tan lap");
         // the old list stays until the search results arrive
         await designer
             .Inspector.Locator(".unit-finder li button")
-            .Filter(new() { HasText = "thôn 3" })
+            .Filter(new() { HasText = "thôn Tân Lập" })
             .First.ClickAsync();
-        await Assertions.Expect(holders).ToContainTextAsync("thôn 3");
+        await Assertions.Expect(holders).ToContainTextAsync("thôn Tân Lập");
         await Assertions.Expect(holders.Locator("strong")).Not.ToHaveTextAsync(before);
 
         // choosing a vacant post shows a warning

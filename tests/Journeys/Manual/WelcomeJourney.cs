@@ -39,7 +39,7 @@ public sealed class WelcomeJourney(Browser browser)
         await OpenFromStartPageAsync(page, tutorial["Open the dashboard"], "Dashboard", picture: "leader");
         await OpenFromStartPageAsync(page, tutorial["Read the weekly brief"], "Weekly brief", picture: "brief");
         await OpenFromStartPageAsync(page, tutorial["See where cases wait"], "Member admission", picture: "report");
-        await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Mẫu 044");
+        await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Phạm Văn Việt");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("bithu.congty");
 

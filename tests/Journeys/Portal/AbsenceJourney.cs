@@ -65,7 +65,7 @@ public sealed class AbsenceJourney(Browser browser)
         await page.GotoAsync("/administration/users");
         await page.ShouldSuitBothWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Tạo tài khoản" }).ClickAsync();
-        await page.GetByLabel("Họ và tên trong danh sách").FillAsync("van mau");
+        await page.GetByLabel("Họ và tên trong danh sách").FillAsync("van");
         await SearchAsync(page);
         await page.ShouldSuitBothWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
@@ -81,7 +81,7 @@ public sealed class AbsenceJourney(Browser browser)
 
         await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync($"/administration/users/{user}/post");
-        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thon 1");
+        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thon binh minh");
         await SearchAsync(page);
         await page.Locator("input[name=organisation]").First.CheckAsync();
         await page.GetByLabel("Chức danh", new() { Exact = true }).SelectOptionAsync("cell-deputy");

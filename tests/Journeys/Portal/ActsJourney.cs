@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using Procedures.Api.Host.Demo;
 
 namespace Procedures.Journeys.Portal;
 
@@ -267,15 +268,16 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await page.GotoAsync("/cases?procedure=recognition");
         await page.Locator("main table a").First.ClickAsync();
         var id = new Uri(page.Url).Segments[2].TrimEnd('/');
+        var names = DemoProvince.Small().Members().Select(member => member.Record.Name).ToArray();
         var name = (await page.Locator("main .head").InnerTextAsync())
             .Split('\n')
-            .First(line => line.Contains("Mẫu", StringComparison.Ordinal))
+            .First(line => names.Any(line.Contains))
             .Trim();
         await official.SwitchUserAsync(Accounts.Administrator);
         await page.GotoAsync($"/cases/{id}/move");
-        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thôn 3");
+        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thôn Tân Lập");
         await page.RunAndWaitForLoadAsync(() => page.Keyboard.PressAsync("Enter"));
-        await page.GetByRole(AriaRole.Radio, new() { Name = "Chi bộ thôn 3" }).CheckAsync();
+        await page.GetByRole(AriaRole.Radio, new() { Name = "Chi bộ thôn Tân Lập" }).CheckAsync();
         await page.GetByLabel("Lý do").FillAsync("Chuyển sinh hoạt đảng");
         await official.PressAsync("Tiếp tục");
         // the new field first appears without an error
@@ -292,6 +294,6 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await page.GetByLabel("Tìm theo họ tên").FillAsync(name);
         await official.PressAsync("Lọc");
         await page.Locator("main table a").First.ClickAsync();
-        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Chi bộ thôn 3");
+        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Chi bộ thôn Tân Lập");
     }
 }

@@ -15,7 +15,7 @@ public sealed class ApprovalJourney(Browser browser)
         const string inspector = "/administration/users/44";
 
         await page.GotoAsync($"{inspector}/post");
-        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("khu Trung tâm xã Mẫu 01");
+        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("khu Trung tâm xã An Lạc");
         await main.GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }).ClickAsync();
         await page.Locator("input[name=organisation]").First.CheckAsync();
         await page.GetByLabel("Chức danh", new() { Exact = true }).SelectOptionAsync("inspection-head");

@@ -13,12 +13,12 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         Reply = "Đã đưa vào kế hoạch quý II",
         Resolution = "Nghị quyết 57-NQ/TW",
         ResolutionSummary = "Mỗi hộ một điện thoại thông minh",
-        LampsProposal = "Lắp đèn đường thôn 1";
+        LampsProposal = "Lắp đèn đường thôn Bình Minh";
     private const string PropagandaOfficer = "tuyengiao.trungtam",
-        LeavingMember = "Mẫu 0018";
+        LeavingMember = "Hoàng Văn Tùng";
     private const int MostMinutes = 10,
         MostTaps = 40;
-    private static readonly string[] Absentees = ["Mẫu 0013", "Mẫu 0014"];
+    private static readonly string[] Absentees = ["Nguyễn Duy Lộc", "Hoàng Thị Quỳnh"];
 
     [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task A_month_of_a_cell_secretary_takes_less_than_ten_minutes(int width)
@@ -102,7 +102,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         var @case = await page.StartedCaseAsync();
         await user.AnswerAsync("^Công tác mới");
         await user.PressAsync(page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Tìm tổ chức") }));
-        await user.AnswerAsync("^Chi bộ thôn 3 ");
+        await user.AnswerAsync("^Chi bộ thôn Tân Lập ");
         await user.PressAsync("Chọn");
         await user.FillAsync("Đã đóng đảng phí đến hết tháng", "1/2026");
         await user.CheckPageAsync();

@@ -23,7 +23,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
     [
         (Accounts.CellSecretary, Accounts.MainCell, "Làm cầu qua suối Ia Mơ"),
         ("bithu.phanxuong1", 15, "Mở lớp mầm non trong khu công nhân"),
-        ("bithu.thon6", 17, "Lắp đèn đường thôn 6"),
+        ("bithu.thon6", 17, "Lắp đèn đường thôn Cây Gạo"),
     ];
 
     [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
@@ -50,7 +50,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
             await user.SendAsync();
         }
 
-        await OpenTaskAsync(user, "Mẫu 0018");
+        await OpenTaskAsync(user, "Hoàng Văn Tùng");
         await page.GetByRole(AriaRole.Textbox, new() { NameRegex = new("^Số phiếu báo của nơi đến") })
             .FillAsync("12-PB/ĐU");
         effort.Entries++;

@@ -27,7 +27,7 @@ internal sealed class DemoApi(string url, string reader = Accounts.CellSecretary
         var basis = new
         {
             type = "Quy định",
-            issuer = "Tỉnh ủy Mẫu",
+            issuer = "Tỉnh ủy Lam Giang",
             number = "1-QĐ/TU",
             date = "2026-01-01",
         };

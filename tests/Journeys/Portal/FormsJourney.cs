@@ -8,8 +8,8 @@ namespace Procedures.Journeys.Portal;
 public sealed class FormsJourney(Browser browser, DemoApp app)
 {
     [Theory]
-    [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["group", "browser"])]
-    [InlineData(360, "Đảng bộ Công ty Chè Mẫu 01")]
+    [InlineData(1280, "Đảng bộ khu Trung tâm xã An Lạc", Traits = ["group", "browser"])]
+    [InlineData(360, "Đảng bộ Công ty Chè An Lạc")]
     public async Task An_officer_enters_missing_figures_with_their_source_and_locks_them(int width, string unit)
     {
         var official = await Official.CreateAsync(browser, await app.UrlAsync(), width);

@@ -25,6 +25,6 @@ public sealed class ListJourney(Browser browser, DemoApp app)
         await page.GetByRole(AriaRole.Link, new() { Name = "Danh sách đã tải về" }).ClickAsync();
         await Assertions
             .Expect(page.Locator("main table"))
-            .ToContainTextAsync("Tải về Excel danh sách đảng viên: Chi bộ thôn 1; diện đảng viên chính thức;");
+            .ToContainTextAsync("Tải về Excel danh sách đảng viên: Chi bộ thôn Bình Minh; diện đảng viên chính thức;");
     }
 }

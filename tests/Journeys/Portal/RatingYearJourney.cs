@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using Procedures.Api.Host.Demo;
 
 namespace Procedures.Journeys.Portal;
 
@@ -125,12 +126,12 @@ public sealed class RatingYearJourney(Browser browser)
         await Assertions
             .Expect(Page.Locator("[data-quota]"))
             .ToContainTextAsync("4/3 chỉ tiêu xuất sắc (15 đồng chí từ Tốt trở lên)");
-        await SendAsync($"{Members - 2} hồ sơ chờ đồng chí Dương Văn Mẫu 0002 xác nhận.");
+        await SendAsync($"{Members - 2} hồ sơ chờ đồng chí Đặng Đình Hải xác nhận.");
 
         // the stand-in enters the vote on the secretary, and confirms the vote on the deputy
         await official.SignInAsync(StandIn);
         await OpenAsync("cell-sitting");
-        await SendAsync("1 hồ sơ chờ đồng chí Dương Văn Mẫu 0002 xác nhận.");
+        await SendAsync("1 hồ sơ chờ đồng chí Đặng Đình Hải xác nhận.");
 
         await official.SignInAsync(Accounts.CellDeputy);
         await OpenAsync("cell-sitting");
@@ -161,7 +162,7 @@ public sealed class RatingYearJourney(Browser browser)
         await TapAsync(Button("Ghi kết quả"));
         await TapAsync(Button("Đưa 1 đồng chí xuống mức dưới"));
         await Assertions.Expect(Input(6, "down")).ToBeCheckedAsync();
-        await SendAsync("19 hồ sơ chờ đồng chí Nguyễn Thị Mẫu 0065 xác nhận.");
+        await SendAsync("19 hồ sơ chờ đồng chí Nguyễn Thị Trang xác nhận.");
 
         await official.SignInAsync("truongban.xa01");
         await OpenAsync("decision");
@@ -253,7 +254,7 @@ public sealed class RatingYearJourney(Browser browser)
         return box.FillAsync($"{value}");
     }
 
-    private static string NameOf(int member) => $"Mẫu {member:0000}";
+    private static string NameOf(int member) => DemoPeople.NameOf(member);
 
     private ILocator Button(string name) => Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 

@@ -21,7 +21,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         var user = await OpenHomePageAsync();
 
         await user.PressAsync("Mất thẻ");
-        await user.AnswerAsync("Mẫu 0036");
+        await user.AnswerAsync("Nguyễn Hữu Bảo");
         await user.CheckPageAsync();
         await user.PressAsync("Lập hồ sơ");
         await user.PressAsync(user.Page.GetByLabel("Mất trong trường hợp nào"));
@@ -39,10 +39,10 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         var user = await OpenHomePageAsync();
 
         await user.PressAsync("Chuyển đi nơi khác");
-        await user.AnswerAsync("Mẫu 0035");
+        await user.AnswerAsync("Lê Ngọc Dung");
         await user.PressAsync("Lập hồ sơ");
         await user.AnswerAsync("^Đổi nơi cư trú");
-        await PickAsync(user, "toCell", "Chi bộ thôn 5");
+        await PickAsync(user, "toCell", "Chi bộ thôn Suối Đá");
         await user.FillAsync("Đã đóng đảng phí đến hết tháng", "12/2025");
         await user.SendAsync();
 
@@ -64,7 +64,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
 
         await user.GoToAsync("Báo việc");
         await user.PressAsync("Một chi bộ thôi hoạt động");
-        await user.AnswerAsync("^Chi bộ thôn 6 ");
+        await user.AnswerAsync("^Chi bộ thôn Cây Gạo ");
         await user.PressAsync("Lập hồ sơ");
         var id = await user.Page.StartedCaseAsync();
         await PlanAsync(user);
@@ -84,9 +84,9 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
 
     private static async Task PlanAsync(CountingUser user)
     {
-        await PickAsync(user, "cells[0].organisation", "Chi bộ thôn 6");
-        await PickAsync(user, "members[0].toCell", "Chi bộ thôn 7", forAllRows: true);
-        await PickAsync(user, "successor", "Chi bộ thôn 7");
+        await PickAsync(user, "cells[0].organisation", "Chi bộ thôn Cây Gạo");
+        await PickAsync(user, "members[0].toCell", "Chi bộ thôn Bến Đò", forAllRows: true);
+        await PickAsync(user, "successor", "Chi bộ thôn Bến Đò");
         // 294-QĐ/TW, 10.5.1: the plan gives one of two reasons
         await user.AnswerAsync("^Không còn phù hợp");
         await user.AnswerAsync("^Có$");

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using Procedures.Api.Host.Demo;
 using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Weight;
@@ -135,7 +136,7 @@ internal sealed class RatingWalk(Official official, string pictures)
     private Task OpenRowAsync(PhoneUser phone, int member) =>
         phone.TapAsync(Row(member).Locator("summary").First, "open a row", at: new() { X = 20, Y = 20 });
 
-    private ILocator Row(int member) => Page.Locator("#rows tbody", new() { HasText = $"Mẫu {member:0000}" });
+    private ILocator Row(int member) => Page.Locator("#rows tbody", new() { HasText = DemoPeople.NameOf(member) });
 
     private ILocator Input(int member, string field) => Row(member).Locator($"[name$='.{field}']");
 }

@@ -136,6 +136,7 @@ internal sealed class DemoActor(
         JsonElement WithAnswers(JsonObject data)
         {
             DemoBallots.Adjust(data, @case);
+            DemoPlaceholders.Replace(data, @case);
             if (item.Part == Meeting.Convene)
             {
                 data[MeetingFields.Time] = DemoTexts.Hour;
@@ -170,7 +171,7 @@ internal sealed class DemoActor(
             if (field.Id == "birthDate" && @case.Subject.Facts.BirthDate is { } born)
                 data[field.Id] = born.ToIso();
             if (field.Id == "sex" && data.ContainsKey(field.Id))
-                data[field.Id] = DemoPeople.SexOf(@case.Subject.Name);
+                data[field.Id] = DemoPeople.SexOfApplicant(@case.Subject.Name);
             if (data[field.Id] is JsonArray rows)
                 DemoTexts.FillRows(rows, field, @case);
         }

@@ -13,7 +13,7 @@ internal sealed record DemoDetour(string Step, string Outcome, string Reason);
 /// Working days are counted back from the demo's first day, so the same tasks are overdue, due or new whenever the demo
 /// starts.
 /// </summary>
-/// <param name="Number">the applicant's number, which ends their name: "Lê Thị Mẫu 021"</param>
+/// <param name="Number">the applicant's number, from which their name follows</param>
 /// <param name="OpenedDaysAgo">how many working days before the first day it was opened</param>
 /// <param name="WaitingStep">the step at which it waits on the first day; null if it has ended</param>
 /// <param name="DaysWaiting">how many working days it has waited there</param>
@@ -29,7 +29,7 @@ internal sealed record DemoAdmission(
 {
     public const string Procedure = "admission";
 
-    /// <summary>Chi bộ thôn 5. Its secretary is away on the first day.</summary>
+    /// <summary>Chi bộ thôn Suối Đá. Its secretary is away on the first day.</summary>
     public static readonly OrganisationId SisterCell = new(8);
 
     /// <summary>Each of its steps takes one day.</summary>

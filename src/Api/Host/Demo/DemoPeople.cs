@@ -5,55 +5,69 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>The members of the demo province: name, dates and state follow from the person's number and cell.</summary>
 internal static class DemoPeople
 {
-    private const string FemaleMiddleName = "Thị";
+    private const string Kinh = "kinh";
 
-    private static readonly string[] FamilyNames =
+    /// <summary>One member in so many belongs to a minority.</summary>
+    private const int MinorityOneIn = 6;
+
+    /// <summary>The first Kinh names are for applicants, so that no applicant is taken for a member.</summary>
+    private const int ApplicantNames = 100;
+
+    private static readonly string[] Minorities =
     [
-        "Nguyễn",
-        "Trần",
-        "Lê",
-        "Phạm",
-        "Đặng",
-        "Đỗ",
-        "Bùi",
-        "Hồ",
-        "Ngô",
-        "Dương",
-        "Đinh",
-        "Võ",
-        "Huỳnh",
-        "Phan",
-        "Lý",
-        "Trương",
-    ];
-    private static readonly string[] Ethnicities =
-    [
-        "kinh",
-        "kinh",
-        "kinh",
+        "jrai",
+        "jrai",
         "jrai",
         "bahnar",
-        "kinh",
-        "kinh",
+        "bahnar",
+        "ede",
+        "ede",
         "xedang",
-        "kinh",
         "tay",
+        "hmong",
+        DemoNames.Khmer,
     ];
+
+    /// <summary>
+    /// The members who have the name of an earlier member. Two of the pairs share a cell.
+    /// Nobody else in the small province has a namesake.
+    /// </summary>
+    private static readonly Dictionary<int, int> Namesakes = new()
+    {
+        [262] = 261,
+        [276] = 247,
+        [372] = 348,
+    };
 
     private static readonly DateOnly RegisterFrom = new(2025, 7, 1);
 
     // Main scene: one probation ends on 5-3-2026, within the time in which recognitions open at the start of the demo; the other ends on 12-11-2026.
     private static readonly DateOnly[] JoinDatesOfTheMainScene = [new(2025, 3, 5), new(2025, 11, 12)];
 
-    public static string NameOf(int person) =>
-        string.Create(CultureInfo.InvariantCulture, $"{NameBefore(person)} {person:0000}");
+    /// <summary>The members of a cell have consecutive numbers, so they get different names.</summary>
+    public static string NameOf(int person)
+    {
+        if (Namesakes.TryGetValue(person, out var namesake))
+            return NameOf(namesake);
+        var ethnicity = EthnicityOf(person);
+        var names = DemoNames.Of(ethnicity, IsFemale(person));
+        if (ethnicity == Kinh)
+            names = names[ApplicantNames..];
+        return names[person % names.Length];
+    }
 
-    /// <summary>An applicant's number has three digits, so that no member has the same name.</summary>
-    public static string NameOfApplicant(int number) =>
-        string.Create(CultureInfo.InvariantCulture, $"{NameBefore(number)} {number:000}");
+    public static string NameOfApplicant(int number) => DemoNames.Of(Kinh, IsFemale(number))[..ApplicantNames][number];
 
-    public static string SexOf(string name) =>
-        name.Contains($" {FemaleMiddleName} ", StringComparison.Ordinal) ? "female" : "male";
+    public static string SexOfApplicant(string name) =>
+        DemoNames.Of(Kinh, isFemale: true).Contains(name) ? "female" : "male";
+
+    /// <summary>A father has the family name of his child.</summary>
+    public static string NameOfParent(string child, bool isMother)
+    {
+        var names = DemoNames.Of(Kinh, isMother);
+        var name = names[DemoTree.Hash(child.Sum(letter => letter)) % names.Length];
+        return isMother ? name : $"{child.Split(' ')[0]} {name.Split(' ', 2)[1]}";
+    }
 
     public static IEnumerable<MemberRow> Of(DemoCell cell)
     {
@@ -108,7 +122,7 @@ internal static class DemoPeople
             NameOf(person),
             birth,
             IsFemale(person) ? "female" : "male",
-            Ethnicities[DemoTree.Hash(person * 19) % Ethnicities.Length],
+            EthnicityOf(person),
             MemberStates.Official,
             cell.Id
         )
@@ -119,11 +133,10 @@ internal static class DemoPeople
             ProbationEnd = joinDate.AddYears(1),
         };
 
-    private static string NameBefore(int number)
-    {
-        var familyName = FamilyNames[DemoTree.Hash(number) % FamilyNames.Length];
-        return $"{familyName} {(IsFemale(number) ? FemaleMiddleName : "Văn")} Mẫu";
-    }
+    private static string EthnicityOf(int person) =>
+        DemoTree.Hash(person * 19) % MinorityOneIn == 0
+            ? Minorities[DemoTree.Hash(person * 23) % Minorities.Length]
+            : Kinh;
 
     private static bool IsFemale(int person) => DemoTree.Hash(person * 3) % 2 == 0;
 }

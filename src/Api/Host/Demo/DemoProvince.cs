@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// A generated province with clearly synthetic names and the same rows on every machine. The full one has the size of a real province in
+/// A generated province with fictional people and places, and the same rows on every machine. The full one has the size of a real province in
 /// January 2026. The small one (a commune with all its cells, the offices of the province, a very small commune) is a prefix of the full
 /// one with the same ids, so whatever is written about it holds for both.
 /// </summary>

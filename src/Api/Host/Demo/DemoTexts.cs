@@ -1,3 +1,4 @@
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -11,13 +12,16 @@ internal static class DemoTexts
 {
     private static readonly string[] Workplaces =
     [
-        "Trường Tiểu học Mẫu 01",
-        "Trạm Y tế xã Mẫu 01",
-        "Hợp tác xã Chè Mẫu 01",
-        "Ủy ban nhân dân xã Mẫu 01",
+        $"Trường Tiểu học {DemoPlaces.MainCommune}",
+        $"Trạm Y tế xã {DemoPlaces.MainCommune}",
+        $"Hợp tác xã Chè {DemoPlaces.MainCommune}",
+        $"Ủy ban nhân dân xã {DemoPlaces.MainCommune}",
     ];
 
+    private static readonly IReadOnlyList<Organisation> Units = DemoTree.Small().Organisations;
+
     public const string Hall = "Nhà văn hóa thôn";
+    public const string Cabinet = "Tủ hồ sơ của chi bộ";
     public const string Hour = "8 giờ";
 
     private const string Placeholder = "Mẫu";
@@ -53,7 +57,8 @@ internal static class DemoTexts
             ? null
             : field.Id switch
             {
-                "residence" => $"Thôn {1 + (DemoTree.Hash(@case.Organisation.Value) % 14)}, xã Mẫu 01",
+                "residence" => Residence(@case),
+                "nativePlace" => $"xã {DemoPlaces.SmallCommune}, tỉnh {DemoPlaces.Province}",
                 "workplace" => Pick(Workplaces, @case),
                 "place" when @case.Organisation != DemoProvince.Commune => Hall,
                 "certificateNo" => $"{10 + (DemoTree.Hash(@case.Subject.Name[^1]) % 80)}/GCN",
@@ -68,8 +73,7 @@ internal static class DemoTexts
                 "agenda" => "Tổng kết nhiệm kỳ; phương hướng nhiệm kỳ mới; bầu chi ủy, bí thư, phó bí thư.",
                 "summary" or "violation" or "fact" =>
                     "Bỏ sinh hoạt chi bộ hai kỳ không có lý do; không thực hiện việc được phân công.",
-                "keptAt" or "proofKeptAt" or "minutesKeptAt" when @case.Procedure == DemoStory.Discipline =>
-                    "Tủ hồ sơ của chi bộ",
+                "keptAt" or "proofKeptAt" or "minutesKeptAt" when @case.Procedure == DemoStory.Discipline => Cabinet,
                 _ when @case.Procedure == DemoStory.Discipline && field.Type == FieldType.LongText =>
                     "Đồng chí nhận khuyết điểm và hứa sửa chữa.",
                 _ => null,
@@ -85,6 +89,17 @@ internal static class DemoTexts
     }
 
     public static string Conclusion(CaseState meeting) => Pick(Conclusions, meeting);
+
+    /// <summary>Those who apply to a hamlet's cell live in that hamlet.</summary>
+    private static string Residence(CaseState @case)
+    {
+        const string HamletCell = "Chi bộ thôn ";
+        var cell = Units.FirstOrDefault(organisation => organisation.Id == @case.Organisation)?.Name ?? "";
+        var hamlet = cell.StartsWith(HamletCell, StringComparison.Ordinal)
+            ? cell[HamletCell.Length..]
+            : DemoPlaces.Hamlet(commune: 1, number: 1);
+        return $"Thôn {hamlet}, xã {DemoPlaces.MainCommune}";
+    }
 
     private static string Pick(string[] words, CaseState @case) =>
         words[DemoTree.Hash(@case.Subject.Name.Sum(letter => letter)) % words.Length];

@@ -1,4 +1,5 @@
 using Procedures.Organisations;
+using static Procedures.Api.Host.Demo.DemoPlaces;
 
 namespace Procedures.Api.Host.Demo;
 
@@ -14,6 +15,7 @@ internal sealed class DemoTree
 {
     // The full demo has exactly the size of Gia Lai province on 21 January 2026.
     private const int Communes = 135;
+    private const int RuralCommunes = 110;
     private const int DirectCommittees = 139;
     private const int GrassrootsCommittees = 313;
     private const int GrassrootsCells = 1_637;
@@ -23,9 +25,9 @@ internal sealed class DemoTree
     private static readonly DateOnly LastDayOfOldHierarchy = new(2026, 7, 25);
     private static readonly string[] OfficesOfTheProvince =
     [
-        "Đảng bộ Ủy ban nhân dân tỉnh Mẫu",
-        "Đảng bộ Công an tỉnh Mẫu",
-        "Đảng bộ Quân sự tỉnh Mẫu",
+        $"Đảng bộ Ủy ban nhân dân tỉnh {Province}",
+        $"Đảng bộ Công an tỉnh {Province}",
+        $"Đảng bộ Quân sự tỉnh {Province}",
     ];
 
     private readonly List<Organisation> organisations = [];
@@ -57,50 +59,78 @@ internal sealed class DemoTree
         var province = Add(
             null,
             "52",
-            "Đảng bộ tỉnh Mẫu",
-            "Party Organisation of Mẫu Province",
+            $"Đảng bộ tỉnh {Province}",
+            $"Party Organisation of {Province} Province",
             OrganisationTypes.Province
         );
 
         var commune = AddUnderProvince(
             province,
             1,
-            "Đảng bộ xã Mẫu 01",
-            "Party Organisation of Mẫu 01 Commune",
+            $"Đảng bộ xã {MainCommune}",
+            $"Party Organisation of {MainCommune} Commune",
             "rural"
         );
-        var main = AddCommittee(commune, 1, "Đảng bộ khu Trung tâm xã Mẫu 01", "Centre Party Organisation, Mẫu 01");
-        AddSubordinateCell(main, 1, "Chi bộ thôn 1", "Hamlet 1 Cell", 20, 2);
-        AddSubordinateCell(main, 2, "Chi bộ thôn 2", "Hamlet 2 Cell", 2, 1);
-        AddSubordinateCell(main, 3, "Chi bộ thôn 3", "Hamlet 3 Cell", 11, 1);
-        AddSubordinateCell(main, 4, "Chi bộ thôn 4", "Hamlet 4 Cell", 16, 1);
-        AddSubordinateCell(main, 5, "Chi bộ thôn 5", "Hamlet 5 Cell", 18, 1);
+        var main = AddCommittee(
+            commune,
+            1,
+            $"Đảng bộ khu Trung tâm xã {MainCommune}",
+            $"Centre Party Organisation, {MainCommune}"
+        );
+        AddSubordinateCell(main, 1, HamletCell(commune: 1, 1), 20, 2);
+        AddSubordinateCell(main, 2, HamletCell(commune: 1, 2), 2, 1);
+        AddSubordinateCell(main, 3, HamletCell(commune: 1, 3), 11, 1);
+        AddSubordinateCell(main, 4, HamletCell(commune: 1, 4), 16, 1);
+        AddSubordinateCell(main, 5, HamletCell(commune: 1, 5), 18, 1);
 
-        var offices = AddCommittee(commune, 2, "Đảng bộ khối Cơ quan xã Mẫu 01", "Offices Party Organisation, Mẫu 01");
+        var offices = AddCommittee(
+            commune,
+            2,
+            $"Đảng bộ khối Cơ quan xã {MainCommune}",
+            $"Offices Party Organisation, {MainCommune}"
+        );
         var schools = Add(
             offices,
             $"{offices.Code}.001",
-            "Đảng bộ bộ phận các Trường học xã Mẫu 01",
-            "Schools Sectional Party Organisation, Mẫu 01",
+            $"Đảng bộ bộ phận các Trường học xã {MainCommune}",
+            $"Schools Sectional Party Organisation, {MainCommune}",
             OrganisationTypes.SectionalCommittee
         );
-        AddSubordinateCell(schools, 1, "Chi bộ Trường Tiểu học Mẫu 01", "Mẫu 01 Primary School Cell", 14, 1);
-        AddSubordinateCell(schools, 2, "Chi bộ Trường Mầm non Mẫu 01", "Mẫu 01 Nursery School Cell", 12, 1);
-        AddSubordinateCell(offices, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 01", "Party Office Cell, Mẫu 01", 15, 1);
+        AddSubordinateCell(
+            schools,
+            1,
+            new($"Chi bộ Trường Tiểu học {MainCommune}", $"{MainCommune} Primary School Cell"),
+            14,
+            1
+        );
+        AddSubordinateCell(
+            schools,
+            2,
+            new($"Chi bộ Trường Mầm non {MainCommune}", $"{MainCommune} Nursery School Cell"),
+            12,
+            1
+        );
+        AddSubordinateCell(
+            offices,
+            3,
+            new($"Chi bộ Văn phòng Đảng ủy xã {MainCommune}", $"Party Office Cell, {MainCommune}"),
+            15,
+            1
+        );
 
         var company = AddCommittee(
             commune,
             3,
-            "Đảng bộ Công ty Chè Mẫu 01",
-            "Mẫu 01 Tea Company Party Organisation",
+            $"Đảng bộ Công ty Chè {MainCommune}",
+            $"{MainCommune} Tea Company Party Organisation",
             OrganisationFlags.DelegatedToAdmit
         );
-        AddSubordinateCell(company, 1, "Chi bộ Phân xưởng 1", "Workshop 1 Cell", 20, 2);
-        AddSubordinateCell(company, 2, "Chi bộ Phân xưởng 2", "Workshop 2 Cell", 16, 1);
+        AddSubordinateCell(company, 1, new("Chi bộ Phân xưởng 1", "Workshop 1 Cell"), 20, 2);
+        AddSubordinateCell(company, 2, new("Chi bộ Phân xưởng 2", "Workshop 2 Cell"), 16, 1);
 
         for (var hamlet = 6; hamlet <= 14; hamlet++)
             AddCell(
-                AddGrassrootsCell(commune, hamlet - 2, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"),
+                AddGrassrootsCell(commune, hamlet - 2, HamletCell(commune: 1, hamlet)),
                 12 + hamlet % 5,
                 1 + hamlet % 2
             );
@@ -108,37 +138,61 @@ internal sealed class DemoTree
         var agencies = AddUnderProvince(
             province,
             2,
-            "Đảng bộ các cơ quan Đảng tỉnh Mẫu",
+            $"Đảng bộ các cơ quan Đảng tỉnh {Province}",
             "Party Organisation of the Provincial Party Agencies",
             "urban"
         );
         AddCell(
-            AddGrassrootsCell(agencies, 1, "Chi bộ Ban Tổ chức Tỉnh ủy", "Provincial Organisation Board Cell"),
+            AddGrassrootsCell(agencies, 1, new("Chi bộ Ban Tổ chức Tỉnh ủy", "Provincial Organisation Board Cell")),
             34,
             1
         );
-        AddCell(AddGrassrootsCell(agencies, 2, "Chi bộ Văn phòng Tỉnh ủy", "Provincial Party Office Cell"), 40, 1);
+        AddCell(AddGrassrootsCell(agencies, 2, new("Chi bộ Văn phòng Tỉnh ủy", "Provincial Party Office Cell")), 40, 1);
         var front = AddCommittee(
             agencies,
             3,
-            "Đảng bộ Ủy ban Mặt trận tỉnh Mẫu",
+            $"Đảng bộ Ủy ban Mặt trận tỉnh {Province}",
             "Provincial Fatherland Front Party Organisation"
         );
-        AddSubordinateCell(front, 1, "Chi bộ Ban Phong trào", "Mass Movements Board Cell", 24, 1);
-        AddSubordinateCell(front, 2, "Chi bộ Văn phòng Mặt trận", "Fatherland Front Office Cell", 22, 0);
+        AddSubordinateCell(front, 1, new("Chi bộ Ban Phong trào", "Mass Movements Board Cell"), 24, 1);
+        AddSubordinateCell(front, 2, new("Chi bộ Văn phòng Mặt trận", "Fatherland Front Office Cell"), 22, 0);
 
         // its full committee decides; two of its cells are just below and at the size from which a cell elects a committee
         var small = AddUnderProvince(
             province,
             3,
-            "Đảng bộ xã Mẫu 02",
-            "Party Organisation of Mẫu 02 Commune",
+            $"Đảng bộ xã {SmallCommune}",
+            $"Party Organisation of {SmallCommune} Commune",
             "rural",
             OrganisationFlags.NoStandingCommittee
         );
-        AddCell(AddGrassrootsCell(small, 1, "Chi bộ Trạm Y tế xã Mẫu 02", "Health Station Cell, Mẫu 02"), 8, 0);
-        AddCell(AddGrassrootsCell(small, 2, "Chi bộ Trường Tiểu học Mẫu 02", "Mẫu 02 Primary School Cell"), 9, 0);
-        AddCell(AddGrassrootsCell(small, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 02", "Party Office Cell, Mẫu 02"), 16, 0);
+        AddCell(
+            AddGrassrootsCell(
+                small,
+                1,
+                new($"Chi bộ Trạm Y tế xã {SmallCommune}", $"Health Station Cell, {SmallCommune}")
+            ),
+            8,
+            0
+        );
+        AddCell(
+            AddGrassrootsCell(
+                small,
+                2,
+                new($"Chi bộ Trường Tiểu học {SmallCommune}", $"{SmallCommune} Primary School Cell")
+            ),
+            9,
+            0
+        );
+        AddCell(
+            AddGrassrootsCell(
+                small,
+                3,
+                new($"Chi bộ Văn phòng Đảng ủy xã {SmallCommune}", $"Party Office Cell, {SmallCommune}")
+            ),
+            16,
+            0
+        );
     }
 
     private void AddOtherOrganisations(int times)
@@ -160,6 +214,7 @@ internal sealed class DemoTree
                 )
                 : AddCommune(province, number);
             var childNumber = 0;
+            var cellNumber = 0;
             for (var remaining = Share(committees, i, direct); remaining > 0; remaining--)
             {
                 var committee = AddCommittee(
@@ -168,22 +223,32 @@ internal sealed class DemoTree
                     $"Đảng bộ cơ sở {childNumber:00} {ShortName(parent)}",
                     $"Grassroots Party Organisation {childNumber:00} of {parent.NameEn}"
                 );
-                for (var hamlet = 1; hamlet <= 6 + Hash(committee.Id.Value) % 13; hamlet++)
-                    SizeLater(AddUnsized(committee, hamlet, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"));
+                for (var cell = 1; cell <= 6 + Hash(committee.Id.Value) % 13; cell++)
+                    SizeLater(AddUnsized(committee, cell, CellName(number, ++cellNumber)));
             }
             for (var remaining = Share(grassrootsCells, i, direct); remaining > 0; remaining--)
-            {
-                ++childNumber;
-                SizeLater(
-                    AddGrassrootsCell(parent, childNumber, $"Chi bộ thôn {childNumber}", $"Hamlet {childNumber} Cell")
-                );
-            }
+                SizeLater(AddGrassrootsCell(parent, ++childNumber, CellName(number, ++cellNumber)));
         }
+    }
+
+    /// <summary>A commune's cells are named after its hamlets. Those of a ward or an office are numbered.</summary>
+    private static Text CellName(int commune, int number) =>
+        commune switch
+        {
+            <= RuralCommunes => HamletCell(commune, number),
+            > Communes and < DirectCommittees => new($"Chi bộ số {number}", $"Cell {number}"),
+            _ => new($"Chi bộ tổ dân phố {number}", $"Neighbourhood {number} Cell"),
+        };
+
+    private static Text HamletCell(int commune, int number)
+    {
+        var hamlet = Hamlet(commune, number);
+        return new($"Chi bộ thôn {hamlet}", $"{hamlet} Hamlet Cell");
     }
 
     private Organisation AddCommune(Organisation province, int number)
     {
-        var isWard = number > 110;
+        var isWard = number > RuralCommunes;
         var countryArea = number % 3 == 0 ? "mountain" : "rural";
         var flags = new List<string>();
         if (number % 3 == 0)
@@ -193,8 +258,8 @@ internal sealed class DemoTree
         return AddUnderProvince(
             province,
             number + 1,
-            $"Đảng bộ {(isWard ? "phường" : "xã")} Mẫu {number:00}",
-            $"Party Organisation of Mẫu {number:00} {(isWard ? "Ward" : "Commune")}",
+            $"Đảng bộ {(isWard ? "phường" : "xã")} {Commune(number)}",
+            $"Party Organisation of {Commune(number)} {(isWard ? "Ward" : "Commune")}",
             isWard ? "urban" : countryArea,
             [.. flags]
         );
@@ -258,35 +323,29 @@ internal sealed class DemoTree
             [OrganisationFlags.NoStandingCommittee, .. flags]
         );
 
-    private Organisation AddGrassrootsCell(Organisation parent, int number, string name, string nameEn) =>
+    private Organisation AddGrassrootsCell(Organisation parent, int number, Text name) =>
         Add(
             parent,
             $"{parent.Code}.{number:000}",
-            name,
-            nameEn,
+            name.Vi,
+            name.En,
             OrganisationTypes.GrassrootsCell,
             OrganisationTypes.Cell
         );
 
-    private Organisation AddUnsized(Organisation parent, int number, string name, string nameEn) =>
+    private Organisation AddUnsized(Organisation parent, int number, Text name) =>
         Add(
             parent,
             HasType(parent, OrganisationTypes.SectionalCommittee)
                 ? $"{parent.Code}.{number:000}"
                 : $"{parent.Code}.000.{number:000}",
-            name,
-            nameEn,
+            name.Vi,
+            name.En,
             OrganisationTypes.Cell
         );
 
-    private void AddSubordinateCell(
-        Organisation parent,
-        int number,
-        string name,
-        string nameEn,
-        int official,
-        int probationary
-    ) => AddCell(AddUnsized(parent, number, name, nameEn), official, probationary);
+    private void AddSubordinateCell(Organisation parent, int number, Text name, int official, int probationary) =>
+        AddCell(AddUnsized(parent, number, name), official, probationary);
 
     private void AddCell(Organisation organisation, int official, int probationary)
     {

@@ -62,8 +62,9 @@ public sealed class StartPageTests(AHost host)
     {
         var officer = await AtAsync("tochuc.xa01", "/cases/start/cell-dissolve");
 
-        officer.Texts(Offered).ShouldBe(Enumerable.Range(6, 9).Select(hamlet => $"Chi bộ thôn {hamlet}"));
-        officer.Text.ShouldContain("Đảng bộ xã Mẫu 01");
+        var hamlets = Enumerable.Range(6, 9).Select(hamlet => DemoPlaces.Hamlet(commune: 1, hamlet));
+        officer.Texts(Offered).ShouldBe(hamlets.Select(hamlet => $"Chi bộ thôn {hamlet}"));
+        officer.Text.ShouldContain("Đảng bộ xã An Lạc");
     }
 
     [Fact]
@@ -72,9 +73,9 @@ public sealed class StartPageTests(AHost host)
         var officer = await AtAsync("tochuc.xa01", "/cases/start/transfer");
         officer.Text.ShouldContain("Đang hiện 20 người đầu tiên");
 
-        await officer.PostAsync("find-member", ("q", "van thon 7"));
+        await officer.PostAsync("find-member", ("q", "van thon ben do"));
 
-        officer.Texts(".chooser .under").ShouldBe(["Chi bộ thôn 7, Đảng bộ xã Mẫu 01"]);
+        officer.Texts(".chooser .under").ShouldBe(["Chi bộ thôn Bến Đò, Đảng bộ xã An Lạc"]);
         officer.Texts(Offered).ShouldAllBe(name => name.Contains("Văn"));
     }
 
@@ -82,7 +83,7 @@ public sealed class StartPageTests(AHost host)
     public async Task A_campaign_of_the_province_is_not_opened_for_one_commune()
     {
         var officer = await AtAsync("chuyenvien.tinh", "/cases/start/rating-campaign");
-        officer.Texts(Offered).ShouldBe(["Đảng bộ tỉnh Mẫu"]);
+        officer.Texts(Offered).ShouldBe(["Đảng bộ tỉnh Lam Giang"]);
 
         await officer.PostAsync("start", ("organisation", $"{DemoProvince.Commune}"));
 

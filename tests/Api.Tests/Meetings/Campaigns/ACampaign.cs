@@ -42,7 +42,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
         var open = new OpenCase(
             CaseIds.New(),
             at,
-            new Subject(Subject.OrganisationKind, null, at, "Đảng bộ tỉnh Mẫu"),
+            new Subject(Subject.OrganisationKind, null, at, "Đảng bộ tỉnh Lam Giang"),
             CaseJson.Empty
         )
         {

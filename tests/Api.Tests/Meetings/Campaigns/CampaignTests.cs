@@ -72,7 +72,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var opening = new OpenCase(
             CaseIds.New(),
             DemoProvince.MainCell,
-            new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"),
+            new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn Bình Minh"),
             CaseJson.Empty
         )
         {
@@ -86,7 +86,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
 
         (await campaign.ListAsync("excluded"))
             .Single(row => row.Organisation.Id == DemoProvince.MainCell.Value)
-            .Words.ShouldBe($"Chi bộ thôn 1 đang có hồ sơ {number}; đồng chí dùng hồ sơ đó.");
+            .Words.ShouldBe($"Chi bộ thôn Bình Minh đang có hồ sơ {number}; đồng chí dùng hồ sơ đó.");
         (await host.CasesAsync(CampaignProcedures.Congress))
             .Count(row => row.Organisation == DemoProvince.MainCell)
             .ShouldBe(1);
@@ -100,7 +100,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var opening = new OpenCase(
             CaseIds.New(),
             DemoProvince.MainCell,
-            new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"),
+            new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn Bình Minh"),
             CaseJson.Empty
         )
         {
@@ -118,7 +118,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             (ACampaign.Cells - ACampaign.TooSmallCells - 1, ACampaign.Cells - ACampaign.TooSmallCells - 1, null)
         );
         preview.Excluded.ShouldBe([new ReasonView("small", "Dưới 3 đảng viên chính thức", 1)]);
-        preview.OpenAlready.First.ShouldBe([$"Chi bộ thôn 1: {number}"]);
+        preview.OpenAlready.First.ShouldBe([$"Chi bộ thôn Bình Minh: {number}"]);
     }
 
     [Fact]
@@ -255,9 +255,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
                 )
             )
             .ShouldBe([
-                "Chi bộ thôn 1 đã hoàn thành ngày 05/01/2026, không đưa ra khỏi phạm vi được.",
-                "Chi bộ thôn 2 không có trong phạm vi của đợt.",
-                $"Chi bộ Trường Tiểu học Mẫu 01 đang có hồ sơ {(await campaign.CongressOfAsync(DemoProvince.SectionalCell)).Number}; đồng chí dùng hồ sơ đó.",
+                "Chi bộ thôn Bình Minh đã hoàn thành ngày 05/01/2026, không đưa ra khỏi phạm vi được.",
+                "Chi bộ thôn Đồng Tâm không có trong phạm vi của đợt.",
+                $"Chi bộ Trường Tiểu học An Lạc đang có hồ sơ {(await campaign.CongressOfAsync(DemoProvince.SectionalCell)).Number}; đồng chí dùng hồ sơ đó.",
             ]);
 
         (

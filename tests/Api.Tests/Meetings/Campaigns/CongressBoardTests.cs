@@ -64,7 +64,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         errors
             .ByPath.Values.ShouldHaveSingleItem()
             .ShouldBe([
-                $"{name}: Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó.",
+                $"{name}: Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã An Lạc (17/04/2027). Đồng chí chọn ngày sau đó.",
             ]);
         (await ShownAsync(DemoProvince.MainCell))[2..4].ShouldBe(["17/04/2027", "Có"]);
         (await year.ReachedAsync("scheduled")).ShouldBe(1);

@@ -30,7 +30,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         ByExample
             .Errors(await year.TryAsync(nonPilotCase.Id, "schedule", new { plannedOn = "2027-04-10" }))
             .ShouldBe([
-                "Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó.",
+                "Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã An Lạc (17/04/2027). Đồng chí chọn ngày sau đó.",
             ]);
         await year.ScheduleAsync(DemoProvince.AbsentSecretaryCell, "2027-04-17");
     }
@@ -279,7 +279,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         await host.MoveToAsync("2027-05-15T19:00");
         await year.AdvanceToAsync(DemoProvince.MainCell, "elect-secretary");
 
-        var merged = new RaiseInterrupt("merged", "Sáp nhập với Chi bộ thôn 3", host.Clock.Today)
+        var merged = new RaiseInterrupt("merged", "Sáp nhập với Chi bộ thôn Tân Lập", host.Clock.Today)
         {
             By = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune),
         };

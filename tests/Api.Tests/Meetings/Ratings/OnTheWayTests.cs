@@ -189,7 +189,7 @@ public sealed class OnTheWayTests
         ByExample
             .Errors(await rating.Forms.TryAsync(cell, "organisation-vote"))
             .ShouldBe([
-                $"Chi bộ thôn 3 còn {open} đảng viên chưa được bỏ phiếu xếp loại; đồng chí làm xong phần đảng viên trước.",
+                $"Chi bộ thôn Tân Lập còn {open} đảng viên chưa được bỏ phiếu xếp loại; đồng chí làm xong phần đảng viên trước.",
             ]);
 
         foreach (var member in members.Take(open))
@@ -198,7 +198,7 @@ public sealed class OnTheWayTests
         ByExample
             .Errors(await rating.Forms.TryAsync(cell, "decision-vote"))
             .ShouldBe([
-                $"Chi bộ thôn 3 còn {open} đảng viên chưa có quyết định xếp loại; đồng chí đưa các đảng viên đó vào cùng phiên họp này hoặc làm trước.",
+                $"Chi bộ thôn Tân Lập còn {open} đảng viên chưa có quyết định xếp loại; đồng chí đưa các đảng viên đó vào cùng phiên họp này hoặc làm trước.",
             ]);
     }
 }

@@ -30,7 +30,7 @@ public sealed class SittingScenarioTests
         ByExample
             .Errors(await rating.Forms.TryAsync(rating.Of(member), "cell-vote"))
             .ShouldBe([
-                "Tập thể Chi bộ thôn 1 chưa được xếp loại; đồng chí đưa tập thể vào cùng phiên họp này hoặc làm trước.",
+                "Tập thể Chi bộ thôn Bình Minh chưa được xếp loại; đồng chí đưa tập thể vào cùng phiên họp này hoặc làm trước.",
             ]);
 
         // the form says so before anything is typed, and names the case
@@ -92,7 +92,7 @@ public sealed class SittingScenarioTests
             ByExample
                 .Errors(result)
                 .ShouldBe([
-                    "Tập thể Chi bộ thôn 3 chưa được xếp loại; đồng chí đưa tập thể vào cùng phiên họp này hoặc làm trước.",
+                    "Tập thể Chi bộ thôn Tân Lập chưa được xếp loại; đồng chí đưa tập thể vào cùng phiên họp này hoặc làm trước.",
                 ]);
     }
 

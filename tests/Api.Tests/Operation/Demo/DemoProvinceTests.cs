@@ -20,8 +20,8 @@ public class DemoProvinceTests
         var types = Full.Organisations.CountBy(organisation => organisation.Types[0].Value).ToDictionary();
         types["direct-superior"].ShouldBe(139);
         Full.Organisations.Count(organisation =>
-                organisation.Name.StartsWith("Đảng bộ xã Mẫu", StringComparison.Ordinal)
-                || organisation.Name.StartsWith("Đảng bộ phường Mẫu", StringComparison.Ordinal)
+                organisation.Name.StartsWith("Đảng bộ xã ", StringComparison.Ordinal)
+                || organisation.Name.StartsWith("Đảng bộ phường ", StringComparison.Ordinal)
             )
             .ShouldBe(135);
         types["grassroots-committee"].ShouldBe(313);
@@ -65,6 +65,58 @@ public class DemoProvinceTests
         Full.Members().DistinctBy(member => member.Record.MemberNumber).Count().ShouldBe(Full.MemberCount);
         Full.Accounts.DistinctBy(account => account.UserName).Count().ShouldBe(Full.Accounts.Count);
         Full.Accounts.DistinctBy(account => account.Person).Count().ShouldBe(Full.Accounts.Count);
+    }
+
+    [Fact]
+    public void Only_three_pairs_of_people_in_the_small_province_share_a_name()
+    {
+        var namesakes = Small
+            .Members()
+            .GroupBy(member => member.Record.Name)
+            .Where(group => group.Count() > 1)
+            .ToArray();
+
+        namesakes
+            .Select(pair => pair.Select(member => member.Person.Value).ToArray())
+            .ShouldBe([
+                [247, 276],
+                [261, 262],
+                [348, 372],
+            ]);
+        namesakes.ShouldAllBe(pair => pair.DistinctBy(member => member.Record.Sex).Count() == 1);
+    }
+
+    [Fact]
+    public void Names_differ_within_all_cells_but_two_and_no_applicant_has_the_name_of_a_member()
+    {
+        var members = Full.Members().Select(member => member.Record).ToArray();
+        var applicants = DemoAdmission.All.Select(admission => admission.Applicant).ToArray();
+
+        members.CountBy(member => (member.Cell, member.Name)).Count(name => name.Value > 1).ShouldBe(2);
+        applicants.ShouldBeUnique();
+        applicants.Intersect(members.Select(member => member.Name)).ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData(" Thị ", "female")]
+    [InlineData("H'", "female")]
+    [InlineData(" Văn ", "male")]
+    [InlineData(" A ", "male")]
+    public void A_name_fits_the_sex_of_its_member(string part, string sex) =>
+        Full.Members()
+            .Where(member => member.Record.Name.Contains(part, StringComparison.Ordinal))
+            .Select(member => member.Record.Sex)
+            .Distinct()
+            .ShouldBe([sex]);
+
+    [Fact]
+    public void No_two_communes_and_no_two_cells_of_a_commune_share_a_name()
+    {
+        var communes = Full.Organisations.Skip(1).GroupBy(organisation => organisation.Code.Split('.')[1]).ToArray();
+
+        communes.Select(commune => commune.First().Name).ShouldBeUnique();
+        foreach (var commune in communes)
+            commune.Select(organisation => organisation.Name).ShouldBeUnique();
     }
 
     [Fact]
@@ -250,11 +302,10 @@ public class DemoProvinceTests
     }
 
     [Fact]
-    public void Every_date_of_a_member_follows_the_one_before_it_and_names_are_plainly_synthetic()
+    public void Every_date_of_a_member_follows_the_one_before_it()
     {
         foreach (var member in Full.Members().Select(member => member.Record))
         {
-            member.Name.ShouldContain(" Mẫu ");
             Ethnicities.IsKnown(member.Ethnicity).ShouldBeTrue();
             (member.BirthDate!.Value.AddYears(18) <= member.JoinDate!.Value).ShouldBeTrue($"{member}");
             (member.DecisionDate < member.JoinDate && member.JoinDate < member.ProbationEnd).ShouldBeTrue();

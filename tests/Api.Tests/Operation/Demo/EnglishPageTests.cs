@@ -32,6 +32,15 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
         "bithu.o16",
     ];
 
+    private static readonly string[] Names =
+    [
+        .. DemoProvince.Small().Members().Select(member => member.Record.Name),
+        .. DemoAdmission.All.Select(admission => admission.Applicant),
+        .. Enumerable.Range(1, 14).Select(hamlet => DemoPlaces.Hamlet(commune: 1, hamlet)),
+        DemoPlaces.MainCommune,
+        DemoPlaces.SmallCommune,
+    ];
+
     /// <summary>How many pages of a route one reader opens. Their words are code, or come from data of many kinds.</summary>
     private static readonly Dictionary<string, int> Samples = new()
     {
@@ -101,9 +110,9 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     }
 
     [Theory]
-    [InlineData("Chi bộ thôn 1, tháng 1/2026", true)]
+    [InlineData("Chi bộ thôn Bình Minh, tháng 1/2026", true)]
     [InlineData("Trang này mở đã lâu", true)]
-    [InlineData("Continue as Dương Văn Mẫu 0001", false)]
+    [InlineData("Continue as Nguyễn Xuân Việt", false)]
     [InlineData("điểm 9.3.2, 294-QĐ/TW, 26-5-2025", false)]
     public void A_Vietnamese_sentence_is_distinguished_from_a_name(string words, bool expected) =>
         IsVietnamese(words, []).ShouldBe(expected);
@@ -112,7 +121,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     {
         if (MarkedWord().Count(words) < 2)
             return false;
-        var untyped = typed.Aggregate(words, (rest, text) => rest.Replace(text, ""));
+        var untyped = typed.Concat(Names).Aggregate(words, (rest, text) => rest.Replace(text, ""));
         return MarkedWord().Count(NameOrCitation().Replace(untyped, "")) >= 2;
     }
 
@@ -171,7 +180,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     private static partial Regex MarkedWord();
 
     [GeneratedRegex(
-        @"\w+ (Thị|Văn) Mẫu|Người xin vào Đảng|Mẫu|Tết|Điều lệ Đảng|(điểm|điều|mục|khoản|phụ lục) \d|\S*Đ[\p{Lu}/-]\S*|\S*\p{Lu}Đ\S*"
+        @"Người xin vào Đảng|Tết|Điều lệ Đảng|(điểm|điều|mục|khoản|phụ lục) \d|\S*Đ[\p{Lu}/-]\S*|\S*\p{Lu}Đ\S*"
     )]
     private static partial Regex NameOrCitation();
 

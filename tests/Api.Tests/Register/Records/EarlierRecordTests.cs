@@ -93,7 +93,7 @@ public abstract class EarlierRecordTests(AHost host)
     {
         var page = await PreviewAsync(
             "/organisations",
-            "Tên tổ chức đảng,Ngày đại hội,Nhiệm kỳ,Ngày hết nhiệm kỳ\nChi bộ thôn 1,15/8/2025,2025–2026,17/3/2026"
+            "Tên tổ chức đảng,Ngày đại hội,Nhiệm kỳ,Ngày hết nhiệm kỳ\nChi bộ thôn Bình Minh,15/8/2025,2025–2026,17/3/2026"
         );
         await page.PressMainAsync();
 

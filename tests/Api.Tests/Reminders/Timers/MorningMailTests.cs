@@ -228,7 +228,7 @@ public abstract class MorningMailTests
             var expected in new[]
             {
                 "Số liệu lúc 07:45 23/02/2026",
-                "Chi bộ thôn 1",
+                "Chi bộ thôn Bình Minh",
                 $"quá 1 ngày làm việc. {TimersHost.Secretary.Name} đang giữ",
                 $"Xem và đôn đốc: https://quytrinh.example/late?organisation={DemoProvince.MainCommittee}&statutory=true",
             }
@@ -260,7 +260,9 @@ public abstract class MorningMailTests
 
         var mail = (await server.MailsAsync(run.Mails)).Last(mail => mail.To[0].Name == TimersHost.Officer.Name);
         mail.Subject.ShouldMatch("^Quá hạn 1 ngày làm việc: Lễ kết nạp – Người xin vào Đảng 014 ");
-        mail.Text.ShouldContain($"Chi bộ thôn 1: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc");
+        mail.Text.ShouldContain(
+            $"Chi bộ thôn Bình Minh: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc"
+        );
         mail.Text.ShouldContain($"Xem: https://quytrinh.example/late?organisation={DemoProvince.MainCell}");
     }
 

@@ -41,11 +41,11 @@ public sealed class NeglectTests : IAsyncLifetime
         EachShouldSay(
             briefs,
             day => day is { Month: 1, Day: 19 },
-            @"tỉnh Mẫu: 26/26 chi bộ quá hạn mà chưa ghi nhận họp tháng 1/2026"
+            @"tỉnh Lam Giang: 26/26 chi bộ quá hạn mà chưa ghi nhận họp tháng 1/2026"
         );
         briefs[^1]
             .Text.ShouldMatch(
-                @"xã Mẫu 01: \d+/19 chi bộ chưa ghi nhận họp từ tháng 1/2026\n.*\n.*\nXem và đôn đốc: \S+/units/2/urge"
+                @"xã An Lạc: \d+/19 chi bộ chưa ghi nhận họp từ tháng 1/2026\n.*\n.*\nXem và đôn đốc: \S+/units/2/urge"
             );
         briefs[^1].Text.ShouldContain("đã 3 tháng liền có chi bộ chưa ghi nhận họp");
         briefs[^1].Text.ShouldContain("Bỏ lỡ “Sinh hoạt chuyên đề” quý I/2026");

@@ -29,7 +29,7 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
 
         await page.FollowAsync("2 ổn");
         page.Texts(".heat tbody tr:not(.overall) th")
-            .ShouldBe(["Đảng bộ các cơ quan Đảng tỉnh Mẫu", "Đảng bộ xã Mẫu 02"]);
+            .ShouldBe(["Đảng bộ các cơ quan Đảng tỉnh Lam Giang", "Đảng bộ xã Sơn Hà"]);
         await page.OpenAsync("/units/1/below?row=2&by=nothing");
         page.Text.ShouldContain("0 đơn vị");
     }

@@ -20,10 +20,10 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
     {
         var officer = await Visitor.SignInAsync(host, "chuyenvien.tinh");
         await officer.OpenAsync("/search");
-        await officer.PostAsync("", ("q", "thôn 3 xã Mẫu 77"));
+        await officer.PostAsync("", ("q", "tổ dân phố 3 phường Đức Phong"));
 
-        officer.Texts(".best .whole").ShouldBe(["Chi bộ thôn 3", "Chi bộ thôn 3", "Chi bộ thôn 3"]);
-        officer.Texts(".best li").ShouldAllBe(hit => hit.Contains("Đảng bộ xã Mẫu 77"));
+        officer.Texts(".best .whole").ShouldBe(["Chi bộ tổ dân phố 3"]);
+        officer.Texts(".best li").ShouldAllBe(hit => hit.Contains("Đảng bộ phường Đức Phong"));
     }
 
     [Fact]
@@ -32,11 +32,11 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
         await host.Factory.Services.GetRequiredService<SearchIndexer>().CatchUpAsync();
         var officer = await Visitor.SignInAsync(host, "chuyenvien.tinh");
         await officer.OpenAsync("/search");
-        await officer.PostAsync("", ("q", "Huỳnh Thị thôn 3"));
+        await officer.PostAsync("", ("q", "Huỳnh Thị thôn Tân Lập"));
 
         var members = officer.Texts(".best li").Except(["Xem thêm"]).ToArray();
         members.ShouldNotBeEmpty();
-        members.ShouldAllBe(hit => hit.Contains("Huỳnh Thị") && hit.Contains("thôn 3"));
+        members.ShouldAllBe(hit => hit.Contains("Huỳnh Thị") && hit.Contains("thôn Tân Lập"));
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
             .Select(int.Parse)
             .ToArray();
         (owed.Length, owed.Sum()).ShouldBe((139, 5_346));
-        await officer.FollowAsync("Đảng bộ xã Mẫu 02");
+        await officer.FollowAsync("Đảng bộ xã Sơn Hà");
         officer.Texts("tbody th").Length.ShouldBe(3);
     }
 

@@ -21,22 +21,25 @@ public sealed class PostgresSearchTests(LivedInPostgresHost host)
 public abstract class SearchTests(AHost host)
 {
     [Theory]
-    [InlineData("huynh thi mau 0016", "member", "Huỳnh Thị Mẫu 0016")]
-    [InlineData("0016 Huỳ", "member", "Huỳnh Thị Mẫu 0016")]
-    [InlineData("Ngô Văn thôn 3", "member", "Ngô Văn Mẫu 0026")]
-    [InlineData("đ/c Huỳnh Thị Mẫu 0016.", "member", "Huỳnh Thị Mẫu 0016")]
+    [InlineData("ngo thi my hong", "member", "Ngô Thị Mỹ Hồng")]
+    [InlineData("Hồng Mỹ Ng", "member", "Ngô Thị Mỹ Hồng")]
+    [InlineData("Huỳnh Duy thôn Tân Lập", "member", "Huỳnh Duy Tài")]
+    [InlineData("đ/c Ngô Thị Mỹ Hồng.", "member", "Ngô Thị Mỹ Hồng")]
     [InlineData("(KN 2025/0007).", "case", "KN 2025/0007")]
     [InlineData("Số: 01–QĐ/ĐU.", "paper", "Số 01-QĐ/ĐU")]
     [InlineData("mất thẻ", "procedure", "Mất thẻ")]
     [InlineData("qua đời", "procedure", "Từ trần")]
     [InlineData("KN 2025/7", "case", "KN 2025/0007")]
-    [InlineData("bui thi mau 025", "case", "Bùi Thị Mẫu 025")]
-    [InlineData("thôn 6 tháng 12", "case", "Chi bộ thôn 6, tháng 12/2025")]
-    [InlineData("chuyên đề thôn 1 quý 4", "case", "CD 2025/0001")]
-    [InlineData("thôn 3 xã Mẫu 1", "organisation", "Chi bộ thôn 3")]
+    [InlineData("pham thi trang", "case", "Phạm Thị Trang")]
+    [InlineData("thôn Cây Gạo tháng 12", "case", "Chi bộ thôn Cây Gạo, tháng 12/2025")]
+    [InlineData("chuyên đề thôn Bình Minh quý 4", "case", "CD 2025/0001")]
+    [InlineData("thôn Tân Lập xã An Lạc", "organisation", "Chi bộ thôn Tân Lập")]
+    [InlineData("phân xưởng 2 xã An Lạc", "organisation", "Chi bộ Phân xưởng 2")]
+    [InlineData("phân xưởng 2 tháng 12", "case", "Chi bộ Phân xưởng 2, tháng 12/2025")]
     [InlineData("1-qd/du", "paper", "Số 01-QĐ/ĐU")]
     [InlineData("ro rang nhu da khai", "text", "Lý lịch rõ ràng; các nơi thẩm tra")]
-    [InlineData("lý lịch rõ ràng thôn 6", "text", "Chi bộ thôn 6")]
+    [InlineData("lý lịch rõ ràng thôn Cây Gạo", "text", "Chi bộ thôn Cây Gạo")]
+    [InlineData("lý lịch rõ ràng phân xưởng 1", "text", "Chi bộ Phân xưởng 1")]
     [InlineData("chịu trách nhiệm thi hành", "text", "chịu trách nhiệm thi hành")]
     [InlineData("không có mạng", "guide", "Sắp đến kỳ họp tháng")]
     public async Task The_best_result_comes_first_and_opens(string typed, string kind, string words)
@@ -54,21 +57,21 @@ public abstract class SearchTests(AHost host)
     [Fact]
     public async Task The_page_shows_how_it_read_the_query_and_offers_a_wider_search()
     {
-        var secretary = await SearchAsync("bithu.thon1", "mat the thon 1");
+        var secretary = await SearchAsync("bithu.thon1", "mat the thon binh minh");
 
-        secretary.Texts(".understood strong").ShouldBe(["mat the", "Chi bộ thôn 1"]);
+        secretary.Texts(".understood strong").ShouldBe(["mat the", "Chi bộ thôn Bình Minh"]);
         secretary.Link("Bắt đầu").ShouldBe("/cases/start/card-report?situation=lost&organisation=4");
         await secretary.FollowAsync("Tìm rộng hơn");
         secretary.Texts(".understood strong").ShouldBe(["mat the"]);
     }
 
     [Theory]
-    [InlineData("Ngô Văn Mẫu 0026")]
+    [InlineData("Huỳnh Duy Tài")]
     [InlineData("Phân xưởng 2")]
-    [InlineData("Lý Văn Mẫu 021")]
+    [InlineData("Ngô Văn Tùng")]
     [InlineData("SH 2025/2")]
     [InlineData("1-NQ/ĐU")]
-    [InlineData("lý lịch rõ ràng thôn 6")]
+    [InlineData("lý lịch rõ ràng thôn Cây Gạo")]
     public async Task Data_of_another_commune_is_not_found(string typed)
     {
         (await SearchAsync("tochuc.xa01", typed)).Texts(".found .list").ShouldNotBeEmpty();
@@ -103,7 +106,7 @@ public abstract class SearchTests(AHost host)
     [Fact]
     public async Task A_case_is_listed_once_although_its_papers_have_the_name_too()
     {
-        var officer = await SearchAsync("tochuc.xa01", "Mẫu 051");
+        var officer = await SearchAsync("tochuc.xa01", "Nguyễn Quốc Trung");
 
         officer.Texts("#case li").ShouldContain(hit => hit.Contains("KN 20"));
         officer.Texts("#text li").ShouldNotContain(hit => hit.Contains("KN 20"));
@@ -123,7 +126,7 @@ public abstract class SearchTests(AHost host)
     [Fact]
     public async Task A_long_list_says_that_it_is_cut_and_no_address_holds_the_name()
     {
-        var officer = await SearchAsync("tochuc.xa01", "Thi Mau");
+        var officer = await SearchAsync("tochuc.xa01", "Thi");
         await officer.FollowAsync("Xem thêm");
 
         officer.Texts("#member li").Length.ShouldBe(50);
@@ -142,7 +145,7 @@ public abstract class SearchTests(AHost host)
             ("until", "17102025"),
             ("choose-unit", "true")
         );
-        await officer.PostAsync("find", ("q", "thôn 1"));
+        await officer.PostAsync("find", ("q", "thôn Bình Minh"));
         await officer.PostAsync("choose", ("organisation", officer.Values(".chooser input").ShouldHaveSingleItem()));
 
         officer.Texts("tbody th").ShouldBe(["SH 2025/0001"]);
@@ -167,8 +170,12 @@ public abstract class SearchTests(AHost host)
     {
         var address = $"{list}?organisation={DemoProvince.MainCell}";
 
-        (await AtAsync("chuyenvien.tinh", address)).Texts("tbody")[0].ShouldContain("Chi bộ thôn 1, Đảng bộ xã Mẫu 01");
-        (await AtAsync("tochuc.xa01", address)).Texts("tbody")[0].ShouldNotContain("Chi bộ thôn 1, Đảng bộ xã Mẫu 01");
+        (await AtAsync("chuyenvien.tinh", address))
+            .Texts("tbody")[0]
+            .ShouldContain("Chi bộ thôn Bình Minh, Đảng bộ xã An Lạc");
+        (await AtAsync("tochuc.xa01", address))
+            .Texts("tbody")[0]
+            .ShouldNotContain("Chi bộ thôn Bình Minh, Đảng bộ xã An Lạc");
     }
 
     [Theory]

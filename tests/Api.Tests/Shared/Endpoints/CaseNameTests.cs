@@ -6,12 +6,12 @@ namespace Procedures.Api.Tests.Shared.Endpoints;
 public sealed class CaseNameTests
 {
     [Theory]
-    [InlineData("Chi bộ thôn 1", "Hamlet 1 Cell")]
-    [InlineData("Chi bộ thôn 1, tháng 11/2025", "Hamlet 1 Cell, November 2025")]
-    [InlineData("Chi bộ thôn 1, quý III/2026", "Hamlet 1 Cell, Q3 2026")]
-    [InlineData("Chi bộ thôn 1, 6 tháng cuối năm 2026", "Hamlet 1 Cell, the second half of 2026")]
-    [InlineData("Chi bộ thôn 1, đợt 03/02/2026", "Hamlet 1 Cell, the 03/02/2026 round")]
-    [InlineData("Lê Thị Mẫu 0002, năm 2025", "Lê Thị Mẫu 0002, 2025")]
+    [InlineData("Chi bộ thôn Bình Minh", "Bình Minh Hamlet Cell")]
+    [InlineData("Chi bộ thôn Bình Minh, tháng 11/2025", "Bình Minh Hamlet Cell, November 2025")]
+    [InlineData("Chi bộ thôn Bình Minh, quý III/2026", "Bình Minh Hamlet Cell, Q3 2026")]
+    [InlineData("Chi bộ thôn Bình Minh, 6 tháng cuối năm 2026", "Bình Minh Hamlet Cell, the second half of 2026")]
+    [InlineData("Chi bộ thôn Bình Minh, đợt 03/02/2026", "Bình Minh Hamlet Cell, the 03/02/2026 round")]
+    [InlineData("Đặng Đình Hải, năm 2025", "Đặng Đình Hải, 2025")]
     [InlineData("Ban thường vụ họp ngày 08/01/2026", "Standing committee meeting on 08/01/2026")]
     [InlineData("Sửa đường trong năm 9999", "Sửa đường trong năm 9999")]
     [InlineData("", "")]

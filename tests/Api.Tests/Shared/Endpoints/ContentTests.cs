@@ -234,13 +234,13 @@ public sealed class ContentTests(AHost host)
                 new
                 {
                     relation = "father",
-                    fullName = "Lê Văn Mẫu 0002",
+                    fullName = "Đặng Đình Hải",
                     birthYear = 1907,
                 },
                 new
                 {
                     relation = "mother",
-                    fullName = "Phan Thị Mẫu 0003",
+                    fullName = "Phạm Văn Phong",
                     birthYear = 1970,
                 },
             }
@@ -274,7 +274,7 @@ public sealed class ContentTests(AHost host)
             .Items("cells");
         father
             .Select(cell => (cell.Text("words"), cell.GetProperty("before").GetString()))
-            .ShouldBe([("Cha", null), ("Lê Văn Mẫu 0002", null), ("1967", "1907")]);
+            .ShouldBe([("Cha", null), ("Đặng Đình Hải", null), ("1967", "1907")]);
         content
             .Items("attention")
             .Select(item => item.GetProperty("quote").GetString())

@@ -40,7 +40,9 @@ public sealed class InterruptTests(AHost host)
     {
         var @case = await host.OpenAdmissionAsync();
         var client = await host.AsAsync(host.Secretary);
-        var targetCell = (await (await host.AsAsync("quantri")).GetAsync("/api/organisations?q=thon 3").JsonAsync())
+        var targetCell = (
+            await (await host.AsAsync("quantri")).GetAsync("/api/organisations?q=thon tan lap").JsonAsync()
+        )
             .Items()[0]
             .GetProperty("id")
             .GetInt32();

@@ -44,8 +44,8 @@ public sealed class NamesInRowsTests(AHost host)
         var page = WebUtility.HtmlDecode(
             await (await PortalSession.SignInAsync(host, "tochuc.xa01")).GetAsync($"/work-items/{item}")
         );
-        page.ShouldContain("<strong>Chi bộ thôn 2</strong>");
-        page.ShouldContain("<strong>Đặng Văn Mẫu 0019</strong>");
+        page.ShouldContain("<strong>Chi bộ thôn Đồng Tâm</strong>");
+        page.ShouldContain("<strong>Đinh Xuân Dôl</strong>");
         page.ShouldContain($"<strong>#{Far}</strong>");
     }
 }

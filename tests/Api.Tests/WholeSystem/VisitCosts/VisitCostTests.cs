@@ -18,8 +18,10 @@ public sealed class VisitCostTests(PostgresServer server)
     [
         new("inbox", Officer, tab => tab.OpenAsync("inbox", "/work")),
         new("first page", Leader, tab => tab.OpenAsync("first page", "/")),
-        new("search for a name", Officer, tab => Visits.SearchAsync(tab, "commune", "a name", "Mẫu 0005")),
-        new("search for meetings", Officer, tab => Visits.SearchAsync(tab, "commune", "meetings", "sinh hoạt thôn 3")),
+        new("search for a name", Officer, tab => Visits.SearchAsync(tab, "commune", "a name", "Nguyễn Văn Trí")),
+        new("search for meetings", Officer, tab =>
+            Visits.SearchAsync(tab, "commune", "meetings", "sinh hoạt thôn Tân Lập")
+        ),
         new("meeting", Secretary, Visits.SendMeetingAsync),
         new("rating sheet", Secretary, Visits.SendRatingsAsync),
     ];

@@ -145,7 +145,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         await walker.ProcessAsync((await walker.StartAsync(procedure.Definition, procedure.Demo)).ShouldNotBeNull());
 
         shown["answer"].ShouldContain("Chi bộ có đồng ý sáp nhập không?");
-        shown["answer"].ShouldContain("Nơi gửi: Đảng bộ xã Mẫu 01.");
+        shown["answer"].ShouldContain("Nơi gửi: Đảng bộ xã An Lạc.");
         shown["answer"].ShouldMatch("Các chi bộ sáp nhập ?Chi bộ .*; Chi bộ");
         shown["decision-vote"].ShouldMatch("Các đồng chí khác nói gì.*Chi bộ [^:]* Đồng ý");
         shown["decision-vote"].ShouldMatch(@"\d+ đảng viên về Chi bộ thôn Mẫu");

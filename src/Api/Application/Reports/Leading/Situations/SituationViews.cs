@@ -52,7 +52,7 @@ public sealed record FollowUpView(string Words, string Address)
     public bool IsMissed { get; init; }
 }
 
-/// <param name="Label">the name without the words that all units share: "Mẫu 17"</param>
+/// <param name="Label">the name without the words that all units share: "An Lạc"</param>
 /// <param name="Signal">the worst of its cells</param>
 public sealed record TileView(int Unit, string Name, string Label, Signal Signal);
 
