@@ -11,7 +11,7 @@ internal static class SearchBenchmark
 
     private static readonly (string What, string Words)[] Searches =
     [
-        ("a whole name", "Ngô Thị Mỹ Hồng"),
+        ("a whole name", "Ngô Thị Mỹ Lan"),
         ("a common part of names", "Huỳnh Thị"),
         ("a name that nobody has", "Lò Quyết Chiến"),
         ("an applicant", "người xin vào Đảng 025"),

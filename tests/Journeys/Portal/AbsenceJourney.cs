@@ -65,7 +65,7 @@ public sealed class AbsenceJourney(Browser browser)
         await page.GotoAsync("/administration/users");
         await page.ShouldSuitBothWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Tạo tài khoản" }).ClickAsync();
-        await page.GetByLabel("Họ và tên trong danh sách").FillAsync("van");
+        await page.GetByLabel("Họ và tên trong danh sách").FillAsync("vo van tung");
         await SearchAsync(page);
         await page.ShouldSuitBothWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();

@@ -15,10 +15,10 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         ResolutionSummary = "Mỗi hộ một điện thoại thông minh",
         LampsProposal = "Lắp đèn đường thôn Bình Minh";
     private const string PropagandaOfficer = "tuyengiao.trungtam",
-        LeavingMember = "Hoàng Văn Tùng";
+        LeavingMember = "Hoàng Văn Quân";
     private const int MostMinutes = 10,
         MostTaps = 40;
-    private static readonly string[] Absentees = ["Nguyễn Duy Lộc", "Hoàng Thị Quỳnh"];
+    private static readonly string[] Absentees = ["Nguyễn Công Danh", "Hoàng Thị Thảo"];
 
     [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task A_month_of_a_cell_secretary_takes_less_than_ten_minutes(int width)

@@ -50,7 +50,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
             await user.SendAsync();
         }
 
-        await OpenTaskAsync(user, "Hoàng Văn Tùng");
+        await OpenTaskAsync(user, "Hoàng Văn Quân");
         await page.GetByRole(AriaRole.Textbox, new() { NameRegex = new("^Số phiếu báo của nơi đến") })
             .FillAsync("12-PB/ĐU");
         effort.Entries++;

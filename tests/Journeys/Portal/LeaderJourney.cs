@@ -17,7 +17,7 @@ public sealed class LeaderJourney(Browser browser)
 
         await TapAsync(page.Locator("main"), "Xem và đôn đốc");
         await TapAsync(
-            page.Locator(".late-work > li", new() { HasTextRegex = new("Nguyễn Xuân Việt, bí thư chi bộ") }).First,
+            page.Locator(".late-work > li", new() { HasTextRegex = new("Nguyễn Xuân Cảnh, bí thư chi bộ") }).First,
             "Đôn đốc"
         );
         await page.ShouldSuitBothWidthsAsync();

@@ -17,7 +17,7 @@ public sealed class ListJourney(Browser browser, DemoApp app)
         var download = await page.RunAndWaitForDownloadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Tải về Excel" }).ClickAsync()
         );
-        download.SuggestedFilename.ShouldStartWith("dang-vien_chi-bo-thon-1_");
+        download.SuggestedFilename.ShouldStartWith("dang-vien_chi-bo-thon-binh-minh_");
         new Uri(page.Url).PathAndQuery.ShouldBe("/members?state=official");
 
         await official.SwitchUserAsync(Accounts.Administrator);

@@ -126,12 +126,12 @@ public sealed class RatingYearJourney(Browser browser)
         await Assertions
             .Expect(Page.Locator("[data-quota]"))
             .ToContainTextAsync("4/3 chỉ tiêu xuất sắc (15 đồng chí từ Tốt trở lên)");
-        await SendAsync($"{Members - 2} hồ sơ chờ đồng chí Đặng Đình Hải xác nhận.");
+        await SendAsync($"{Members - 2} hồ sơ chờ đồng chí Đặng Đình Chiến xác nhận.");
 
         // the stand-in enters the vote on the secretary, and confirms the vote on the deputy
         await official.SignInAsync(StandIn);
         await OpenAsync("cell-sitting");
-        await SendAsync("1 hồ sơ chờ đồng chí Đặng Đình Hải xác nhận.");
+        await SendAsync("1 hồ sơ chờ đồng chí Đặng Đình Chiến xác nhận.");
 
         await official.SignInAsync(Accounts.CellDeputy);
         await OpenAsync("cell-sitting");

@@ -38,12 +38,12 @@ internal static class DemoNames
     private static readonly Dictionary<string, (string[] Men, string[] Women)> ByEthnicity = new()
     {
         ["kinh"] = (Draw(KinhFamilies, MiddleOfMen, LowlandMen), Draw(KinhFamilies, MiddleOfWomen, LowlandWomen)),
-        ["jrai"] = (Draw(JraiClans, HighlandMen), Draw(JraiClans, "H'", HighlandWomen)),
+        ["jrai"] = (Draw(JraiClans, HighlandMen), Draw(JraiClans, "H’", HighlandWomen)),
         ["bahnar"] = (
             Draw("Đinh,Đinh Văn,Đinh A,Đinh Xuân", HighlandMen),
-            Draw("Đinh,Đinh Thị,Đinh Y,Đinh H'", HighlandWomen)
+            Draw("Đinh,Đinh Thị,Đinh Y,Đinh H’", HighlandWomen)
         ),
-        ["ede"] = (Draw("Y", HighlandMen, EdeClans), Draw("H'", HighlandWomen, EdeClans)),
+        ["ede"] = (Draw("Y", HighlandMen, EdeClans), Draw("H’", HighlandWomen, EdeClans)),
         ["xedang"] = (Draw("A", $"{HighlandMen},{LowlandMen}"), Draw("Y", $"{HighlandWomen},{LowlandWomen}")),
         ["tay"] = (Draw(TayFamilies, "Văn", LowlandMen), Draw(TayFamilies, "Thị", LowlandWomen)),
         ["hmong"] = (
@@ -70,7 +70,7 @@ internal static class DemoNames
         var words = choices.Select(
             (choice, part) => choice[DemoTree.Hash(Seed + draw * choices.Length + part) % choice.Length]
         );
-        // "H'" is joined to the given name
-        return string.Join(' ', words).Replace("' ", "'", StringComparison.Ordinal);
+        // "H’" is joined to the given name
+        return string.Join(' ', words).Replace("’ ", "’", StringComparison.Ordinal);
     }
 }

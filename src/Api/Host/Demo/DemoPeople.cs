@@ -13,6 +13,33 @@ internal static class DemoPeople
     /// <summary>The first Kinh names are for applicants, so that no applicant is taken for a member.</summary>
     private const int ApplicantNames = 100;
 
+    /// <summary>The members whom visitors see first. Their names are chosen so that no two share a given name.</summary>
+    private static readonly string[] MainCell =
+    [
+        "Nguyễn Xuân Cảnh",
+        "Đặng Đình Chiến",
+        "Phạm Văn Tuấn",
+        "Đinh Văn Khit",
+        "Lê Văn Bách",
+        "Đỗ Quốc Hải",
+        "H’Rin Êban",
+        "Dương Hữu Lộc",
+        "Trần Đình Vinh",
+        "Trần Thị Kim Hiền",
+        "Phan Thị Hương",
+        "Huỳnh Thị Sen",
+        "Nguyễn Công Danh",
+        "Hoàng Thị Thảo",
+        "Võ Thị Uyên",
+        "Ngô Thị Mỹ Lan",
+        "Đinh Grin",
+        "Hoàng Văn Quân",
+        "Đinh Xuân Dôl",
+        "Siu Thị Oanh",
+        "Bùi Xuân Nam",
+        "Phạm Thị Mai",
+    ];
+
     private static readonly string[] Minorities =
     [
         "jrai",
@@ -47,6 +74,8 @@ internal static class DemoPeople
     /// <summary>The members of a cell have consecutive numbers, so they get different names.</summary>
     public static string NameOf(int person)
     {
+        if (person <= MainCell.Length)
+            return MainCell[person - 1];
         if (Namesakes.TryGetValue(person, out var namesake))
             return NameOf(namesake);
         var ethnicity = EthnicityOf(person);

@@ -157,7 +157,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
                 Language.Vietnamese,
                 file
             );
-        (name, refusal).ShouldBe(("dai-hoi-chi-bo-2027_dang-bo-tinh-mau_2027-03-01.xlsx", null));
+        (name, refusal).ShouldBe(("dai-hoi-chi-bo-2027_dang-bo-tinh-lam-giang_2027-03-01.xlsx", null));
         var sheet = await SheetOf(file);
         foreach (var word in columns.Concat(board.Units.Select(unit => unit.Unit.Name)).Append(board.Headline))
             sheet.ShouldContain(word);

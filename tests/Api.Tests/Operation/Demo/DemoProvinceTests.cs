@@ -99,7 +99,7 @@ public class DemoProvinceTests
 
     [Theory]
     [InlineData(" Thị ", "female")]
-    [InlineData("H'", "female")]
+    [InlineData("H’", "female")]
     [InlineData(" Văn ", "male")]
     [InlineData(" A ", "male")]
     public void A_name_fits_the_sex_of_its_member(string part, string sex) =>

@@ -112,7 +112,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     [Theory]
     [InlineData("Chi bộ thôn Bình Minh, tháng 1/2026", true)]
     [InlineData("Trang này mở đã lâu", true)]
-    [InlineData("Continue as Nguyễn Xuân Việt", false)]
+    [InlineData("Continue as Nguyễn Xuân Cảnh", false)]
     [InlineData("điểm 9.3.2, 294-QĐ/TW, 26-5-2025", false)]
     public void A_Vietnamese_sentence_is_distinguished_from_a_name(string words, bool expected) =>
         IsVietnamese(words, []).ShouldBe(expected);

@@ -14,7 +14,7 @@ public sealed class ReelectionTests
             cell,
             Bodies.CellCommittee,
             new(18),
-            "Hoàng Văn Tùng",
+            "Hoàng Văn Quân",
             new(2025, 7, 1),
             new(2027, 6, 30)
         );

@@ -71,7 +71,7 @@ public sealed class ListExportTests(AHost host)
             .Column("Người được giao")
             .ShouldAllBe(assignee => assignee.StartsWith("bí thư chi bộ ", StringComparison.Ordinal));
         workbook.Above[1].ShouldBe("Chi bộ thôn Bình Minh; Kết nạp đảng viên; đang xử lý");
-        workbook.FileName.ShouldBe("ho-so_chi-bo-thon-1_2026-01-05.xlsx");
+        workbook.FileName.ShouldBe("ho-so_chi-bo-thon-binh-minh_2026-01-05.xlsx");
         (await ExportedWorkbook.ExportAsync(secretary, "cases", new { q = "không ai" })).Rows.ShouldBeEmpty();
     }
 

@@ -138,6 +138,6 @@ internal sealed partial class NumberChecker(Visitor reader)
     [GeneratedRegex(@"^\s*(?!\d\d/20\d\d)(\d[\d.]*)")]
     private static partial Regex LeadingNumber();
 
-    [GeneratedRegex(@"((?:\p{Lu}[\p{L}']* )+\p{Lu}[\p{L}']*) giữ (\d+) việc")]
+    [GeneratedRegex(@"((?:\p{Lu}[\p{L}’]* )+\p{Lu}[\p{L}’]*) giữ (\d+) việc")]
     private static partial Regex Holding();
 }

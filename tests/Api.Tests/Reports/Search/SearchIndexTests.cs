@@ -83,7 +83,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
     public async Task Secret_steps_and_private_fields_stay_out_even_where_a_paper_prints_them()
     {
         var @case = await IssueAsync("71-QĐ/ĐU", new { reason = "Chăm người ốm", idNumber = "900000000417" });
-        await FreezeAsync(@case, "paper-1", isOpen: true, "<p>Chuẩn <b>y</b></p><p>Định danh 900000000417</p>");
+        await FreezeAsync(@case, "paper-1", isOpen: true, "<p>Chuẩn <b>y</b></p><p>Căn cước 900000000417</p>");
         await FreezeAsync(@case, "paper-2", isOpen: false, "<p>Khuất tất</p>");
 
         (await TypedAsync("người ốm")).ShouldBe([@case.Id]);
@@ -92,7 +92,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
         {
             (await FindAsync(new(kind, "khuất tất"))).ShouldBeEmpty();
             (await FindAsync(new(kind, "900000000417"))).ShouldBeEmpty();
-            (await FindAsync(new(kind, "định danh"))).ShouldBeEmpty();
+            (await FindAsync(new(kind, "căn cước"))).ShouldBeEmpty();
         }
     }
 

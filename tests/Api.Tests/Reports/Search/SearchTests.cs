@@ -21,10 +21,10 @@ public sealed class PostgresSearchTests(LivedInPostgresHost host)
 public abstract class SearchTests(AHost host)
 {
     [Theory]
-    [InlineData("ngo thi my hong", "member", "Ngô Thị Mỹ Hồng")]
-    [InlineData("Hồng Mỹ Ng", "member", "Ngô Thị Mỹ Hồng")]
+    [InlineData("ngo thi my lan", "member", "Ngô Thị Mỹ Lan")]
+    [InlineData("Lan Mỹ Ng", "member", "Ngô Thị Mỹ Lan")]
     [InlineData("Huỳnh Duy thôn Tân Lập", "member", "Huỳnh Duy Tài")]
-    [InlineData("đ/c Ngô Thị Mỹ Hồng.", "member", "Ngô Thị Mỹ Hồng")]
+    [InlineData("đ/c Ngô Thị Mỹ Lan.", "member", "Ngô Thị Mỹ Lan")]
     [InlineData("(KN 2025/0007).", "case", "KN 2025/0007")]
     [InlineData("Số: 01–QĐ/ĐU.", "paper", "Số 01-QĐ/ĐU")]
     [InlineData("mất thẻ", "procedure", "Mất thẻ")]

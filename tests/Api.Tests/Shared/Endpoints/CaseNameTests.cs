@@ -11,7 +11,7 @@ public sealed class CaseNameTests
     [InlineData("Chi bộ thôn Bình Minh, quý III/2026", "Bình Minh Hamlet Cell, Q3 2026")]
     [InlineData("Chi bộ thôn Bình Minh, 6 tháng cuối năm 2026", "Bình Minh Hamlet Cell, the second half of 2026")]
     [InlineData("Chi bộ thôn Bình Minh, đợt 03/02/2026", "Bình Minh Hamlet Cell, the 03/02/2026 round")]
-    [InlineData("Đặng Đình Hải, năm 2025", "Đặng Đình Hải, 2025")]
+    [InlineData("Đặng Đình Chiến, năm 2025", "Đặng Đình Chiến, 2025")]
     [InlineData("Ban thường vụ họp ngày 08/01/2026", "Standing committee meeting on 08/01/2026")]
     [InlineData("Sửa đường trong năm 9999", "Sửa đường trong năm 9999")]
     [InlineData("", "")]

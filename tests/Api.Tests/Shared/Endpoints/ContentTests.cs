@@ -234,13 +234,13 @@ public sealed class ContentTests(AHost host)
                 new
                 {
                     relation = "father",
-                    fullName = "Đặng Đình Hải",
+                    fullName = "Đặng Đình Chiến",
                     birthYear = 1907,
                 },
                 new
                 {
                     relation = "mother",
-                    fullName = "Phạm Văn Phong",
+                    fullName = "Phạm Văn Tuấn",
                     birthYear = 1970,
                 },
             }
@@ -274,7 +274,7 @@ public sealed class ContentTests(AHost host)
             .Items("cells");
         father
             .Select(cell => (cell.Text("words"), cell.GetProperty("before").GetString()))
-            .ShouldBe([("Cha", null), ("Đặng Đình Hải", null), ("1967", "1907")]);
+            .ShouldBe([("Cha", null), ("Đặng Đình Chiến", null), ("1967", "1907")]);
         content
             .Items("attention")
             .Select(item => item.GetProperty("quote").GetString())

@@ -22,7 +22,7 @@ public sealed class MemberListEndpointTests(AHost host)
         export.Content.Headers.ContentType!.MediaType.ShouldBe(
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
         );
-        export.Content.Headers.ContentDisposition!.FileName.ShouldStartWith("dang-vien_chi-bo-thon-1_");
+        export.Content.Headers.ContentDisposition!.FileName.ShouldStartWith("dang-vien_chi-bo-thon-binh-minh_");
         await secretary
             .PostAsJsonAsync(Export, new { filter = new { organisation = $"{otherCell}" } })
             .ProblemAsync(404, "not-found");

@@ -18,9 +18,9 @@ public sealed class VisitCostTests(PostgresServer server)
     [
         new("inbox", Officer, tab => tab.OpenAsync("inbox", "/work")),
         new("first page", Leader, tab => tab.OpenAsync("first page", "/")),
-        new("search for a name", Officer, tab => Visits.SearchAsync(tab, "commune", "a name", "Nguyễn Văn Trí")),
+        new("search for a name", Officer, tab => Visits.SearchAsync(tab, "commune", "a name", "Lê Văn Bách")),
         new("search for meetings", Officer, tab =>
-            Visits.SearchAsync(tab, "commune", "meetings", "sinh hoạt thôn Tân Lập")
+            Visits.SearchAsync(tab, "commune", "meetings", "sinh hoạt phân xưởng 2")
         ),
         new("meeting", Secretary, Visits.SendMeetingAsync),
         new("rating sheet", Secretary, Visits.SendRatingsAsync),
