@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>How last year went in the whole province: most communes did their work, and a few are weak.</summary>
+/// <summary>How last year went. In the whole province, most communes did their work, and a few are weak.</summary>
 internal static class DemoLastYear
 {
     /// <summary>The second part of the codes of the weak communes. Each has cells that do not meet.</summary>

@@ -11,9 +11,7 @@ internal static class DemoRegister
     public static RegisterSeed Of(DemoMode demo)
     {
         var province = demo.Full ? DemoProvince.Full() : DemoProvince.Small();
-        Func<IEnumerable<MemberRow>> members = demo is { Full: true, LivedIn: true }
-            ? () => DemoLastYear.Members(province)
-            : province.Members;
+        Func<IEnumerable<MemberRow>> members = demo.LivedIn ? () => DemoLastYear.Members(province) : province.Members;
         // one hash for all: the password is no secret, and thousands of slow hashes would keep the demo from starting
         var password = PasswordHashes.Hash(DemoMode.Password);
         var accounts = province.Accounts.Select(account => new AccountSeed(

@@ -18,6 +18,7 @@ internal static class DemoSeeding
             services.AddSingleton(showcase);
         return services
             .AddSingleton<DemoActor>()
+            .AddSingleton<DemoEarlierMonths>()
             .AddSingleton<DemoEvents>()
             .AddSingleton<DemoOwnProcedure>()
             .AddSingleton<DemoStories>()
@@ -67,6 +68,10 @@ internal static class DemoSeeding
                 await services.GetRequiredService<DemoMeetings>().HoldAsync(cancel);
                 // This past ran no morning round. The first call only schedules one, so the first day gets its emails.
                 await services.GetRequiredService<MorningMails>().RunDueAsync(Instant.StartOf(clock.FirstDay), cancel);
+            }
+            else
+            {
+                await services.GetRequiredService<DemoEarlierMonths>().SaveAsync();
             }
             await past.EndAsync(cancel);
             await services.GetRequiredService<ReportIndexer>().CatchUpAsync(cancel);

@@ -31,7 +31,7 @@ internal sealed class DemoTargets(
         var secretary = tree.Holders(Roles.CommitteeSecretary, tree.Root, day)[0].Person;
         var cells = (await members.CurrentAsync(cancel)).In(year).Cells;
         var percent = demo.Full ? PercentInWholeProvince : PercentOfMembers;
-        // the small demo's register begins in the middle of last year, so that year cannot be judged
+        // a unit of the small demo admits too few people for last year's result to be judged
         FigurePeriod[] years = demo.Full ? [year.YearBefore, year] : [year];
         var entries =
             from cell in cells

@@ -41,7 +41,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         var card = page.Texts(".target").Single();
         card.ShouldStartWith("Kết nạp năm 2025");
         card.ShouldContain(verdict);
-        card.ShouldContain("(có thể thiếu: sổ đảng viên có từ 01/07/2025)");
+        card.ShouldNotContain("có thể thiếu");
         page.Text.ShouldNotContain("chưa đủ");
         page.Text.ShouldNotMatch($"0/{target ?? 1}\\b|so với tiến độ|Kế hoạch đến hôm nay|kết nạp năm 2026 chậm");
         page.Texts(".target.behind").ShouldBeEmpty();
@@ -58,21 +58,17 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         overview.Items("attention").ShouldNotBeEmpty();
     }
 
-    [Fact]
-    public async Task Board_and_form_agree_on_what_a_register_that_began_in_mid_year_cannot_know()
+    [Theory]
+    [InlineData("bithu.tinh")]
+    [InlineData("bithu.xa01")]
+    public async Task The_curves_of_admissions_and_overdue_tasks_span_a_year(string leader)
     {
-        var board = await Visitor.AtAsync(host, "tochuc.xa01", "/figures?period=2025");
-        var form = await Visitor.AtAsync(host, "tochuc.xa01", "/figures/forms?period=2025");
+        var home = await Visitor.AtAsync(host, leader, "/");
+        var figures = await Visitor.AtAsync(host, leader, "/figures?tab=charts");
 
-        foreach (var page in new[] { board, form })
-        {
-            page.Text.ShouldContain("số liệu một phần: sổ đảng viên có từ 01/07/2025");
-            page.Page.QuerySelectorAll("tbody tr")
-                .First(row => row.TextContent.Contains("Xóa tên"))
-                .QuerySelector("td")!
-                .TextContent.Trim()
-                .ShouldBe("chưa có");
-        }
+        var curves = home.Values(".spark polyline", "points").Select(points => points.Split(' ').Length);
+        curves.Skip(1).Take(2).ShouldBe([12, 12]);
+        figures.Values("polyline.plan", "points").Single().Split(' ').Length.ShouldBeGreaterThanOrEqualTo(12);
     }
 
     [Fact]
