@@ -31,7 +31,7 @@ internal static class DemoPlaces
     // The lengths of two lists that are paired have no common factor, so every pair occurs before the first one repeats.
     private static readonly string[] CommuneBeginnings =
         "Tân,Phú,Vĩnh,Hòa,Yên,Long,Mỹ,Quảng,Xuân,Cẩm,Đức,Kim,Nghĩa".Split(',');
-    private static readonly string[] CommuneEndings = "Lộc,Thịnh,Khê,Thành,Phong,Hiệp,Châu,Thủy,Điền,Lâm,Hội".Split(
+    private static readonly string[] CommuneEndings = "Lộc,Khánh,Khê,Thành,Phong,Hiệp,Châu,Thủy,Điền,Lâm,Hội".Split(
         ','
     );
     private static readonly string[] HamletBeginnings =

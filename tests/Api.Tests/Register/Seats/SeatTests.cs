@@ -50,7 +50,7 @@ public abstract class SeatTests(AHost host)
             .IsBad.ShouldBeTrue();
         var page = await host.ScreenAsync(Officer, $"/work-items/{vote.Text("id")}");
         page.TextOf("[role=alert]")!
-            .ShouldMatch("Sổ chưa ghi ủy viên nào của Ban chấp hành .* Đề nghị đồng chí .* An Lạc");
+            .ShouldMatch("Sổ chưa ghi ủy viên nào của Ban chấp hành .* Đề nghị đồng chí Đỗ Quốc Hải, Hoàng Hữu Tài ");
         var ofTeller = await host.ScreenAsync(vote.Items("assignees")[0].Text("userName"), page.Address);
         Screen.Words(ofTeller.Main).ShouldMatch("Sổ chưa ghi ủy viên nào .* Chưa có ai được tính");
 
