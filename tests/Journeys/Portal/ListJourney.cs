@@ -17,7 +17,7 @@ public sealed class ListJourney(Browser browser, DemoApp app)
         var download = await page.RunAndWaitForDownloadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Tải về Excel" }).ClickAsync()
         );
-        download.SuggestedFilename.ShouldStartWith("dang-vien_chi-bo-thon-1_");
+        download.SuggestedFilename.ShouldStartWith("dang-vien_chi-bo-thon-binh-minh_");
         new Uri(page.Url).PathAndQuery.ShouldBe("/members?state=official");
 
         await official.SwitchUserAsync(Accounts.Administrator);
@@ -25,6 +25,6 @@ public sealed class ListJourney(Browser browser, DemoApp app)
         await page.GetByRole(AriaRole.Link, new() { Name = "Danh sách đã tải về" }).ClickAsync();
         await Assertions
             .Expect(page.Locator("main table"))
-            .ToContainTextAsync("Tải về Excel danh sách đảng viên: Chi bộ thôn 1; diện đảng viên chính thức;");
+            .ToContainTextAsync("Tải về Excel danh sách đảng viên: Chi bộ thôn Bình Minh; diện đảng viên chính thức;");
     }
 }

@@ -64,7 +64,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         errors
             .ByPath.Values.ShouldHaveSingleItem()
             .ShouldBe([
-                $"{name}: Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó.",
+                $"{name}: Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã An Lạc (17/04/2027). Đồng chí chọn ngày sau đó.",
             ]);
         (await ShownAsync(DemoProvince.MainCell))[2..4].ShouldBe(["17/04/2027", "Có"]);
         (await year.ReachedAsync("scheduled")).ShouldBe(1);
@@ -157,7 +157,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
                 Language.Vietnamese,
                 file
             );
-        (name, refusal).ShouldBe(("dai-hoi-chi-bo-2027_dang-bo-tinh-mau_2027-03-01.xlsx", null));
+        (name, refusal).ShouldBe(("dai-hoi-chi-bo-2027_dang-bo-tinh-lam-giang_2027-03-01.xlsx", null));
         var sheet = await SheetOf(file);
         foreach (var word in columns.Concat(board.Units.Select(unit => unit.Unit.Name)).Append(board.Headline))
             sheet.ShouldContain(word);
