@@ -9,6 +9,14 @@ internal static class Screenshots
 
     public static string PathOf(string file) => Path.Combine(Repository.Root, "docs", "screenshots", file);
 
+    /// <summary>Saves the page down to the foot of an element, so that nothing is cut off.</summary>
+    public static async Task SaveScreenshotDownToAsync(this IPage page, string name, string selector)
+    {
+        const int Margin = 8;
+        var last = (await page.Locator(selector).First.BoundingBoxAsync())!;
+        await page.SaveScreenshotAsync(name, height: (int)(last.Y + last.Height) + Margin);
+    }
+
     /// <summary>Saves what a window of this size shows.</summary>
     public static async Task SaveScreenshotAsync(this IPage page, string name, int width = 1280, int height = 800)
     {
@@ -21,7 +29,7 @@ internal static class Screenshots
             {
                 Path = PathOf($"{name}.jpg"),
                 Type = ScreenshotType.Jpeg,
-                Quality = 75,
+                Quality = 82,
                 Animations = ScreenshotAnimations.Disabled,
             }
         );

@@ -36,7 +36,8 @@ public sealed class WelcomeJourney(Browser browser)
         await ProcessCaseAsync(page, tutorial, addFrame: () => Task.CompletedTask);
         await Assertions.Expect(page.Locator(".demo")).ToContainTextAsync("This case is finished");
 
-        await OpenFromStartPageAsync(page, tutorial["Open the dashboard"], "Dashboard", picture: "leader");
+        await OpenFromStartPageAsync(page, tutorial["Open the dashboard"], "Dashboard");
+        await page.SaveScreenshotDownToAsync("leader", ".heat-card + details");
         await OpenFromStartPageAsync(page, tutorial["Read the weekly brief"], "Weekly brief", picture: "brief");
         await OpenFromStartPageAsync(page, tutorial["See where cases wait"], "Member admission", picture: "report");
         await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Phạm Văn Việt");

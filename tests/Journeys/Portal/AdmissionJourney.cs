@@ -56,7 +56,7 @@ public sealed class AdmissionJourney(Browser browser)
         await page.GetByLabel("Tìm theo họ tên").FillAsync("Người xin vào Đảng 014");
         await official.PressAsync("Lọc");
         await page.Locator("main table a").First.ClickAsync();
-        await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("05/01/2027");
+        await Assertions.Expect(page.Locator("main .facts")).ToContainTextAsync("05/01/2027");
 
         // the emails are readable at both widths
         foreach (var width in (int[])[1280, 360])

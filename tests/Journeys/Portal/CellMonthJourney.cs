@@ -122,7 +122,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         {
             await user.AnswerAsync(
                 "^Vắng có lý do$",
-                page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^(?!Lý do).* {name}$") })
+                page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^{name}$") })
             );
             await user.AnswerAsync(
                 "^Ốm$",

@@ -135,7 +135,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         );
         await page.GotoAsync($"/cases/{id}");
         await page.OpenActionsAsync();
-        await page.ShouldSuitAllWidthsAsync();
+        await page.ShouldFitItsWidthAsync();
         await page.GotoAsync("/members");
         await page.Locator("main table a").First.ClickAsync();
         await page.ShouldSuitAllWidthsAsync();

@@ -34,8 +34,8 @@ public sealed class InboxJourney(Browser browser)
         {
             var first = (await page.Locator(".task").First.BoundingBoxAsync())!;
             (first.Y + first.Height).ShouldBeLessThan(580, "work stands above the bar of a screen of 640 px");
-            await page.GetByText("Tìm, lọc, sắp xếp").ClickAsync();
         }
+        await page.GetByText("Tìm, lọc, sắp xếp").ClickAsync();
         await page.GetByRole(AriaRole.Searchbox, new() { Name = "Tìm trong danh sách này" })
             .FillAsync($"ngo van mau {withPaper}");
         await page.Locator("main form.filters button").ClickAsync();

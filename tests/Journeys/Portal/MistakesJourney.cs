@@ -44,7 +44,7 @@ public sealed class MistakesJourney(Browser browser)
         var meeting = await api.HoldWithAbsenteeAsync(Secretary, Cell, member.Id);
         await api.MoveClockAsync("2026-01-12");
         await official.SignInAsync(Secretary);
-        var suggestion = Page.Locator("main p").GetByText($"{member.Name}: nên xem xét");
+        var suggestion = Page.Locator(".suggestions strong").GetByText($"{member.Name}: nên xem xét");
         await Page.GotoAsync("/work");
         await Expect(suggestion).ToBeVisibleAsync();
 

@@ -12,7 +12,7 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         var official = await OpenVoteAsync("Người xin vào Đảng 111", javaScript: true);
         var page = official.Page;
         await official.PressAsync("Điền mẫu");
-        await Assertions.Expect(page.Locator(".need").First).ToContainTextAsync("14/20");
+        await Assertions.Expect(page.Locator(".needed")).ToContainTextAsync("14/20");
         await official.UnfoldAsync();
         await FillCountsAsync(page, present: 18, issued: 18, collected: 18, valid: 17, yes: 13, no: 4);
         await Assertions
