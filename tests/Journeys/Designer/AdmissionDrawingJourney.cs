@@ -67,7 +67,7 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
         await official.PressAsync("Lọc");
         await official.Page.Locator("main table a").First.ClickAsync();
         await Assertions
-            .Expect(official.Page.Locator("main .summary"))
+            .Expect(official.Page.Locator("main .facts"))
             .ToContainTextAsync("Dự bị", new() { IgnoreCase = true });
     }
 

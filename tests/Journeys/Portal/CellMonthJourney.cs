@@ -126,7 +126,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
             );
             await user.AnswerAsync(
                 "^Ốm$",
-                page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^Lý do vắng của .* {name}$") })
+                page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^Lý do vắng của {name}$") })
             );
         }
         await user.CheckPageAsync();

@@ -46,6 +46,20 @@ internal static class AssignmentReasons
         };
     }
 
+    /// <summary>For a row of a list: "thay bí thư chi bộ". Null unless the viewer works in somebody's place.</summary>
+    public static string? InBrief(string role, string? how, ViewContext context)
+    {
+        var post = context.RoleInSentence(role);
+        return how switch
+        {
+            Holder.AsSubstitute => context.Say($"thay {post}", $"standing in for the {post}"),
+            Holder.AsDeputy => context.Say("làm thay cấp trưởng", "acting for the head"),
+            Holder.Colleague => context.Say("được giao cho đồng chí", "assigned to you"),
+            Holder.OnBehalf => context.Say("nhập thay", "on the unit's behalf"),
+            _ => null,
+        };
+    }
+
     /// <summary>"đang chờ bí thư đảng ủy".</summary>
     public static string Waiting(IEnumerable<string> roles, ViewContext context)
     {

@@ -183,6 +183,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         {
             BindingDeadline = BindingDeadlineOf(row, context),
             InPlace = row.How is not (null or Holder.AsHolder),
+            WhyInBrief = row.Role is { } role ? AssignmentReasons.InBrief(role, row.How, context) : null,
             Part = CaseLabels.Part(row.Step, row.Part, definition, context),
         };
     }

@@ -115,6 +115,10 @@ public sealed record InboxRowView(
     /// <summary>The viewer has the task in place of somebody else or by name, not through a post of their own.</summary>
     public bool InPlace { get; init; }
 
+    /// <summary>In whose place the viewer works, in a few words.</summary>
+    [JsonIgnore]
+    public string? WhyInBrief { get; init; }
+
     /// <summary>
     /// The part that is due or was done, if the step is done in parts (a meeting is convened, then held). Null: the whole step.
     /// </summary>
