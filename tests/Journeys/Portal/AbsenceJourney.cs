@@ -37,7 +37,7 @@ public sealed class AbsenceJourney(Browser browser)
         await official.SignInAsync(Substitute);
         await page.GotoAsync("/work");
         await Assertions
-            .Expect(page.GetByText("vì đồng chí được phân công thay bí thư chi bộ đang vắng").First)
+            .Expect(page.Locator(".task").GetByText("thay bí thư chi bộ").First)
             .ToBeVisibleAsync();
         using (var api = new DemoApi(demo.Url))
         {
