@@ -7,15 +7,28 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
     /// <summary>Columns that are computed for each row. They replace existing columns or are added to them.</summary>
     public ImmutableSortedDictionary<string, Term> With { get; init; } = ImmutableSortedDictionary<string, Term>.Empty;
 
-    public override Value Of(IValues values) =>
-        Value.Of([
+    /// <summary>The path by which <see cref="That"/> reads the number of its row. A choice among rows stores the same number.</summary>
+    internal const string RowNumber = "rowNumber";
+
+    public override Value Of(IValues values)
+    {
+        var readsNumber = That?.References.Any(reference => reference.Name == RowNumber) == true;
+        return Value.Of([
             .. values
                 .At(Path)
                 .Items.Select(Condition.Row)
-                .Where(row => That?.Holds(values.InRow(row)) != false)
-                .Select(row => Column is null ? WithColumns(row, values) : Value.At(row.Json, Column))
+                .Where((row, i) => That?.Holds(values.InRow(readsNumber ? Numbered(row, i + 1) : row)) != false)
+                .SelectMany(row => Column is null ? [WithColumns(row, values)] : Value.At(row.Json, Column).Items)
                 .Where(value => !value.IsEmpty),
         ]);
+    }
+
+    private static ObjectValue Numbered(ObjectValue row, int number)
+    {
+        var result = (JsonObject)row.ToJson()!;
+        result[RowNumber] = number;
+        return new ObjectValue(JsonSerializer.SerializeToElement(result));
+    }
 
     private ObjectValue WithColumns(ObjectValue row, IValues values)
     {
@@ -33,7 +46,9 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
         [
             Reference.Path(Path),
             .. Column is null ? Array.Empty<Reference>() : [Reference.Path(Column).Inside(Path)],
-            .. That?.References.Select(reference => reference.Inside(Path)) ?? [],
+            .. (That?.References ?? [])
+                .Where(reference => reference.Name != RowNumber || !reference.Rows.IsEmpty)
+                .Select(reference => reference.Inside(Path)),
             .. With.Values.SelectMany(term => term.References).Select(reference => reference.Inside(Path)),
         ];
 
