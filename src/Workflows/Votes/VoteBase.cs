@@ -143,7 +143,7 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
             var ifAbsent = reasonFor(member, true);
             var ifPresent = reasonFor(member, false);
             dependsOnWhoCame |= ifAbsent != ifPresent;
-            var reason = attendance.Came.Contains(member.Person) ? ifPresent : ifAbsent;
+            var reason = attendance.CameAtAnyTime(member.Person) ? ifPresent : ifAbsent;
             if (reason is not null)
                 excluded.Add(new(member.Person, member.Name, reason));
             else

@@ -107,5 +107,10 @@ public sealed record Attendance(ImmutableHashSet<PersonId> Came, ImmutableHashSe
     /// <summary>The people who were summoned are delegates.</summary>
     internal bool IsOfDelegates { get; init; }
 
+    /// <summary>Those who attended an earlier session of a congress that has resumed. They count even if they are absent now.</summary>
+    internal ImmutableHashSet<PersonId> CameEarlier { get; init; } = [];
+
+    internal bool CameAtAnyTime(PersonId person) => Came.Contains(person) || CameEarlier.Contains(person);
+
     internal static Attendance Of(IEnumerable<PersonId> came) => new([.. came], []);
 }

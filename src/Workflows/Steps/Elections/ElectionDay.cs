@@ -67,7 +67,7 @@ internal sealed class ElectionDay
                 .Select(other => (other.Step, ElectionRecord.Read(other.Visit!.Record) ?? new())),
         ];
         var present = roll.Attendance.Came.ToBuilder();
-        var attended = present.ToImmutable().ToBuilder();
+        var attended = ResumedMeeting.CameBefore(visit).Union(present).ToBuilder();
         foreach (var change in EarlierElections.SelectMany(other => other.Record.Changes).Concat(changes))
         {
             if (change.Came)
@@ -144,7 +144,7 @@ internal sealed class ElectionDay
                     .Select(RollMember.Of),
             ];
 
-    /// <summary>Returns the base of the vote. Whoever came at any time does not count as absent from the whole meeting.</summary>
+    /// <summary>Returns the base of the vote. Whoever came at any time, even to an earlier session, does not count as absent from the whole meeting.</summary>
     public VoteBase Base(RuleValue threshold) =>
         Base(threshold, new Attendance(came, roll.Attendance.Excused.Except(came)));
 

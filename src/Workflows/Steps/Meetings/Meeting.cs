@@ -324,7 +324,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             : new(chosen.Id)
             {
                 // keep the participants' attendance counts, although this meeting does not take place
-                Record = Rows is null ? null : MeetingRecord.SessionsOnly(context.Visit(Id)?.Record),
+                Record = ResumedMeeting.HandOn(
+                    Rows is null ? null : MeetingRecord.SessionsOnly(context.Visit(Id)?.Record),
+                    this,
+                    context
+                ),
                 // notify the people who were invited to a day that has not passed, or who must come on a new date
                 Brings =
                     LastInvitation(context) is { } invited
@@ -439,18 +443,14 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var motions = CountMotions(context, data, roll, count, errors);
         if (!errors.IsEmpty)
             return null;
+        var sessions = Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record);
         return new Settled(
             count.IsValid ? Held : NoMeeting,
             count.IsValid ? WithNotes(context, data, roll, count) : count.Words
         )
         {
             TookPlace = count.IsValid,
-            Record = MeetingRecord.Of(
-                roll,
-                count,
-                motions,
-                Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record)
-            ),
+            Record = ResumedMeeting.HandOn(MeetingRecord.Of(roll, count, motions, sessions), this, context),
         };
     }
 

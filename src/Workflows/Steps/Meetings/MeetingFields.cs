@@ -232,6 +232,7 @@ public static class MeetingFields
         [
             .. ResultPaths,
             .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
+            .. meeting.IsOfCommittee ? [] : (RecordPath[])[ResumedMeeting.Path],
             .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))),
             .. MeetingPack.PathsOf(meeting),
             .. meeting.IsSitting || meeting.TakesVotes ? (RecordPath[])[SittingFields.Agenda] : [],

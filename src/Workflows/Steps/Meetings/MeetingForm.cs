@@ -352,7 +352,11 @@ internal static class MeetingForm
             ? WhoCounts.Everybody
             : WhoCounts.By(context.Rule(by));
         var members = roll.Rows.Select(row => row.Member);
-        var attendance = roll.Attendance with { IsOfDelegates = meeting.IsOfDelegates(context) };
+        var attendance = roll.Attendance with
+        {
+            IsOfDelegates = meeting.IsOfDelegates(context),
+            CameEarlier = ResumedMeeting.CameSoFar(meeting, context),
+        };
         return VoteBase.OfCell(who, members, context.On, attendance, context.Concerned);
     }
 
