@@ -26,7 +26,8 @@ internal sealed class ElectionListWork : IElectionWork
         var threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
         var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.At(step.Among));
-        var nominees = Proposed.AddRange(Floor(context.Typed).Select(nomination => nomination.Member));
+        // those among whom the meeting elects need not belong to it, and may stand before anybody has nominated them
+        var nominees = Proposed.AddRange(Floor(context.Typed).Select(nomination => nomination.Member)).AddRange(among);
         var electable = day.Electable(nominees);
         var bindsCommittee = step.Bound is { } bound && day.Rule(bound).On;
         var alreadyElected = day
@@ -190,7 +191,9 @@ internal sealed class ElectionListWork : IElectionWork
             )
             .Select(member => member.Person)
             .ToArray();
+        var outsiders = electorate.Among?.Except(day.Members.Select(member => member.Person)) ?? [];
         var added = available
+            .Concat(outsiders.Where(person => names.All(name => name.Member != person)).OrderBy(person => person.Value))
             .Where(person => electorate.Rejection(person) is null && !electorate.Committee.Contains(person))
             .OrderBy(HasWonAnother)
             .Take(Math.Max(0, namesNeeded - names.Length))
