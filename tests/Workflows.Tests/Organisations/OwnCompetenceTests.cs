@@ -43,7 +43,8 @@ public sealed class OwnCompetenceTests
             .Find(Kind, "admission")!
             .Laid.Select(stretch => (stretch.From, stretch.To))
             .ShouldBe([
-                (new DateOnly(2016, 7, 25), new DateOnly(2025, 6, 30)),
+                (new DateOnly(2016, 7, 25), new DateOnly(2025, 6, 8)),
+                (new DateOnly(2025, 6, 9), new DateOnly(2025, 6, 30)), // 06-HD/TW, 3.7b
                 (new DateOnly(2025, 7, 1), new DateOnly(2026, 4, 7)), // 294-QĐ/TW, 4.3.2
                 (new DateOnly(2026, 4, 8), BeforeReform),
                 (AfterReform, null),
