@@ -36,9 +36,7 @@ public sealed class AbsenceJourney(Browser browser)
         await MoveClockAsync(official, "12/01/2026");
         await official.SignInAsync(Substitute);
         await page.GotoAsync("/work");
-        await Assertions
-            .Expect(page.Locator(".task").GetByText("thay bí thư chi bộ").First)
-            .ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator(".task").GetByText("thay bí thư chi bộ").First).ToBeVisibleAsync();
         using (var api = new DemoApi(demo.Url))
         {
             var item = (await api.NextTaskAsync(first))!.Value;

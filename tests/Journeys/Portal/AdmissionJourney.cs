@@ -47,9 +47,7 @@ public sealed class AdmissionJourney(Browser browser)
         var recognition = new Uri(page.Url).Segments[2].TrimEnd('/');
         await official.ProcessCaseAsync(recognition);
         await page.GotoAsync($"/cases/{recognition}");
-        await Assertions
-            .Expect(page.Locator(".now-card"))
-            .ToContainTextAsync("công nhận", new() { IgnoreCase = true });
+        await Assertions.Expect(page.Locator(".now-card")).ToContainTextAsync("công nhận", new() { IgnoreCase = true });
 
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync("/members");

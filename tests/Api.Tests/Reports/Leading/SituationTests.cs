@@ -28,8 +28,7 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
         page.Values(".heat td.is-watch .signal", "aria-label").Distinct().ShouldBe(["cần để ý"]);
 
         await page.FollowAsync("2 ổn");
-        page.Texts(".heat tbody tr th")
-            .ShouldBe(["Đảng bộ các cơ quan Đảng tỉnh Lam Giang", "Đảng bộ xã Sơn Hà"]);
+        page.Texts(".heat tbody tr th").ShouldBe(["Đảng bộ các cơ quan Đảng tỉnh Lam Giang", "Đảng bộ xã Sơn Hà"]);
         await page.OpenAsync("/units/1/below?row=2&by=nothing");
         page.Text.ShouldContain("0 đơn vị");
     }

@@ -87,7 +87,10 @@ internal static partial class PageRules
             )
         )
             log.Fault("the check page leaves out a value", $"{name}: {words}");
-        foreach (var value in page.All(":is(.summary, .member-facts) dt + dd").Where(value => Plain(value.TextContent).Length == 0))
+        foreach (
+            var value in page.All(":is(.summary, .member-facts) dt + dd")
+                .Where(value => Plain(value.TextContent).Length == 0)
+        )
             log.Fault("the check page has an entry without a value", Screen.Words(value.ParentElement!));
         foreach (var blank in page.All(".blanks .field label"))
             log.Blanks.Add($"{log.Step}\t{Screen.Words(blank)}");

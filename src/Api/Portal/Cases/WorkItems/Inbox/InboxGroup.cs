@@ -12,13 +12,23 @@ public sealed record InboxGroup(string? Name, IReadOnlyList<InboxSheetView> Shee
     public InboxGroupView? Shared { get; init; }
 
     /// <summary>Groups the rows as the query asks. Unless it asks for something else, overdue tasks come first.</summary>
-    public static IEnumerable<InboxGroup> Arrange(InboxView inbox, InboxQuery query, string by, DateOnly today, Language language)
+    public static IEnumerable<InboxGroup> Arrange(
+        InboxView inbox,
+        InboxQuery query,
+        string by,
+        DateOnly today,
+        Language language
+    )
     {
         var groups = by switch
         {
             "step" => ByKey(inbox, row => $"{row.Case.Procedure}/{row.Step.Id}"),
             "organisation" => ByKey(inbox, row => $"{row.Case.Organisation.Id}"),
-            _ when query.Sort is null or "" or "due" && inbox.Box != InboxQueries.Done => ByUrgency(inbox, today, language),
+            _ when query.Sort is null or "" or "due" && inbox.Box != InboxQueries.Done => ByUrgency(
+                inbox,
+                today,
+                language
+            ),
             _ => [new(null, inbox.Sheets, inbox.Items)],
         };
         return groups.Where(group => group.Sheets.Count + group.Rows.Count > 0);
