@@ -38,7 +38,7 @@ public sealed partial class GuideJourney(Browser browser)
         await VisitAsync(page, "/work?box=queue");
         await FollowLinkAsync(page, "Chi bộ xét, biểu quyết từng người một");
         await official.PressAsync("Điền mẫu");
-        await SaveScreenshotAsync(page, "cell-vote", from: ".tellers", to: ".counts");
+        await SaveScreenshotAsync(page, "cell-vote", from: ".counts", to: "[data-result]");
         await FollowLinkAsync(page, "KN 2025/");
         await VisitAsync(page, "/account");
         await CheckGuideAsync(page, "Bí thư chi bộ");
@@ -54,7 +54,7 @@ public sealed partial class GuideJourney(Browser browser)
         await VisitAsync(page, "/work");
         await FollowLinkAsync(page, "Cấp có thẩm quyền xét, quyết định");
         await official.PressAsync("Điền mẫu");
-        await SaveScreenshotAsync(page, "leader-vote", from: ".tellers", to: ".counts");
+        await SaveScreenshotAsync(page, "leader-vote", from: ".counts", to: "[data-result]");
         await official.SignInAsync("bithu.trungtam");
         await VisitAsync(page, "/work");
         await FollowLinkAsync(page, "Cấp ủy cơ sở chứng nhận lý lịch");
@@ -156,7 +156,7 @@ public sealed partial class GuideJourney(Browser browser)
         var first = (await page.Locator(from).First.BoundingBoxAsync())!;
         var last = (await page.Locator(to).First.BoundingBoxAsync())!;
         var scrolled = await page.EvaluateAsync<float>("() => scrollY");
-        const int TopMargin = 4,
+        const int TopMargin = 8,
             BottomMargin = 12;
         await page.ScreenshotAsync(
             new()
