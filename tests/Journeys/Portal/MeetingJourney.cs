@@ -55,9 +55,17 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await Assertions
             .Expect(sum)
             .ToContainTextAsync($"Có mặt {memberCount}/{memberCount}, cần {memberCount / 2 + 1}");
-        await TapAsync(Choice(rows.Nth(3), "Vắng có lý do"));
-        await TapAsync(Choice(rows.Nth(3), "Ốm"));
-        await TapAsync(Choice(rows.Nth(5), "Vắng không lý do"));
+        // the chair and the minute-taker must be present
+        var officers = string.Concat(await page.Locator(".meeting .known > summary").AllTextContentsAsync());
+        var names = await rows.Locator(".who-is strong").AllTextContentsAsync();
+        var others = names
+            .Index()
+            .Where(row => !officers.Contains(row.Item))
+            .Select(row => rows.Nth(row.Index))
+            .ToArray();
+        await TapAsync(Choice(others[0], "Vắng có lý do"));
+        await TapAsync(Choice(others[0], "Ốm"));
+        await TapAsync(Choice(others[1], "Vắng không lý do"));
         await Assertions.Expect(sum).ToContainTextAsync($"Có mặt {memberCount - 2}/{memberCount}");
         await TapAsync(page.Locator("a[href='#agenda']"));
         await SendAsync(page, $"Có mặt {memberCount - 2}/{memberCount}");

@@ -44,7 +44,8 @@ public abstract class ServiceAccountTests(ConnectedHost host)
         (await OutcomeAsync(question)).ShouldBe("filed");
         var page = await Visitor.AtAsync(host, host.Secretary, $"/cases/{question.Case}?tab=content");
         page.Text.ShouldContain("Kệ 7");
-        await page.FollowAsync("Lịch sử");
+        await page.FollowAsync("Diễn biến");
+        await page.FollowAsync("Lịch sử đầy đủ");
         page.Text.ShouldContain("Kho tỉnh (hệ thống khác)");
     }
 

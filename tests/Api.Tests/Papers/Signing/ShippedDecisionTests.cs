@@ -99,9 +99,15 @@ public sealed class ShippedDecisionTests(AHost shared) : OnSharedOrOwnHost(share
         var id = await OpenAsync("recruitment", "chuyenvien.tinh", province);
         var vote = await prepare.AdvanceToAsync(new(Guid.Parse(id)), "plan-vote");
         var sitting = await prepare.SittingAsync(province, [vote]);
+        var secondPerson = prepare.Holder(Roles.CommitteeSecretary, province).Value;
         await prepare.CompleteNextAsync(
             sitting.Case,
-            new { items = new[] { new { item = vote, way = "block" } }, noObjection = true }
+            new
+            {
+                items = new[] { new { item = vote, way = "block" } },
+                noObjection = true,
+                secondPerson,
+            }
         );
         await prepare.CompleteNextAsync(sitting.Case, outcome: "confirm");
         (await Host.CaseAsync(id)).Items("openWorkItems")[0].GetProperty("step").Text("id").ShouldBe("plan-paper");

@@ -77,7 +77,7 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
         sentences.Length.ShouldBeGreaterThan(1);
         sentences.ShouldAllBe(sentence => body.InnerText.Contains(sentence));
         body.Descendants<Drawing>().Count().ShouldBe(page.Texts(".spark polyline").Length);
-        var coloured = page.Texts(":is(.heat td, .tiles a):is(.is-poor, .is-watch, .is-fine)");
+        var coloured = page.Texts(":is(.overall > li, .heat td, .tiles a):is(.is-poor, .is-watch, .is-fine)");
         body.Descendants<Shading>().Count().ShouldBe(coloured.Length);
         (await browser.Client.GetAsync("/brief/pdf")).EnsureSuccessStatusCode();
     }

@@ -148,7 +148,7 @@ public abstract class SearchTests(AHost host)
         await officer.PostAsync("find", ("q", "thôn Bình Minh"));
         await officer.PostAsync("choose", ("organisation", officer.Values(".chooser input").ShouldHaveSingleItem()));
 
-        officer.Texts("tbody th").ShouldBe(["SH 2025/0001"]);
+        officer.Texts("tbody th").ShouldHaveSingleItem().ShouldEndWith("SH 2025/0001");
 
         await officer.PostAsync(
             "filter",

@@ -108,7 +108,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         await page.ActAsync("send");
 
         page.TextOf(".summary")!
-            .ShouldMatch("chủ tịch: tất cả tán thành.*đại hội: Tán thành 18, Không tán thành 2", page.Errors);
+            .ShouldMatch("chủ tịch: tất cả tán thành.*quy chế: Tán thành 18, Không tán thành 2", page.Errors);
     }
 
     [Fact]
