@@ -66,8 +66,8 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         var home = await Visitor.AtAsync(host, leader, "/");
         var figures = await Visitor.AtAsync(host, leader, "/figures?tab=charts");
 
-        var curves = home.Values(".spark polyline", "points").Select(points => points.Split(' ').Length);
-        curves.Skip(1).Take(2).ShouldBe([12, 12]);
+        var curves = home.Values(".overall polyline", "points").Select(points => points.Split(' ').Length);
+        curves.ShouldBe([12, 12]);
         figures.Values("polyline.plan", "points").Single().Split(' ').Length.ShouldBeGreaterThanOrEqualTo(12);
     }
 
@@ -191,8 +191,8 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         var whole = await Visitor.AtAsync(host, "bithu.tinh", "/ratings?year=2025");
 
         partial.Text.ShouldContain("chưa đủ");
-        partial.Texts(".shares").Single().ShouldNotContain("năm trước");
-        whole.Texts(".shares").Single().ShouldContain("năm trước");
+        partial.Texts(".key").Single().ShouldNotContain("năm trước");
+        whole.Texts(".key").Single().ShouldContain("năm trước");
         (await ExportedShareBeforeAsync(2026)).ShouldBeEmpty();
         (await ExportedShareBeforeAsync(2025)).ShouldNotBeEmpty();
 
