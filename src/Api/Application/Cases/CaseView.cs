@@ -125,6 +125,14 @@ public sealed record ProgressView(
     /// <summary>Null when the procedure has no phases.</summary>
     public PhaseReference? Phase { get; init; }
 
+    /// <summary>The name of whoever did the step.</summary>
+    [JsonIgnore]
+    public string? Person { get; init; }
+
+    /// <summary>What that person wrote with the step's outcome.</summary>
+    [JsonIgnore]
+    public string? Comment { get; init; }
+
     /// <summary>Nobody gave the step a date, although the case was entered after the fact.</summary>
     [JsonIgnore]
     public bool IsDayOfEntry { get; init; }

@@ -29,13 +29,15 @@ internal static class ProgressViews
             var (used, allowed) = times.GetValueOrDefault(step);
             var human = definition.Nodes.GetValueOrDefault(step) as HumanStep;
             var day = CaseDays.Of(human, visit.EventDate, visit.At);
+            var (done, author) = LastCompletion(step, entries);
+            var role = done?.PaperAuthor?.Role ?? author?.Role;
             rows.Add(
                 new ProgressView(
                     step,
                     Name(step),
                     "done",
                     day,
-                    By(step),
+                    role is null ? author?.PersonName : context.Role(role),
                     Outcome(step, visit.Outcome),
                     visit.Count,
                     used,
@@ -45,6 +47,8 @@ internal static class ProgressViews
                 )
                 {
                     IsDayOfEntry = human is not null && CaseDays.IsDayOfEntry(human, visit.Data, @case),
+                    Person = done?.PaperAuthor?.Name ?? (author?.Person is null ? null : author.PersonName),
+                    Comment = done?.Comment,
                 }
             );
         }
@@ -76,18 +80,22 @@ internal static class ProgressViews
             (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Outcome(outcome) is { } chosen
                 ? context.Say(chosen.Label)
                 : null;
-        string? By(string step)
-        {
-            var completion = entries.LastOrDefault(entry =>
-                entry.Events.OfType<WorkItemCompleted>().Any(done => done.Step == step)
-            );
-            var done = completion?.Events.OfType<WorkItemCompleted>().Last(done => done.Step == step);
-            // whoever entered the form did the step, and a second person only confirmed it
-            var author = entries.LastOrDefault(entry =>
-                entry.Events.OfType<SheetEntered>().Any(entered => entered.WorkItem == done?.WorkItem)
-            ) ?? completion;
-            return (done?.PaperAuthor?.Role ?? author?.Role) is { } role ? context.Role(role) : author?.PersonName;
-        }
+    }
+
+    /// <summary>Whoever entered the form is the author of a step. A second person only confirmed it.</summary>
+    private static (WorkItemCompleted? Done, CaseEntry? Author) LastCompletion(
+        string step,
+        IReadOnlyList<CaseEntry> entries
+    )
+    {
+        var completion = entries.LastOrDefault(entry =>
+            entry.Events.OfType<WorkItemCompleted>().Any(done => done.Step == step)
+        );
+        var done = completion?.Events.OfType<WorkItemCompleted>().Last(done => done.Step == step);
+        var entered = entries.LastOrDefault(entry =>
+            entry.Events.OfType<SheetEntered>().Any(sheet => sheet.WorkItem == done?.WorkItem)
+        );
+        return (done, entered ?? completion);
     }
 
     private static ProgressView RowAhead(HumanStep step, ViewContext context) =>

@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
 
@@ -102,12 +103,21 @@ public sealed class CampaignQueries(
     private Text NameOf(StoredCampaign stored)
     {
         var workflow = referenceData.Current.Definitions.Find(stored.Version)!;
-        var step = workflow[stored.Step].Label;
-        if (!stored.Name.StartsWith($"{step.Vi} {workflow.Prefix} ", StringComparison.Ordinal))
+        if (HasOwnName(stored, workflow))
             return new(stored.Name);
+        var step = workflow[stored.Step].Label;
         var number = stored.Name[step.Vi.Length..];
         return new($"{workflow.Name.Vi}: {stored.Name}", $"{workflow.Name.En}: {step.En}{number}");
     }
+
+    private Text ShortNameOf(StoredCampaign stored)
+    {
+        var workflow = referenceData.Current.Definitions.Find(stored.Version)!;
+        return HasOwnName(stored, workflow) ? new(stored.Name) : workflow.Name;
+    }
+
+    private static bool HasOwnName(StoredCampaign stored, Definition workflow) =>
+        !stored.Name.StartsWith($"{workflow[stored.Step].Label.Vi} {workflow.Prefix} ", StringComparison.Ordinal);
 
     private bool IsRoutineQuestion(CampaignHead head) =>
         referenceData.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } workflow
@@ -183,6 +193,7 @@ public sealed class CampaignQueries(
                 )
                 {
                     Names = NameOf(stored),
+                    ShortNames = ShortNameOf(stored),
                 }
             );
         }

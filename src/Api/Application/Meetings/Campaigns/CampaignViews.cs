@@ -18,6 +18,9 @@ public sealed record CampaignListView(
 {
     /// <summary>The name in both languages, because the list is cached for all readers.</summary>
     internal Text Names { get; init; } = new(Name);
+
+    /// <summary>The name without the step and the number of its case.</summary>
+    internal Text ShortNames { get; init; } = new(Name);
 }
 
 /// <summary>A column of the board: a milestone or a result.</summary>

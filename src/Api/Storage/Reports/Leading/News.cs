@@ -27,7 +27,12 @@ public enum Signal
 /// <summary>One thing that is wrong, with the one act that follows from it.</summary>
 /// <param name="Lead">"Kết nạp năm 2026 chậm 5 người so với kế hoạch"</param>
 /// <param name="Detail">the rest of the sentence, with how long it has lasted; it may be empty</param>
-public sealed record NewsLine(Signal Signal, string Lead, string Detail, string Button, string Address);
+public sealed record NewsLine(Signal Signal, string Lead, string Detail, string Button, string Address)
+{
+    /// <summary>The icon of what the line is about. A stored line has none.</summary>
+    [JsonIgnore]
+    public string? Icon { get; init; }
+}
 
 /// <summary>The results of the follow-ups in a unit. It counts people.</summary>
 /// <param name="Answered">includes those who then missed their promise</param>

@@ -25,7 +25,7 @@ internal sealed class CampaignIndicator(
             Id,
             Context.Say("Đợt công tác", "Campaign"),
             Context.Say("Đợt", "Campaign"),
-            Context.Say(campaign.Names),
+            Context.Say(campaign.ShortNames),
             Context.Say(
                 $"Số hồ sơ đã xong. Kém khi dưới {Thresholds.PlanPoorPercent} % hồ sơ kịp mốc, cần để ý khi có hồ sơ chậm mốc.",
                 $"Completed cases. Behind: fewer than {Thresholds.PlanPoorPercent}% meet their milestones. At "

@@ -32,7 +32,10 @@ internal static class StatutoryNews
             missed.Length == 1 ? detail : context.Say($"lâu nhất: {detail}", $"the oldest: {detail}"),
             context.Say("Xem và đôn đốc", "Follow up"),
             filter.Address
-        );
+        )
+        {
+            Icon = "scale",
+        };
     }
 
     public static NewsLine? OfNear(Overview top, DutyStatus duties)
@@ -62,7 +65,10 @@ internal static class StatutoryNews
             count == 1 ? detail : context.Say($"sớm nhất: {detail}", $"the first: {detail}"),
             context.Say("Xem thời hạn", "View deadlines"),
             Addresses.With("/deadlines", ("state", "near"), ("organisation", $"{top.Unit}"))
-        );
+        )
+        {
+            Icon = "calendar-clock",
+        };
     }
 
     private static string TaskOf(Text step, Text procedure, OrganisationId organisation, ViewContext context)
