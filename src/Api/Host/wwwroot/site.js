@@ -105,13 +105,14 @@ for (const meeting of document.querySelectorAll("[data-meeting]")) {
     sum.textContent = say(numbers.present >= numbers.needed ? words.enough : words.lacking);
     others.textContent = numbers.all > numbers.present ? say(words.others) : "";
   };
-  const show = () => {
+  const show = screenChange => {
     const place = document.getElementById(decodeURIComponent(location.hash.slice(1)));
     // a summary of errors leads to the first of them
     const at = place?.closest("section") === second || (!first.contains(place) && !first.querySelector(".wrong, .error") && form.querySelector(".wrong, .error")) ? 2 : 1;
     form.dataset.screen = at;
     meeting.querySelectorAll(".way li").forEach((step, n) => { step.classList.toggle("is-done", n + 1 < at); step.ariaCurrent = n + 1 === at ? "step" : null; });
-    (place && place !== second ? place : meeting).scrollIntoView();
+    // a page that has just been opened stays at its title
+    if (screenChange || place || form.querySelector(".wrong, .error")) (place && place !== second ? place : meeting).scrollIntoView();
   };
   meeting.querySelector("[data-all]").addEventListener("click", event => {
     event.preventDefault();
