@@ -14,6 +14,7 @@ public sealed class ListJourney(Browser browser, DemoApp app)
         var page = official.Page;
         await official.SwitchUserAsync(Accounts.CellSecretary);
         await page.GotoAsync("/members?state=official");
+        await page.OpenActionsAsync();
         var download = await page.RunAndWaitForDownloadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Tải về Excel" }).ClickAsync()
         );

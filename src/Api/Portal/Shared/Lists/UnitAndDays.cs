@@ -18,6 +18,11 @@ internal static class UnitAndDays
     public static DateOnly? DayOf(HttpContext http, string name) =>
         PostedForm.ParseDate(http.Request.Query[name].ToString());
 
+    public static bool HasError(HttpContext http) => HasErrorAt(http, First) || HasErrorAt(http, Last);
+
+    public static bool HasErrorAt(HttpContext http, string name) =>
+        http.Request.Query.ContainsKey(name) && DayOf(http, name) is null;
+
     /// <summary>Where a posted filter leads: to the list, or first to the chooser, which keeps all that was typed.</summary>
     public static string AddressAfter(IFormCollection form, string list, params (string Name, string? Value)[] others)
     {
