@@ -31,6 +31,10 @@ public abstract class SearchTests(AHost host)
     [InlineData("qua đời", "procedure", "Từ trần")]
     [InlineData("KN 2025/7", "case", "KN 2025/0007")]
     [InlineData("pham thi trang", "case", "Phạm Thị Trang")]
+    [InlineData("Kết nạp đảng viên: Phạm Thị Trang", "case", "Kết nạp đảng viên: Phạm Thị Trang")]
+    [InlineData("ket nap dang vien pham thi trang", "case", "Kết nạp đảng viên: Phạm Thị Trang")]
+    [InlineData("Tặng Huy hiệu Đảng: Chi bộ thôn Núi Voi, đợt 03/02/2026", "case", "Núi Voi, đợt 03/02/2026")]
+    [InlineData("Hội nghị cấp ủy: Ban thường vụ họp ngày 08/01/2026", "case", "HN 2025/0001")]
     [InlineData("thôn Cây Gạo tháng 12", "case", "Chi bộ thôn Cây Gạo, tháng 12/2025")]
     [InlineData("chuyên đề thôn Bình Minh quý 4", "case", "CD 2025/0001")]
     [InlineData("thôn Tân Lập xã An Lạc", "organisation", "Chi bộ thôn Tân Lập")]
@@ -66,7 +70,21 @@ public abstract class SearchTests(AHost host)
     }
 
     [Theory]
+    [InlineData("Ngô Thị Mỹ La thôn Bình Minh", "Ngô Thị Mỹ La")] // "La" begins "Lạc" of the commune An Lạc
+    [InlineData("Chiến Đặng thôn Bình Minh", "Chiến Đặng")] // without accents, "Đặng" is "Đảng" of "Đảng bộ"
+    [InlineData("thôn Bình Minh Đặng Chiến", "Đặng Chiến")]
+    [InlineData("Đặng Chiến xã An Lạc thôn Bình Minh", "Đặng Chiến")]
+    public async Task A_place_takes_no_word_from_the_name_beside_it(string typed, string name)
+    {
+        var officer = await SearchAsync("tochuc.xa01", typed);
+
+        officer.Texts(".understood strong").ShouldBe([name, "Chi bộ thôn Bình Minh"]);
+        officer.Texts("#member li").ShouldHaveSingleItem();
+    }
+
+    [Theory]
     [InlineData("Huỳnh Duy Tài")]
+    [InlineData("Kết nạp đảng viên: Ngô Văn Tùng")]
     [InlineData("Phân xưởng 2")]
     [InlineData("Ngô Văn Tùng")]
     [InlineData("SH 2025/2")]

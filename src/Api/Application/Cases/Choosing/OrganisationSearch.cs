@@ -45,6 +45,18 @@ internal static class OrganisationSearch
         return matching[true].Concat(matching[false]);
     }
 
+    /// <summary>Whether the word is a whole word of the organisation's own name.</summary>
+    /// <param name="word">from <see cref="SearchWords.Split"/></param>
+    public static bool HasOwnWord(OrganisationId id, string word, ViewContext context) =>
+        Entries.Get(context.Organisations, context.Today, id).OwnWords.Contains(word);
+
+    /// <summary>Returns each word with the next one, in the organisation's name and in the names above it.</summary>
+    public static IEnumerable<(string First, string Second)> WordPairsOf(OrganisationId id, ViewContext context)
+    {
+        var words = Entries.Get(context.Organisations, context.Today, id).AllWords;
+        return words.Zip(words.Skip(1));
+    }
+
     /// <summary>Returns the names above an organisation, up to its commune. For a commune, returns the province.</summary>
     public static string ParentsOf(OrganisationId id, ViewContext context)
     {

@@ -24,6 +24,9 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         return [.. matching.Append(typed.Prefix).Select(prefix => $"{prefix} {typed.Rest}")];
     }
 
+    internal IEnumerable<TypedTitle> TitlesIn(string typed) =>
+        TypedTitle.Read(typed, referenceData.Current.Definitions.PublishedOrSwitchedOff);
+
     /// <summary>First the cases that belong to the period, then those that were opened in it.</summary>
     internal IEnumerable<CaseFilter> During(Period? when, CaseFilter[] filters)
     {

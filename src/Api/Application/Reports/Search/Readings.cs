@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases.Choosing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Reports.Search;
@@ -14,11 +15,14 @@ internal static class Readings
     {
         var words = typed.Split(' ');
         var lengths = Enumerable.Range(1, words.Length - 1).ToArray();
-        var atEnd = WhilePlaceMatches(lengths.Select(length => (words[..^length], words[^length..])));
-        var atBeginning = WhilePlaceMatches(lengths.Select(length => (words[length..], words[..length])));
+        var atEnd = WhilePlaceMatches(lengths.Select(length => (words[..^length], words[^length..])), BeginsName);
+        var atBeginning = WhilePlaceMatches(lengths.Select(length => (words[length..], words[..length])), EndsName);
         return atEnd.Concat(atBeginning).OrderBy(reading => reading.What.Count(' ')).Take(MaxReadings);
 
-        IEnumerable<Reading> WhilePlaceMatches(IEnumerable<(string[] What, string[] Where)> splits)
+        IEnumerable<Reading> WhilePlaceMatches(
+            IEnumerable<(string[] What, string[] Where)> splits,
+            Func<string[], OrganisationId, ViewContext, bool> ownsBorderWord
+        )
         {
             var places = among;
             foreach (var (what, where) in splits.Where(split => char.IsLetter(split.Where[0][0])))
@@ -27,8 +31,26 @@ internal static class Readings
                 places = [.. OrganisationSearch.Find(places, name, context)];
                 if (places.Length == 0)
                     yield break;
-                yield return new(string.Join(' ', what), name, places);
+                var placeWords = SearchWords.Split(name);
+                if (placeWords.Length < 2 || places.Any(place => ownsBorderWord(placeWords, place, context)))
+                    yield return new(string.Join(' ', what), name, places);
             }
         }
     }
+
+    /// <summary>
+    /// A place must not take a word from the person's name beside it. In "Huỳnh Thị thôn 3", "Thị" is not the beginning of a commune
+    /// "Phú Thịnh", and in "Lê Thị Kim thôn 3", "Kim" is not half of "Kim Sơn". So the word at the border must be a whole word of the
+    /// place's own name, or stand beside its neighbour in a name above it.
+    /// </summary>
+    private static bool BeginsName(string[] words, OrganisationId place, ViewContext context) =>
+        OrganisationSearch.HasOwnWord(place, words[0], context)
+        || OrganisationSearch
+            .WordPairsOf(place, context)
+            .Any(pair => pair.First == words[0] && SearchWords.Matches(words[1], pair.Second));
+
+    /// <summary>The same as <see cref="BeginsName"/>, for a place that is typed first.</summary>
+    private static bool EndsName(string[] words, OrganisationId place, ViewContext context) =>
+        OrganisationSearch.HasOwnWord(place, words[^1], context)
+        || OrganisationSearch.WordPairsOf(place, context).Contains((words[^2], words[^1]));
 }

@@ -36,6 +36,10 @@ public sealed class SearchQueries(
             return new($"{number.Prefix} {number.Rest}".Trim(), null, null, numbered.Count > 0 ? [numbered] : []);
         }
 
+        var hasColon = request.Typed.Contains(':', StringComparison.Ordinal);
+        if (hasColon && await ByTitleAsync(search) is { } titled)
+            return titled;
+
         // the names are read while the places are looked for
         var hasNumber = plain.What.Any(char.IsDigit);
         var findingMembers = hasNumber || search.Text.Paper is not null ? null : MembersAsync(plain, context);
@@ -62,9 +66,54 @@ public sealed class SearchQueries(
                 )
                     return await WithTextsAsync(atPlace, [reading], search);
 
+        if (found.Groups.Count == 0 && !hasColon && await ByTitleAsync(search) is { } withoutColon)
+            return withoutColon;
         if (namesPlace && found.What.Length > 0)
             return await WithTextsAsync(found, [.. withPlace.Value, plain], search);
         return await WithTextsAsync(found, found.Groups.Count > 0 ? [plain] : [plain, .. withPlace.Value], search);
+    }
+
+    /// <summary>Reads the words as a procedure's name and a subject. Null if no case has such a title.</summary>
+    private async Task<SearchView?> ByTitleAsync(ParsedSearch search)
+    {
+        var today = search.Context.Today;
+        foreach (var title in cases.TitlesIn(search.Request.Typed))
+        {
+            var subject = SearchText.Parse(title.Subject, today);
+            var name = SearchText.Parse(title.SubjectWithoutPeriod, today);
+            if (name.Words.Length == 0)
+                continue;
+            var reading = new Reading(name.Words, null, search.FilteredUnits);
+            var filters = cases.During(subject.When, await FiltersOfSubjectAsync(reading, search));
+            // a day may be part of the name itself, as in that of a sitting
+            if (name.When is not null)
+                filters =
+                [
+                    .. CaseFiltersOf(new(title.SubjectWithoutPeriod, null, reading.Places), [], [], search),
+                    .. filters,
+                ];
+            var ofProcedure = filters.Select(filter => filter with { Procedure = title.Procedure });
+            var hits = await cases.FindAsync(ofProcedure, search.ShownOf(HitKind.Case), search.Context);
+            if (hits.Count > 0)
+                return (search with { Text = subject }).View(reading, [hits]);
+        }
+        return null;
+    }
+
+    /// <summary>The index has no titles of recurring cases, so they are also looked for by their member or organisation.</summary>
+    private async Task<CaseFilter[]> FiltersOfSubjectAsync(Reading subject, ParsedSearch search)
+    {
+        var context = search.Context;
+        var filters = CaseFiltersOf(subject, await MembersAsync(subject, context), [], search);
+        OrganisationId[] named =
+        [
+            .. OrganisationSearch
+                .Find(subject.Places ?? OrganisationSearch.InReach(context), subject.What, context)
+                .Where(id => subject.IsIn(context.Organisations.NameOf(id))),
+        ];
+        return named.Length == 0
+            ? filters
+            : [.. filters, .. CaseFiltersOf(new("", subject.What, named), [], [], search)];
     }
 
     /// <summary>Adds the forms and papers that have the words, by the first reading that finds any.</summary>
