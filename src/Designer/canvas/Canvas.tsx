@@ -19,7 +19,7 @@ import { ActionsContext } from './actions';
 import { Bands } from './Bands';
 import './canvas.css';
 import type { Shown } from './DiagramTools';
-import { DiagramTools } from './DiagramTools';
+import { DiagramTools, ReadingZoom } from './DiagramTools';
 import { KindMime } from './dropping';
 import { elementMaker } from './elements';
 import { KeyboardFocus } from './KeyboardFocus';
@@ -72,7 +72,7 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
   const line = useSessionState((state) => state.line);
   const isLocked = useSessionState((state) => state.lockedBy) !== undefined;
   const [shown, show] = useState<Shown>({ kind: 'deadlines' });
-  const [zoom, setZoom] = useState(1);
+  const [zoom, setZoom] = useState(ReadingZoom);
   const viewport = useMemo(() => ({ x: 0, y: 0, zoom }), [zoom]);
   const [hovered, highlight] = useState<readonly string[]>([]);
   const [revealed, reveal] = useState<readonly string[]>([]);
@@ -89,6 +89,7 @@ export function Canvas({ problemIndex, width, hasInspector, renaming, footer, ed
     };
     return diagramOf(tree, {
       width: width / zoom,
+      isSpacious: zoom >= ReadingZoom,
       isUnfolded,
       caption,
       condition: conditionCaption(workflow, catalogue),

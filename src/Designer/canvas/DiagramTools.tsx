@@ -23,7 +23,10 @@ interface DiagramToolsProps {
   readonly setZoom: (zoom: number) => void;
 }
 
-const ZoomLevels = [0.5, 0.67, 0.8, 1, 1.25, 1.5, 2];
+/** The cards' text is then as large as the portal's small text. The next lower level is a compact overview. */
+export const ReadingZoom = 1.15;
+
+const ZoomLevels = [0.5, 0.67, 0.8, 1, ReadingZoom, 1.5, 2];
 
 /** The legend and the switches below the diagram. */
 export function DiagramTools({ procedure, diagram, folding, shown, show, zoom, setZoom }: DiagramToolsProps) {

@@ -105,6 +105,7 @@ const StepCard = memo(function StepCard({
         )}
         <div className="card-name">
           <Icon name={card.icon} size={IconSize} />
+          {card.number !== '' && <span className="card-number" data-number={card.number} />}
           {card.nameLines.join('\n')}
         </div>
         <div className="card-caption">{card.captionLines.join('\n')}</div>
@@ -131,7 +132,7 @@ const StepCard = memo(function StepCard({
 });
 
 /** They sit on the upper edge, where they cover no word. */
-function Badges({ face: { card, problems, notes, isRestricted } }: { readonly face: StepNodeData }) {
+function Badges({ face: { problems, notes, isRestricted } }: { readonly face: StepNodeData }) {
   return (
     <div className="card-badges">
       {isRestricted && (
@@ -150,7 +151,6 @@ function Badges({ face: { card, problems, notes, isRestricted } }: { readonly fa
           {problems.length}
         </span>
       )}
-      {card.number !== '' && <span>{card.number}</span>}
     </div>
   );
 }

@@ -51,6 +51,12 @@ const MaxChipLines = 5;
 export const IconSize = 13;
 export const IconIndent = IconSize + 3;
 
+const NumberGap = 4;
+
+/** The room that a step's number takes between the icon and the name. */
+export const numberIndentOf = (number: string): number =>
+  number === '' ? 0 : Math.ceil(widthOf(number, SmallFont)) + NumberGap;
+
 const MaxConditionLines = 3;
 
 export interface CardWords {
@@ -63,21 +69,34 @@ export const textHeightOf = (card: Pick<Card, 'nameLines' | 'captionLines' | 'an
   (card.nameLines.length + card.captionLines.length + card.conditionLines.length + (card.answer === '' ? 0 : 1)) *
   LineHeight;
 
+export interface CardSize {
+  readonly width: number;
+  /** Pixels that are added above and below the words, and between the chips. */
+  readonly spacing: number;
+}
+
 /** A card at the origin, as high as its words need, with its chips stacked below it. */
-export function cardOf(step: PathStep, words: CardWords, chips: readonly Chip[], width: number, isGoal: boolean): Card {
+export function cardOf(
+  step: PathStep,
+  words: CardWords,
+  chips: readonly Chip[],
+  size: CardSize,
+  isGoal: boolean,
+): Card {
+  const { width, spacing } = size;
   const { id, number, activity, icon, isException } = step;
   const shape = shapeOf(activity, isGoal);
   const room = width - (shape === 'step' ? CardPadding.left + CardPadding.right : 2 * Slant);
   const texts = {
-    nameLines: wrapped(localise(labelOf(activity)), NameFont, room, MaxCardLines, IconIndent),
+    nameLines: wrapped(localise(labelOf(activity)), NameFont, room, MaxCardLines, IconIndent + numberIndentOf(number)),
     captionLines: wrapped(words.caption, SmallFont, room, MaxCardLines),
     answer: wrapped(answerOf(step), SmallFont, room - 2 * ChipPadding, 1).join(''),
     conditionLines: wrapped(words.condition, SmallFont, room - ChipPadding, MaxConditionLines),
   };
-  const height = Math.max(MinCardHeight, textHeightOf(texts) + 2 * CardPadding.vertical);
+  const height = Math.max(MinCardHeight, textHeightOf(texts) + 2 * (CardPadding.vertical + spacing));
   const stacked: PlacedChip[] = [];
   for (const chip of chips)
-    stacked.push({ ...sizedChip(chip, width), y: fullHeight({ height, chips: stacked }) + ChipGap });
+    stacked.push({ ...sizedChip(chip, width), y: fullHeight({ height, chips: stacked }) + ChipGap + spacing });
   return {
     id,
     number,

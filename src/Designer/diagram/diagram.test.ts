@@ -18,8 +18,8 @@ import { gridOf } from './grid';
 import { pathTreeOf } from './paths';
 import { NameFont, widthOf, wrapped } from './text';
 
-const draw = (workflow: Workflow, isUnfolded: (step: string) => boolean, width = 1264) =>
-  diagramOf(pathTreeOf(workflow, kinds), { width, isUnfolded, caption: () => 'Chi bộ · 5 ngày' });
+const draw = (workflow: Workflow, isUnfolded: (step: string) => boolean, width = 1264, isSpacious = false) =>
+  diagramOf(pathTreeOf(workflow, kinds), { width, isSpacious, isUnfolded, caption: () => 'Chi bộ · 5 ngày' });
 
 const overlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
@@ -88,7 +88,7 @@ function lineFaultsOf({ arrows }: Diagram) {
 function expectCleanAndWhole(workflow: Workflow) {
   for (const width of [344, 684, 1264]) {
     const whole = draw(workflow, () => true, width);
-    const diagrams = [whole, draw(workflow, () => false, width)];
+    const diagrams = [whole, draw(workflow, () => false, width), draw(workflow, () => true, width, true)];
     expect([...diagrams.flatMap(faultsOf), ...diagrams.flatMap(lineFaultsOf)]).toEqual([]);
     expect(whole.cards.map((card) => card.id).sort()).toEqual(
       activitiesOf(workflow)

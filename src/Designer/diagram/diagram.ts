@@ -40,6 +40,8 @@ export interface Arrow {
 
 interface DiagramOptions {
   readonly width: number;
+  /** Adds space in and around the cards. Without it, the longest procedure fits one screen. */
+  readonly isSpacious?: boolean;
   readonly isUnfolded: (step: string) => boolean;
   readonly caption: Caption;
   /** The badge of a step that has a condition. By default it only says that there is one. */
@@ -50,6 +52,7 @@ interface DiagramOptions {
 export const BandPadding = 8;
 const BandFoot = 3;
 const BandGap = 4;
+const ExtraSpacing = 3;
 /** Leaves room for the toolbar of a card in the first row. */
 const Top = 12;
 const TitleWidth = { min: 74, max: 130 };
@@ -61,6 +64,7 @@ const Columns = { min: 2, max: 8 };
 
 export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
   const width = Math.max(MinWidth, Math.floor(options.width));
+  const spacing = options.isSpacious === true ? ExtraSpacing : 0;
   const hasTitleColumn = tree.hasPhases && width >= MinWidthForTitleColumn;
   const titleWidth = titleWidthOf(tree);
   const left = Gutter + (hasTitleColumn ? titleWidth + BandPadding : BandGap);
@@ -78,7 +82,7 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
       caption: options.caption(step.activity),
       condition: (options.condition ?? hasConditionCaption)(step.activity),
     };
-    return cardOf(step, words, chips, columnWidth - routes.gutter, step === goal);
+    return cardOf(step, words, chips, { width: columnWidth - routes.gutter, spacing }, step === goal);
   };
 
   const tops: number[] = [];
@@ -97,16 +101,16 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
     for (const row of rows.filter((candidate) => candidate.band === band)) {
       // the channel above a band's first row is the gap between the bands
       const extra = routes.extraAbove(row);
-      y += BandPadding + (extra ?? 0) + (extra !== undefined && y > top ? Channel : 0);
+      y += BandPadding + spacing + (extra ?? 0) + (extra !== undefined && y > top ? Channel : 0);
       tops[row.index] = y;
       const placed = row.cells.map((cell) => ({ ...cardFor(cell), x: frame.leftOf(cell.column), y }));
       cards.push(...placed);
       y += Math.max(...placed.map(fullHeight));
     }
-    y = Math.max(y, titleBottom) + BandFoot;
+    y = Math.max(y, titleBottom) + BandFoot + 2 * spacing;
     const steps = phase?.steps.map((step) => step.id) ?? [];
     bands.push({ titleLines, steps, x: BandGap, y: top, width: width - 2 * BandGap, height: y - top });
-    y += BandGap;
+    y += BandGap + spacing;
   }
 
   const branches = links.filter((link) => link.kind === 'branch');
@@ -118,7 +122,7 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
   });
   return {
     width,
-    height: y - BandGap,
+    height: y - BandGap + spacing,
     bands,
     cards: labelled,
     arrows: links.map((link) => arrowOf(link, routes.pointsOf(link, frame))),

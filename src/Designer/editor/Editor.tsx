@@ -3,7 +3,6 @@ import { flushSync } from 'react-dom';
 import type { EditorActions } from '../canvas/actions';
 import { Canvas } from '../canvas/Canvas';
 import { useWidth } from '../diagram/useWidth';
-import { Icon } from '../icons/Icon';
 import { Inspector } from '../inspector/Inspector';
 import type { Outlet } from '../model/rewiring';
 import { openEndOf } from '../model/rewiring';
@@ -118,10 +117,6 @@ export function Editor({
             <Outline problemIndex={problemIndex} open={openInspector} connect={connectFrom} />
           )}
           {activitiesOf(workflow).length === 1 && !locked && <FirstStep add={() => setUp(actions.addRequest())} />}
-          <button type="button" className="add-step" disabled={locked} onClick={() => setDialog({ kind: 'add' })}>
-            <Icon name="plus" />
-            {t('Thêm bước', 'Add a step')}
-          </button>
         </main>
         {isInspectorOpen && (
           <Inspector

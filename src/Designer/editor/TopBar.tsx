@@ -55,6 +55,14 @@ export function TopBar({ id, panes, run }: TopBarProps) {
           <Icon name="plus" size={16} />
           {t('Thêm bước', 'Add step')}
         </button>
+        <span className="add-step">
+          <Tool
+            icon="plus"
+            label={t('Thêm bước', 'Add a step')}
+            disabled={locked}
+            onClick={() => setDialog({ kind: 'add' })}
+          />
+        </span>
         <Tool
           icon="search"
           label={t('Tìm bước', 'Find a step')}

@@ -25,7 +25,7 @@ export function useView(): readonly [View, (view: View) => void] {
 
 export function ViewSwitch({ view, choose }: { readonly view: View; readonly choose: (view: View) => void }) {
   return (
-    <span className="switch" role="group" aria-label={t('Cách xem', 'View')}>
+    <span className="segments" role="group" aria-label={t('Cách xem', 'View')}>
       {views.map(({ id, icon, name }) => (
         <button key={id} type="button" aria-pressed={view === id} onClick={() => choose(id)} title={name}>
           <Icon name={icon} size={16} />

@@ -1,6 +1,6 @@
 import { actors } from '../diagram/actors';
 import type { Box, Card, PlacedChip } from '../diagram/cards';
-import { CardPadding, ChipPadding, IconIndent, IconSize, textHeightOf } from '../diagram/cards';
+import { CardPadding, ChipPadding, IconIndent, IconSize, numberIndentOf, textHeightOf } from '../diagram/cards';
 import type { Arrow, Band, Diagram } from '../diagram/diagram';
 import { BandPadding } from '../diagram/diagram';
 import { svgPathOf } from '../diagram/routes';
@@ -102,9 +102,9 @@ function cardSvg(card: Card, mark: Mark | undefined): string {
   const x = isStep ? CardPadding.left : width / 2;
   const y = (height - textHeightOf(card)) / 2;
   const anchor = { 'text-anchor': isStep ? 'start' : 'middle' };
-  const corner = [mark?.note, card.number].filter(Boolean).join(' · ');
+  const indent = IconIndent + numberIndentOf(card.number);
   const [firstLine = '', ...otherLines] = nameLines;
-  const iconX = isStep ? x : x - (widthOf(firstLine, NameFont) + IconIndent) / 2;
+  const iconX = isStep ? x : x - (widthOf(firstLine, NameFont) + indent) / 2;
   const small = [...captionLines, ...card.conditionLines, ...(card.answer === '' ? [] : [card.answer])];
   const border = { fill, stroke, 'stroke-width': mark === undefined ? 1 : 2 };
   const points = outlineOf(card.shape, width, height);
@@ -115,9 +115,10 @@ function cardSvg(card: Card, mark: Mark | undefined): string {
       ? element('rect', { width, height, rx: isStep ? 5 : 16, ...border })
       : element('polygon', { points, ...border }),
     isStep ? element('rect', { width: 4, height, rx: 2, fill: actors[card.actor].colour }) : '',
-    corner === '' ? '' : cornerSvg(corner, width, mark === undefined ? Soft : stroke),
+    mark?.note ? cornerSvg(mark.note, width, stroke) : '',
     iconSvg(card, { x: iconX, y }),
-    text([firstLine], { x: iconX + IconIndent, y }, NameFont),
+    card.number === '' ? '' : text([card.number], { x: iconX + IconIndent, y }, SmallFont, { fill: Soft }),
+    text([firstLine], { x: iconX + indent, y }, NameFont),
     text(otherLines, { x, y: y + LineHeight }, NameFont, anchor),
     text(small, { x, y: y + nameLines.length * LineHeight }, SmallFont, { ...anchor, fill: Soft }),
   );

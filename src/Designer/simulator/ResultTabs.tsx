@@ -23,7 +23,7 @@ export function ResultTabs({ simulation, diagram, tab, setTab }: ResultTabsProps
   ];
   return (
     <section className="happened" aria-label={t('Những gì đã xảy ra', 'Results')}>
-      <div className="switch" role="group" aria-label={t('Xem', 'Show')}>
+      <div className="segments" role="group" aria-label={t('Xem', 'Show')}>
         {tabs.map(([id, label, count]) => (
           <button key={id} type="button" aria-pressed={tab === id} onClick={() => setTab(id)}>
             {label}

@@ -74,6 +74,10 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
         {
             await designer.OpenAsync($"admission?lang={language}");
             await Assertions.Expect(page.Locator("html")).ToHaveAttributeAsync("lang", language);
+            // the diagram opens enlarged for reading, and one press shows it at its true size
+            await page.GetByRole(AriaRole.Button, new() { Name = language == "en" ? "Zoom out" : "Thu nhỏ" })
+                .ClickAsync();
+            await Assertions.Expect(page.Locator(".canvas-bands")).ToHaveCSSAsync("zoom", "1");
             await Assertions
                 .Expect(designer.Step("admitted").Locator(".card-name"))
                 .ToHaveCSSAsync("font-size", "12px");
