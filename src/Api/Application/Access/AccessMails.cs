@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Access;
 
@@ -8,6 +9,7 @@ namespace Procedures.Api.Application.Access;
 public sealed class AccessMails(
     IMailTransport transport,
     MailLinks addresses,
+    FictionNote fiction,
     IOptions<SmtpOptions> smtp,
     TimeProvider time,
     IServiceProvider services,
@@ -57,7 +59,7 @@ public sealed class AccessMails(
     private async Task<RecipientResult> SendAsync(Mailbox to, MailContent content, CancellationToken cancel)
     {
         RecipientResult? answer = null;
-        await foreach (var result in transport.SendAsync([await MessageAsync(to, content)], cancel))
+        await foreach (var result in transport.SendAsync([await MessageAsync(to, fiction.AddTo(content))], cancel))
             answer = result.Recipients[0];
         return answer!;
     }

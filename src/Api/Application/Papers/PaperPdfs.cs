@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.OfficeFiles.Word;
@@ -8,7 +9,7 @@ namespace Procedures.Api.Application.Papers;
 public sealed record PaperPdf(string Title, byte[] Bytes);
 
 /// <summary>Makes PDF files from the frozen papers of cases. A reader gets the same content as on the papers' pages.</summary>
-public sealed class PaperPdfs(PaperQueries papers)
+public sealed class PaperPdfs(PaperQueries papers, FictionNote fiction)
 {
     /// <summary>
     /// Returns one file in which each paper starts on a new page. Papers that the reader may not see are left out, and a list that several
@@ -44,21 +45,21 @@ public sealed class PaperPdfs(PaperQueries papers)
         using var file = new MemoryStream();
         PdfFile.WriteWithContents(
             file,
-            [.. all.Select(printed => (printed.Paper.Name, printed.ForFile()))],
-            firstPages => new WordPaper(TableOfContents.Print(title, all, firstPages)),
+            [.. all.Select(printed => (printed.Paper.Name, fiction.AddTo(printed.ForFile())))],
+            firstPages => fiction.AddTo(new WordPaper(TableOfContents.Print(title, all, firstPages))),
             title
         );
         return new(title, file.ToArray());
     }
 
     /// <summary>Returns papers as they were issued, to be signed: without notices and corrections.</summary>
-    internal static byte[] Of(IEnumerable<PrintedPaperView> printed, string title) =>
+    internal byte[] Of(IEnumerable<PrintedPaperView> printed, string title) =>
         FileOf(printed.Select(paper => new WordPaper(paper.Html, paper.Code)), title);
 
-    private static byte[] FileOf(IEnumerable<WordPaper> sheets, string title)
+    private byte[] FileOf(IEnumerable<WordPaper> sheets, string title)
     {
         using var file = new MemoryStream();
-        PdfFile.Write(file, [.. sheets], title);
+        PdfFile.Write(file, [.. sheets.Select(fiction.AddTo)], title);
         return file.ToArray();
     }
 }

@@ -25,6 +25,7 @@ public static class MailRegistration
                 ? new MailLinks(configuration, () => provider.GetService<IListeningAddress>()?.First)
                 : new MailLinks(configuration)
         );
+        services.AddSingleton<FictionNote>();
         services.AddSingleton<MailWriter>();
         services.AddSingleton<OutboxQueries>();
         services.AddSingleton<OutboxCommands>();

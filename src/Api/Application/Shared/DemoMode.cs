@@ -14,6 +14,9 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
     /// <summary>The password of every demo account.</summary>
     public const string Password = "demo";
 
+    /// <summary>Whether files and emails carry the <see cref="FictionNote"/>.</summary>
+    public bool MarksFiction { get; private init; }
+
     /// <summary>Reads "Demo:Enabled". Throws a one-sentence fault for settings that are not allowed together.</summary>
     public static DemoMode Of(IConfiguration configuration)
     {
@@ -30,7 +33,10 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
                 "Clock:Start can only be used in demo mode."
             );
         var full = on && configuration.GetValue("Demo:Full", false);
-        return new DemoMode(on, full, on && configuration.GetValue("Demo:LivedIn", false));
+        return new DemoMode(on, full, on && configuration.GetValue("Demo:LivedIn", false))
+        {
+            MarksFiction = on && configuration.GetValue("Demo:MarksFiction", true),
+        };
     }
 
     /// <summary>

@@ -5,7 +5,7 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>The members of the demo province: name, dates and state follow from the person's number and cell.</summary>
 internal static class DemoPeople
 {
-    private const string Kinh = "kinh";
+    public const string Kinh = "kinh";
 
     /// <summary>One member in so many belongs to a minority.</summary>
     private const int MinorityOneIn = 6;

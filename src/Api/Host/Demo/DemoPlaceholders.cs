@@ -44,11 +44,11 @@ internal static partial class DemoPlaceholders
         }
     }
 
-    private static string? WordsFor(string field, JsonObject row, CaseState @case) =>
+    public static string? WordsFor(string field, JsonObject row, CaseState @case) =>
         field == "fullName"
             ? DemoPeople.NameOfParent(@case.Subject.Name, isMother: $"{row["relation"]}" == "mother")
             : ByField.GetValueOrDefault(field);
 
     [GeneratedRegex(@"^Mẫu( \d+)?$")]
-    private static partial Regex Placeholder();
+    public static partial Regex Placeholder();
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Application.Reminders.Timers;
 using Procedures.Api.Application.Shared;
@@ -20,6 +21,7 @@ internal static class DemoSeeding
             .AddSingleton<DemoActor>()
             .AddSingleton<DemoEarlierMonths>()
             .AddSingleton<DemoEvents>()
+            .AddSingleton<IExampleWords, DemoExamples>()
             .AddSingleton<DemoOwnProcedure>()
             .AddSingleton<DemoStories>()
             .AddSingleton<DemoOfficials>()

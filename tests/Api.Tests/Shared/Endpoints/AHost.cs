@@ -33,6 +33,8 @@ public class AHost : IAsyncLifetime
         var settings = new Dictionary<string, string?>(Settings);
         settings.TryAdd("Database:Sqlite", folder.File("procedures.db"));
         settings.TryAdd("Demo:Enabled", "true");
+        // the tests check papers and emails as a real installation writes them
+        settings.TryAdd("Demo:MarksFiction", "false");
         settings.TryAdd("Clock:Start", "2026-01-05T08:00");
         await PrepareDatabaseAsync(settings);
         factory = new ProgramFactory(settings, services =>

@@ -24,7 +24,8 @@ public sealed class WorkItemQueries(
     ImpactPreview impacts,
     QuotaGuard quota,
     SittingForms sittingForms,
-    Namesakes namesakes
+    Namesakes namesakes,
+    IExampleWords? exampleWords = null
 )
 {
     // more than one meeting can handle; any further work stays on the sheet
@@ -192,6 +193,8 @@ public sealed class WorkItemQueries(
         var context = views.Context(viewer, Language.Vietnamese);
         var by = Actors.For(viewer, found.State, found.Item, context);
         var form = await dryRuns.FillByExampleAsync(found.State, CompleteRequests.ToCommand(key, request, by));
+        var fields = views.Definition(found.State).Step(found.Item.Step).Fields;
+        form = exampleWords?.Reword(form, fields, found.State) ?? form;
         return await quota.FitExamplesAsync(form, found.State, found.Item, by, context);
     }
 

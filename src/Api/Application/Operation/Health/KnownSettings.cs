@@ -18,7 +18,8 @@ public static class KnownSettings
     private const string UnboundKeys = """
         Access:TokenKey Backup:Key Clock:Start Database:Sqlite Database:Postgres Database:Key Database:OldKey
         Backup:CopyTo Https:Certificate Https:Key
-        Demo:Enabled Demo:Full Demo:LivedIn Files:MaxBytes Health:LeastFreeMegabytes Load:AtOnce Metrics:Key
+        Demo:Enabled Demo:Full Demo:LivedIn Demo:MarksFiction
+        Files:MaxBytes Health:LeastFreeMegabytes Load:AtOnce Metrics:Key
         OpenIdConnect:Authority OpenIdConnect:ClientId OpenIdConnect:ClientSecret OpenIdConnect:NameClaim
         OpenIdConnect:RequiresSecondFactor
         Offline:Enabled Proxy:Addresses Public:Url Register:NumberKey Signing:Roots Signing:RevocationLists

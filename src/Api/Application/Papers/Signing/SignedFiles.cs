@@ -13,6 +13,7 @@ namespace Procedures.Api.Application.Papers.Signing;
 /// <summary>Hands out a paper's PDF for signing, checks what comes back, and keeps it. The program itself never signs.</summary>
 public sealed class SignedFiles(
     NumberedPapers numbered,
+    PaperPdfs pdfs,
     SignedFileStore files,
     SigningRoots roots,
     SigningRemarks remarks,
@@ -42,7 +43,7 @@ public sealed class SignedFiles(
         )
             return null;
         var content = await files.ContentAsync(key, SignedFileStore.Original)
-            ?? await files.AddOriginalAsync(key, id, PaperPdfs.Of([found.Printed], found.Printed.FileName));
+            ?? await files.AddOriginalAsync(key, id, pdfs.Of([found.Printed], found.Printed.FileName));
         return new(found.Printed.FileName, content);
     }
 

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Meetings;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reminders.Mail;
@@ -16,6 +17,7 @@ public sealed class OutboxMessages(
     MorningStore mornings,
     MailWriter writer,
     MailLinks addresses,
+    FictionNote fiction,
     IOptions<SmtpOptions> options,
     IServiceProvider services,
     ILoggerFactory loggers
@@ -73,6 +75,7 @@ public sealed class OutboxMessages(
         var mayBeOutdated = mail.Kind is MailKinds.Morning or MailKinds.Password || mail.HasWaitedForAddress;
         if (content is null)
             return (null, mayBeOutdated ? null : "Hồ sơ của thư này không còn.");
+        content = fiction.AddTo(content);
         var recipient = new Mailbox(mail.Address!, mail.Name);
         var message = new MailMessage
         {

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Reminders.Mail;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Reminders.Mail;
 
@@ -28,6 +29,7 @@ public sealed class OutboxPreview(
     MailSourceStore mailSources,
     DigestStore digests,
     MailWriter writer,
+    FictionNote fiction,
     IMailTransport transport,
     IServiceProvider services,
     ILoggerFactory loggers
@@ -53,6 +55,7 @@ public sealed class OutboxPreview(
         var summaries = await digests.SummariesAsync(MailWriter.CasesOf([mail]), cancel);
         if (writer.Write(mail, sources[id], summaries, language) is not { } content)
             return null;
+        content = fiction.AddTo(content);
         await using var rendering = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(rendering.ServiceProvider, loggers);
         return new RenderedMail(

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.OfficeFiles.Word;
 
@@ -35,9 +36,15 @@ internal static partial class PaperFiles
         return Download(http, title, WordPaper.On(html));
     }
 
-    /// <summary>Writes the papers to a temporary file that is deleted after the response.</summary>
     /// <param name="title">the paper's title; without diacritics it is also the file name</param>
     public static FileStreamHttpResult Download(HttpContext http, string title, IReadOnlyList<WordPaper> papers)
+    {
+        var fiction = http.RequestServices.GetRequiredService<FictionNote>();
+        return DownloadExact(http, title, [.. papers.Select(fiction.AddTo)]);
+    }
+
+    /// <summary>Writes the papers, without the demo's note, to a temporary file that is deleted after the response.</summary>
+    public static FileStreamHttpResult DownloadExact(HttpContext http, string title, IReadOnlyList<WordPaper> papers)
     {
         http.Response.Headers.CacheControl = "private, no-store";
         var file = Responses.CreateTemporaryFile();

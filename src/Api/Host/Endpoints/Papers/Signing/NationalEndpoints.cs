@@ -56,7 +56,7 @@ internal static class NationalEndpoints
 
     private static async Task<IResult> DownloadDraft(string id, Caller caller, NationalQueries queries) =>
         await queries.ReadAsync(caller.Viewer, id, Language.Vietnamese) is { Html: { } html } view
-            ? PaperFiles.Download(caller.Http, $"Dự thảo {view.Name} {view.CaseNumber}", [new(html)])
+            ? PaperFiles.DownloadExact(caller.Http, $"Dự thảo {view.Name} {view.CaseNumber}", [new(html)])
             : PaperFileEndpoints.NotFound(caller.Http);
 
     /// <summary>

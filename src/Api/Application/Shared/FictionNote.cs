@@ -1,0 +1,26 @@
+using Procedures.Api.Application.Reminders.Mail;
+using Procedures.Api.OfficeFiles.Word;
+
+namespace Procedures.Api.Application.Shared;
+
+/// <summary>Files and emails leave the demo and look real, so their footers say that they are fictional. Outside a demo, it adds nothing.</summary>
+public sealed class FictionNote(DemoMode? demo = null)
+{
+    private static readonly Text Words = new(
+        "Bản dùng thử: tên và số liệu đều là hư cấu.",
+        "Demo: all names and figures are fictional."
+    );
+
+    private readonly bool isShown = demo is { MarksFiction: true };
+
+    /// <summary>Papers are always in Vietnamese.</summary>
+    public WordPaper AddTo(WordPaper paper)
+    {
+        if (!isShown)
+            return paper;
+        return paper with { Footer = string.IsNullOrEmpty(paper.Footer) ? Words.Vi : $"{paper.Footer} – {Words.Vi}" };
+    }
+
+    public MailContent AddTo(MailContent mail) =>
+        isShown ? mail with { Footer = $"{mail.Footer} {Words.In(mail.Language)}" } : mail;
+}
