@@ -1,7 +1,8 @@
 namespace Procedures.Api.Portal.Frame;
 
 /// <summary>An entry of the menu. It is shown only if the viewer can use its page.</summary>
-public sealed record MenuEntry(string Address, string Icon, string Vi, string En)
+/// <param name="OtherPaths">the pages under these paths belong to the entry too</param>
+public sealed record MenuEntry(string Address, string Icon, string Vi, string En, params string[] OtherPaths)
 {
     public string Words(Language language) => language.Say(Vi, En);
 
@@ -9,7 +10,5 @@ public sealed record MenuEntry(string Address, string Icon, string Vi, string En
 
     /// <summary>Whether the page at this path belongs to the entry.</summary>
     public bool Covers(string path) =>
-        path == Address
-        || path.StartsWith(Address + "/", StringComparison.Ordinal)
-        || (Address == "/work" && path.StartsWith("/work-items/", StringComparison.Ordinal));
+        OtherPaths.Prepend(Address).Any(own => path == own || path.StartsWith($"{own}/", StringComparison.Ordinal));
 }

@@ -10,11 +10,11 @@ namespace Procedures.Api.Tests.Shared.Portal;
 public sealed class FirstPageTests(AHost host)
 {
     [Theory]
-    [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Báo việc, Đảng viên")]
-    [InlineData("tochuc.xa01", "/", "Bảng tình hình, Việc của tôi, Báo việc, Đợt công tác")]
-    [InlineData("bithu.xa01", "/", "Bảng tình hình, Việc của tôi, Hồ sơ, Đợt công tác")]
-    [InlineData("vanthu.xa01", "/work", "Việc của tôi, Hồ sơ, Sổ văn bản, Thời hạn")]
-    [InlineData("giupdo.thon1", "/work", "Việc của tôi, Về tôi, Hồ sơ, Hướng dẫn")]
+    [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Lập hồ sơ, Hồ sơ, Đảng viên")]
+    [InlineData("tochuc.xa01", "/", "Tình hình, Việc của tôi, Lập hồ sơ, Hồ sơ")]
+    [InlineData("bithu.xa01", "/", "Tình hình, Việc của tôi, Hồ sơ, Đợt công tác")]
+    [InlineData("vanthu.xa01", "/work", "Việc của tôi, Hồ sơ, Sổ văn bản, Đợt công tác")]
+    [InlineData("giupdo.thon1", "/work", "Việc của tôi, Hồ sơ, Về tôi")]
     public async Task The_first_page_and_the_bottom_bar_follow_the_post(string user, string page, string bar)
     {
         var visitor = await Visitor.AtAsync(host, user, "/");
@@ -69,7 +69,7 @@ public sealed class FirstPageTests(AHost host)
         {
             var visitor = await Visitor.AtAsync(host, user, "/guide");
 
-            visitor.Texts(".side > ul > li").Length.ShouldBeInRange(4, 8, user);
+            visitor.Texts(".side a").Length.ShouldBeInRange(3, 8, user);
             visitor.Values(".side a", "href").ShouldBe(visitor.Values(".bar a", "href"), ignoreOrder: true, user);
         }
 
@@ -77,12 +77,11 @@ public sealed class FirstPageTests(AHost host)
     }
 
     [Fact]
-    public async Task The_statistical_forms_are_the_first_page_under_statistics_and_only_that_group_is_open()
+    public async Task The_menu_of_a_cell_secretary_has_five_entries()
     {
-        var officer = await Visitor.AtAsync(host, "tochuc.xa01", "/statistics");
+        var secretary = await Visitor.AtAsync(host, "bithu.thon1", "/work");
 
-        officer.Texts(".side details[open] > summary").ShouldBe(["Thống kê"]);
-        officer.Values(".side details[open] a", "href").ShouldBe(["/figures/forms", "/figures", "/statistics"]);
+        secretary.Texts(".side a").ShouldBe(["Chi bộ", "Việc của tôi", "Lập hồ sơ", "Hồ sơ", "Đảng viên"]);
     }
 
     [Theory, InlineData(Bodies.FullCommittee, "Ban chấp hành"), InlineData(Bodies.StandingCommittee, "Ban thường vụ")]

@@ -99,6 +99,7 @@ internal sealed class OpenWorkItem(
                 && PaperRights.MayBegin(@case, definition, context.Organisations, Viewer, context.Today),
             FindsOutcome = offer.FindsOutcome,
             StandsAlone = step.StandsAlone && (offer.Part?.Act is null || IsCount),
+            IsCount = IsCount,
             Decides = step.Decides,
             Act = Translate(ButtonLabel),
             Together = SharedRow(),

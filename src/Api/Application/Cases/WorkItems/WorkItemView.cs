@@ -126,6 +126,10 @@ public sealed record WorkItemView
     /// </summary>
     public bool StandsAlone { get; init; }
 
+    /// <summary>The form is a count of votes that a second person confirms.</summary>
+    [JsonIgnore]
+    public bool IsCount { get; init; }
+
     /// <summary>A warning says that the form's day does not fit the days of the other steps.</summary>
     [JsonIgnore]
     public bool IsOutOfOrder { get; init; }

@@ -89,6 +89,9 @@ public abstract class StepPageBase : PortalPage
     /// <summary>With a roll, the outcomes come first, so that nobody fills in the roll of a meeting that did not take place.</summary>
     private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Of(sheet) is not null;
 
+    /// <summary>The form is a count, and shows its result. A sitting's results are seen only on the check page.</summary>
+    private protected bool IsCountInView => View is { IsCount: true, Sitting: null, Lines.Count: 0 };
+
     private protected string TitleOnDevice => $"{View!.Step.Name} · {View.Case.Subject.Name}";
 
     private protected (string, string)[] TrailTo(WorkItemView item) =>
@@ -278,16 +281,33 @@ public abstract class StepPageBase : PortalPage
         var request = typed.Completion;
         if (await ValidateAsync(request, typed.Dossier) is { } formErrors)
             await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", formErrors);
-        else if (
-            NeedsCheck(typed.Outcome)
-            || (await Commands.TasksEndedByAsync(Viewer, Key, request, Language)).Count > 0
-            || (await PreviewAsync(request)).NeedsCheck
-            || await IsOutOfOrderAsync(typed)
-        )
+        else if (await NeedsCheckPageAsync(typed))
             await SaveDraftAsync(typed, Here + "/check?draft={draft}", isValid: true);
         else
             await CompleteAsync(typed);
     }
+
+    /// <summary>
+    /// A count is reviewed once: by the second person on their own step, or else on the check page. The check page also
+    /// shows whatever the form could not.
+    /// </summary>
+    private async Task<bool> NeedsCheckPageAsync(PostedStep typed)
+    {
+        if (View!.ToConfirm is not null)
+            return Approval is { BlocksSending: true };
+        var request = typed.Completion;
+        return (NeedsCheck(typed.Outcome) && !await GoesToSecondPersonAsync(typed))
+            || (await Commands.TasksEndedByAsync(Viewer, Key, request, Language)).Count > 0
+            || (await PreviewAsync(request)).NeedsCheck
+            || await IsOutOfOrderAsync(typed);
+    }
+
+    /// <summary>Whether a count that has no warning will wait for somebody to confirm it.</summary>
+    private async Task<bool> GoesToSecondPersonAsync(PostedStep typed) =>
+        IsCountInView
+        && Approval is not { BlocksSending: true }
+        && (await Commands.TryAsync(Viewer, Key, typed.Completion)).Value is { Answer.ConfirmWorkItem: not null }
+        && await Work.WorkItemAsync(Viewer, Key, Language, typed.Data) is { Warnings.Count: 0 };
 
     /// <summary>Whether the typed day gets a warning. The check page shows it.</summary>
     private async Task<bool> IsOutOfOrderAsync(PostedStep typed)
