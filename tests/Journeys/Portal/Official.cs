@@ -135,9 +135,6 @@ internal sealed class Official(IPage page, string url)
         await PressAsync(button);
     }
 
-    /// <summary>Chooses the first outcome for all rows of a shared sheet.</summary>
-    public Task ChooseFirstOutcomeAsync() => page.Locator("input[name=outcome][type=radio]").First.CheckAsync();
-
     /// <summary>Opens the fold of an outcome that is not the main button.</summary>
     public async Task<ILocator> OpenOutcomeAsync(string outcome)
     {

@@ -145,7 +145,6 @@ public sealed class RatingYearJourney(Browser browser)
     {
         await official.SignInAsync("tochuc.xa01");
         await OpenAsync("appraisal");
-        await official.ChooseFirstOutcomeAsync();
         await SendAsync($"Đã ghi {Members} hồ sơ.");
 
         await official.SignInAsync("thuongtruc.xa01");
@@ -166,7 +165,6 @@ public sealed class RatingYearJourney(Browser browser)
 
         await official.SignInAsync("truongban.xa01");
         await OpenAsync("decision");
-        await official.ChooseFirstOutcomeAsync();
         await SendAsync("Đã ghi 19 hồ sơ.");
         await official.SignInAsync("vanthu.xa01");
         await OpenAsync("decision-paper");

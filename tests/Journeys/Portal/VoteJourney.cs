@@ -48,11 +48,6 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         await page.Locator("[name='f.for']").FillAsync("13");
         await page.GetByRole(AriaRole.Button, new() { Name = "Tính lại", Exact = true }).Last.ClickAsync();
         await Assertions.Expect(page.Locator("[data-result]")).ToContainTextAsync("thiếu 1");
-        await page.Locator("main button[value=send]").ClickAsync();
-        await Assertions
-            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kiểm tra trước khi gửi" }))
-            .ToBeVisibleAsync();
-        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Không đạt: 13/20");
         await official.PressAsync("Ký và chuyển kết quả biểu quyết");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Người thứ hai xác nhận");
 
@@ -61,7 +56,9 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kết quả cần xác nhận" }))
             .ToBeVisibleAsync();
-        await official.SubmitAsync();
+        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("13");
+        await official.PressAsync("Xác nhận");
+        page.Url.ShouldNotContain("/check");
         await page.GotoAsync($"/cases/{id}?tab=content");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("14/20");
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Báo cáo" })).ToBeVisibleAsync();

@@ -15,7 +15,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
     private const int MaxEntries = 8;
     private const int PlacesInBar = 5;
 
-    private static readonly MenuEntry Dashboard = new("/", "layout-dashboard", "Tình hình", "Dashboard");
+    private static readonly MenuEntry Dashboard = new("/", "layout-dashboard", "Bảng tình hình", "Dashboard");
     private static readonly MenuEntry Work = new("/work", "inbox", "Việc của tôi", "My tasks", "/work-items");
     private static readonly MenuEntry NewCase = new("/cases/start", "plus", "Lập hồ sơ", "New case");
     private static readonly MenuEntry Cases = new("/cases", "folder-open", "Hồ sơ", "Cases");
@@ -64,17 +64,20 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
         var hasDashboard = HomeQueries.IsFor(viewer, context.Organisations);
         var myCell = cell is null ? null : new MenuEntry($"/organisations/{cell}", "house", "Chi bộ", "My cell");
         var isAboveCells = committee is not null;
+        // a clerk has no dashboard, and uses the paper register most
+        var papers = isAboveCells && viewer.ManagesPapers() ? Papers : null;
         MenuEntry?[] entries =
         [
             hasDashboard ? Dashboard : myCell,
             Work,
             StartsCasesOften(context) ? NewCase : null,
             Cases,
-            isAboveCells && viewer.ManagesPapers() ? Papers : null,
+            hasDashboard ? null : papers,
             isAboveCells && context.Uses(LaunchesCampaign) ? Campaigns : null,
             hasDashboard ? myCell : null,
             isAboveCells ? new($"/organisations/{committee}", "network", "Tổ chức", "Organisation") : null,
             Members,
+            hasDashboard ? papers : null,
             isAboveCells ? Reports : null,
             SettingsOf(viewer),
         ];

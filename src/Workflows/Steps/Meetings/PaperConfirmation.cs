@@ -11,7 +11,7 @@ public static class PaperConfirmation
     public const string Id = "confirmation";
 
     /// <summary>The person who entered the count says that the second person has signed it.</summary>
-    internal const string OnPaper = "on-paper";
+    public const string OnPaper = "on-paper";
 
     /// <summary>The second person has no account, and nobody has said that they signed.</summary>
     internal const string NotGiven = "not-given";

@@ -142,6 +142,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             return context.Typed;
         var sheet = JsonObject.Create(context.Typed)!;
         VoteSheetFields.FillImpliedBallots(sheet);
+        VoteSheetFields.FillImpliedDissent(sheet);
         VoteSheetFields.FillImpliedAbstentions(sheet);
         return JsonSerializer.SerializeToElement(sheet);
     }

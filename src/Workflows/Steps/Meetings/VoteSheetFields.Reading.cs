@@ -38,6 +38,14 @@ public static partial class VoteSheetFields
         }
     }
 
+    /// <summary>Nobody voted against if everybody present voted in favour.</summary>
+    internal static void FillImpliedDissent(JsonObject sheet)
+    {
+        var typed = JsonSerializer.SerializeToElement(sheet);
+        if (Value.At(typed, Against).IsEmpty && Number(typed, For) is { } inFavour && inFavour == Number(typed, Present))
+            sheet[Against] = 0;
+    }
+
     /// <summary>Nobody abstained if the votes for and against add up to those present. Otherwise the sheet is refused for its sum.</summary>
     internal static void FillImpliedAbstentions(JsonObject sheet)
     {

@@ -11,8 +11,8 @@ public sealed class FirstPageTests(AHost host)
 {
     [Theory]
     [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Lập hồ sơ, Hồ sơ, Đảng viên")]
-    [InlineData("tochuc.xa01", "/", "Tình hình, Việc của tôi, Lập hồ sơ, Hồ sơ")]
-    [InlineData("bithu.xa01", "/", "Tình hình, Việc của tôi, Hồ sơ, Đợt công tác")]
+    [InlineData("tochuc.xa01", "/", "Bảng tình hình, Việc của tôi, Lập hồ sơ, Hồ sơ")]
+    [InlineData("bithu.xa01", "/", "Bảng tình hình, Việc của tôi, Hồ sơ, Đợt công tác")]
     [InlineData("vanthu.xa01", "/work", "Việc của tôi, Hồ sơ, Sổ văn bản, Đợt công tác")]
     [InlineData("giupdo.thon1", "/work", "Việc của tôi, Hồ sơ, Về tôi")]
     public async Task The_first_page_and_the_bottom_bar_follow_the_post(string user, string page, string bar)

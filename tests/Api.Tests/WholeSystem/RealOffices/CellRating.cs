@@ -118,8 +118,6 @@ internal sealed class CellRating(WalkedRealOffice office, OfficeTasks tasks)
         if (hasStandIn)
             page.Type("f.confirmation", "on-paper").ShouldBeTrue();
         page.TypeAll(".usual-answers input", "80");
-        if (page.Find("[name=outcome][type=radio]") is { } firstOutcome)
-            page.Type("outcome", firstOutcome.GetAttribute("value")!);
         foreach (var act in page.All(".usual-answers button").Select(button => button.GetAttribute("value")!).ToArray())
             await page.ActAsync(act);
         await newcomer.FillAsync();

@@ -35,7 +35,7 @@ public sealed class EffortTests(WalkedRealOffice office) : IClassFixture<WalkedR
         await Counted.Walker.ProcessAsync(meeting.Case.Id);
 
         (await office.ReadAsync(admission)).State.Visits["cell-vote"].Outcome.ShouldBe(Steps.Vote.Reached);
-        ShouldCostAtMost("meeting", actions: 35, changesOfPerson: 2);
+        ShouldCostAtMost("meeting", actions: 27, changesOfPerson: 2);
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class EffortTests(WalkedRealOffice office) : IClassFixture<WalkedR
 
         await new CellRating(office, Counted).RunAsync();
 
-        ShouldCostAtMost("rating", actions: 90, changesOfPerson: 12);
+        ShouldCostAtMost("rating", actions: 70, changesOfPerson: 12);
     }
 
     private void ShouldCostAtMost(string task, int actions, int changesOfPerson)

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Cases.Content;
@@ -32,7 +33,12 @@ public sealed record DecisionView(
 public sealed record EarlierView(ContentSubjectView Subject, IReadOnlyList<ContentStepView> KeySteps);
 
 /// <param name="Note">when, or at which step</param>
-public sealed record KeyFactView(string Label, string Words, string Note);
+public sealed record KeyFactView(string Label, string Words, string Note)
+{
+    /// <summary>It is the outcome or the answer that the workflow names first.</summary>
+    [JsonIgnore]
+    public bool Agrees { get; init; }
+}
 
 /// <summary>An opinion that somebody gave in the case.</summary>
 /// <param name="Verdict">null: a remark</param>

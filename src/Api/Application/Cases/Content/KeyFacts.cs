@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -54,7 +55,10 @@ internal static class KeyFacts
                 ? SummariseRows(keyField, submission, words)
                 : words.Of(keyField, submission.Data, submission);
             if (text.Length > 0)
-                yield return new(context.Say(keyField.Label), text, submission.StepName(context));
+                yield return new(context.Say(keyField.Label), text, submission.StepName(context))
+                {
+                    Agrees = isRepeat && AllAgree(keyField, submission),
+                };
         }
     }
 
@@ -76,8 +80,19 @@ internal static class KeyFacts
             { Explanation: { } explanation } when outcome.Computed => WithoutCalculation(context.Say(explanation)),
             _ => context.Say(outcome.Label),
         };
-        return new(submission.StepName(context), result, submission.On.Print());
+        return new(submission.StepName(context), result, submission.On.Print())
+        {
+            Agrees = submission.Node is { Outcomes: [var first, _, ..] } && first.Id == outcome.Id,
+        };
     }
+
+    private static Field? AnswerColumnOf(Field repeat) =>
+        repeat.Fields.LastOrDefault(column => column is { Type: FieldType.Choice, Options.IsEmpty: false });
+
+    private static bool AllAgree(Field repeat, StepSubmission submission) =>
+        MoneyColumnOf(repeat) is null
+        && AnswerColumnOf(repeat) is { } answer
+        && submission.RowsOf(repeat).All(row => Value.At(row, answer.Id).Print() == answer.Options[0].Id);
 
     /// <summary>
     /// Cuts off the calculation and its source, which are in brackets. What remains is like "Trúng cử 3/3: Nguyễn Văn An 16, …".
@@ -94,10 +109,7 @@ internal static class KeyFacts
             return "";
         if (MoneyColumnOf(repeat) is { } money)
             return words.TotalOf(repeat, money, submission);
-        if (
-            repeat.Fields.LastOrDefault(column => column is { Type: FieldType.Choice, Options.IsEmpty: false })
-            is not { } answer
-        )
+        if (AnswerColumnOf(repeat) is not { } answer)
             return repeat.Fields is [{ Type: FieldType.Member } member]
                 ? string.Join(", ", rows.Select(row => words.Of(member, row, submission)))
                 : $"{rows.Length}";

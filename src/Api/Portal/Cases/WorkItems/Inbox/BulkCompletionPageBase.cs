@@ -158,8 +158,9 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         }
         Warnings = await WarningsAsync(Typed);
+        // the results are shown together with the question whether a second person without an account has signed
         if (Left is not null && Typed is not null)
-            Counts = await UnreviewedCountsAsync(Typed);
+            Counts = await UnreviewedCountsAsync(Typed.WithConfirmationAnswered());
         ShowErrors(await RefusalsOfAsync(UnrecordedRows(), Typed), FormErrors.None);
         if (Sheet.Trouble is null && (SheetPreview.IssuesNumbers(Sheet) || Typed is { HasBlanks: true }))
             Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, Typed, Language);
@@ -408,6 +409,8 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         var act = PostedText("act")?.Split(':') ?? [];
         var posted = new SheetForm(Sheet, Posted).WithFilledBlanks();
+        if (act is ["outcome", var outcome])
+            posted = posted.WithOutcome(outcome);
         if (await RefuseOverLimitAsync(posted))
             return;
         var typed = Typed = await WithUsualAnswersAsync(posted, act);

@@ -315,6 +315,12 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public SheetForm WithOutcome(string outcome) =>
         new(sheet, new FormCollection(new Dictionary<string, StringValues>(form) { ["outcome"] = outcome }));
 
+    /// <summary>For computing results only. They do not depend on the answer.</summary>
+    public SheetForm WithConfirmationAnswered() =>
+        Shared(PaperConfirmation.Id) is null && sheet.Shared.Any(field => field.Id == PaperConfirmation.Id)
+            ? With([(PaperConfirmation.Id, PaperConfirmation.OnPaper)])
+            : this;
+
     /// <summary>Returns the form with the words of each blank that stands for a shared field in that field.</summary>
     public SheetForm WithFilledBlanks() =>
         With(

@@ -14,7 +14,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 
     public IEnumerable<FieldView> Added => Plain.Where(IsAdded);
 
-    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead).Except(OfVotes);
+    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead).Except(OfVotes).Select(WithDayAsked);
 
     /// <summary>The fields that a meeting needs only when it takes the votes of other cases.</summary>
     public IReadOnlyList<FieldView> OfVotes =>
@@ -79,6 +79,12 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
                 or PaperConfirmation.Id
         || field is { Given: not null, Type: FieldType.YesNo or FieldType.Number or FieldType.Choice }
             && field != Quick;
+
+    /// <summary>Without an invitation, the meeting's date is only the usual day of the month.</summary>
+    private FieldView WithDayAsked(FieldView field) =>
+        field.Id == MeetingFields.MeetingDate && item.Sheet is { Finished.Count: 0 }
+            ? field with { IsGuess = true }
+            : field;
 
     /// <summary>Rows that are there already and only have to be ticked off.</summary>
     private bool IsTicked(FieldView field) =>
