@@ -264,7 +264,7 @@ public sealed class Facts(
     /// Returns the members that the cell counts. Temporary members are left out: they are counted, and vote, in their own cell.
     /// </summary>
     internal ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on) =>
-        [.. Listed(cell, on).Where(member => !member.TemporaryHere)];
+        [.. MeetingMembers(cell, on).Where(member => !member.TemporaryHere)];
 
     /// <summary>Returns everybody who belongs to the cell's meetings, including temporary members.</summary>
     internal ImmutableArray<RollMember> MeetingMembers(OrganisationId cell, DateOnly on) =>

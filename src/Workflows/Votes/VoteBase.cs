@@ -25,10 +25,18 @@ public sealed record RollMember(
 )
 {
     /// <summary>Adds the guests of a cell that has merged into this one. The register still names their first host.</summary>
+    /// <remarks>A guest whose own cell has merged too is at home, and no longer away.</remarks>
     public static ImmutableArray<RollMember> WithGuestsOf(
         ImmutableArray<RollMember> roll,
         ImmutableArray<RollMember> former
-    ) => [.. roll.UnionBy(former.Where(member => member.TemporaryHere), member => member.Person)];
+    )
+    {
+        var guests = former.Where(member => member.TemporaryHere).ToArray();
+        var listed = roll.Select(member =>
+            guests.Any(guest => guest.Person == member.Person) ? member with { TemporaryElsewhere = false } : member
+        );
+        return [.. listed.UnionBy(guests, member => member.Person)];
+    }
 
     /// <summary>
     /// The member is in temporary Party activity here. They are on the roll of a meeting, but vote in their own organisation.

@@ -45,6 +45,22 @@ public sealed class VoteTests
     }
 
     [Fact]
+    public void The_votes_against_may_be_left_out_only_if_everybody_present_is_in_favour()
+    {
+        var @case = Of(Procedure);
+
+        @case.RefusesAt("against", @case.Completing("vote", data: WithoutAgainst(Sheet(19, 1))));
+        @case.Completes("vote", data: WithoutAgainst(Sheet(20, 0))).Answer.Outcome.ShouldBe("reached");
+
+        static string WithoutAgainst(string sheet)
+        {
+            var counts = JsonNode.Parse(sheet)!.AsObject();
+            counts.Remove("against");
+            return counts.ToJsonString();
+        }
+    }
+
+    [Fact]
     public void Choosing_the_outcome_by_hand_is_refused()
     {
         var @case = Of(Procedure);

@@ -96,6 +96,26 @@ public sealed class CellMergerTests
     }
 
     [Fact]
+    public void A_guest_whose_own_cell_merges_with_the_host_is_no_longer_away()
+    {
+        var province = new AProvince("2027-03-01", Twelve, "cell-merge");
+        var guest = province.Simulated.Register.Member(
+            SceneTree.Official(5),
+            Day("2027-03-01"),
+            province.Simulated.Now
+        )!;
+        var away = guest with { TemporaryElsewhere = true, Host = SceneTree.OtherCell };
+        province.Simulated.Record(away, Day("2027-03-01"));
+
+        Merged(province, "2027-04-01");
+        province.On("2027-04-01");
+
+        var merged = MergedCell(province).Id;
+        var roll = province.Simulated.WithFacts(null, facts => facts.Roll(merged, Day("2027-04-01")));
+        roll.Single(listed => listed.Person == guest.Id).TemporaryElsewhere.ShouldBeFalse();
+    }
+
+    [Fact]
     public void Two_grassroots_cells_merge_into_a_grassroots_cell()
     {
         var province = new AProvince("2026-03-02", Twelve with { Kind = "grassroots-cell" }, "cell-merge");

@@ -71,8 +71,9 @@ public sealed record MemberRecord(
     {
         if (!IsMember)
             return null;
+        // the member's own cell may have merged into the host
         if (cell == Cell)
-            return this;
+            return Host == Cell ? this with { TemporaryElsewhere = false } : this;
         return TemporaryElsewhere && cell == Host
             ? this with
             {
