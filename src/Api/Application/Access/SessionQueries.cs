@@ -40,7 +40,7 @@ public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, S
         return new([.. open], await LastSignInAsync(viewer));
     }
 
-    public async Task<PastSignInView?> LastSignInAsync(Viewer viewer)
+    private async Task<PastSignInView?> LastSignInAsync(Viewer viewer)
     {
         var last = await signIns.LatestAsync(viewer.Person, exceptEntry: viewer.Session?.AuditEntry ?? 0);
         return last is null ? null : new(last.At.InVietnam, SignInAudit.DescribeOrigin(last.Origin));

@@ -65,7 +65,7 @@ internal static class AccessRegistration
                 // The session on the server decides when a cookie ends.
                 options.SlidingExpiration = false;
                 options.LoginPath = "/sign-in";
-                options.AccessDeniedPath = "/no-right";
+                options.AccessDeniedPath = "/status/403";
                 options.ReturnUrlParameter = "to";
                 // A page request is redirected to the sign-in page. An API call gets the status code.
                 options.Events.OnRedirectToLogin = context =>

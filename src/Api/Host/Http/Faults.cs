@@ -71,7 +71,7 @@ public static class FaultRegistration
     }
 
     /// <summary>Problems for the API; pages show <paramref name="errorPage"/>.</summary>
-    public static WebApplication UseProblems(this WebApplication app, string errorPage = "/error")
+    public static WebApplication UseProblems(this WebApplication app, string errorPage)
     {
         app.UseExceptionHandler(
             new ExceptionHandlerOptions

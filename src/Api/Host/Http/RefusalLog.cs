@@ -51,7 +51,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
             return "old or forged form";
         var redirectsToAccessDenied = http
             .Response.Headers.Location.ToString()
-            .Contains("/no-right", StringComparison.Ordinal);
+            .Contains("/status/403", StringComparison.Ordinal);
         if (http.Response.StatusCode == StatusCodes.Status403Forbidden || redirectsToAccessDenied)
             return "no right";
         return http.Response.StatusCode == StatusCodes.Status429TooManyRequests ? "too many tries" : null;

@@ -74,13 +74,13 @@ public static class ReadRefusals
     );
     public static readonly Refusal AreOrganisations = new(
         "other-list",
-        "Tệp này là danh sách tổ chức đảng. Mở ở mục Tổ chức?",
-        "This file is a list of organisations. Open it under Organisations?"
+        "Tệp này là danh sách tổ chức đảng.",
+        "This file is a list of organisations."
     );
     public static readonly Refusal AreMembers = new(
         "other-list",
-        "Tệp này là danh sách đảng viên. Mở ở mục Đảng viên?",
-        "This file is a list of members. Open it under Members?"
+        "Tệp này là danh sách đảng viên.",
+        "This file is a list of members."
     );
 
     private static Refusal Oversized(string vi, string en, string code = "too-large") =>

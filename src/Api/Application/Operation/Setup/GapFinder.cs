@@ -61,7 +61,7 @@ internal sealed class GapFinder(
             $"{body.Name.En}, {directory.LabelOf(place).En}: no members. Needed for: {need.Value.Name.En}."
         )
         orderby place == directory.Root, place
-        select new Gap(GapKind.Body, UnitOf(place), sentence, $"/organisations/{place}/bodies/add?body={body.Id}");
+        select new Gap(GapKind.Body, UnitOf(place), sentence, $"/organisations/{place}/bodies?open=add&body={body.Id}");
 
     /// <summary>A post for which a colleague of the same organisation steps in, such as a cell's teller, is no gap.</summary>
     private IEnumerable<Gap> VacantPosts(NeededPost[] posts) =>

@@ -92,7 +92,7 @@ public sealed class SetupWizard(
                             + Plural.Of(grassroots, "grassroots organisation")
                     ),
                 below.Length > 0,
-                "/organisations/import",
+                "/members/import?kind=organisations",
                 context.Say("Nhập tổ chức đảng", "Import organisations"),
                 "5–15"
             ),

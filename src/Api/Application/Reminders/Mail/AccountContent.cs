@@ -14,7 +14,7 @@ internal static class AccountContent
             Lead = mail.News.In(language),
             Button = new(
                 language.Say("Xem nơi đang đăng nhập", "See where you are signed in"),
-                addresses.Of("/account/sessions")
+                addresses.Of("/account?open=sessions")
             ),
             Footer = language.Say(
                 "Nếu đồng chí không biết việc này, đề nghị báo ngay người quản trị để được cấp mật khẩu một lần.",

@@ -79,7 +79,7 @@ public sealed class MailLinks
 
     public string OfHealth => $"{Root}/administration/health";
 
-    public string OfDigest => $"{Root}/digest";
+    public string OfDigest => $"{Root}/account?open=mail";
 
     /// <summary>The same for the same email on every try, so that a mail system recognises a repetition.</summary>
     public string MessageId(string key) =>

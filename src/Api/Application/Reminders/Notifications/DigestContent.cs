@@ -41,7 +41,7 @@ internal static class DigestContent
                 )),
             ],
             Paragraphs = [.. ClosingParagraphs(mail, texts)],
-            Button = new(words.Say("Xem tất cả", "View all"), addresses.OfDigest),
+            Button = new(words.Say("Xem tất cả", "View all"), addresses.OfWork),
             Footer = texts.Say("footer", ("address", addresses.OfDigest)),
         };
     }

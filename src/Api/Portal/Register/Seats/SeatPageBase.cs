@@ -4,7 +4,7 @@ using Procedures.Api.Portal.Shared.Forms;
 
 namespace Procedures.Api.Portal.Register.Seats;
 
-/// <summary>A page that saves seats with the days typed into "from" and "to".</summary>
+/// <summary>A form that saves seats with the days typed into "from" and "to".</summary>
 public abstract class SeatPageBase : PortalPage
 {
     private static readonly string[] DateFields = ["from", "to"];

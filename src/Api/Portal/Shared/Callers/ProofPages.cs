@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Shared.Callers;
 public static class ProofPages
 {
     public const string SecondFactor = "/account/second-factor";
-    public const string Confirmation = "/account/confirmation";
+    public const string Confirmation = "/account?open=confirmation";
 
     /// <param name="to">the page that the viewer wants to open afterwards</param>
     public static string For(Viewer viewer, string to) =>
