@@ -27,7 +27,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
     [Fact]
     public async Task The_owner_enters_email_and_phone_and_the_three_pages_and_the_audit_log_show_them()
     {
-        var page = await host.OpenAsync("/account/contact", await host.SignInAsync(Owner));
+        var page = await host.OpenAsync("/account?open=contact", await host.SignInAsync(Owner));
         await page.SendAsync(($"email-{before.Person}", " toi@example.org\u200b"), ($"phone-{before.Person}", "123"));
         page.Errors.ShouldNotBeNull().ShouldContain("10 chữ số");
         await page.SendAsync(($"phone-{before.Person}", "+84 900.000.012"));
@@ -38,7 +38,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
         );
         var member = await host.OpenAsync($"/members/{before.Person}", await host.SignInAsync(Province));
         foreach (var shown in new[] { page, account, member })
-            shown.TextOf(".summary, .facts").ShouldNotBeNull().ShouldMatch("toi@example.org.*0900000012");
+            shown.TextOf("#contact summary").ShouldNotBeNull().ShouldMatch("toi@example.org.*0900000012");
         Screen.Words(account.Main).ShouldContain($"Ghi thư điện tử của đồng chí {before.Name}: toi@example.org.");
     }
 

@@ -56,7 +56,7 @@ public sealed class LinkedAccountTests(ProviderHost host) : IClassFixture<Provid
         using var visitor = new ProviderVisitor(host);
         await visitor.SignInAsync(OidcPeer.First);
 
-        await visitor.PostAsync("/account/sessions", "own-device");
+        await visitor.PostAsync("/account", "own-device");
 
         var sessions = await host.Get<SessionStore>().OfAccountAsync(host.Secretary);
         sessions.ShouldNotBeEmpty();

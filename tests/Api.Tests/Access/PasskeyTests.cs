@@ -19,7 +19,7 @@ public sealed class PostgresPasskeyTests(PostgresAccountsHost host)
 
 public abstract class PasskeyTests(AccountsHost host)
 {
-    private const string SessionsPage = "/account/sessions";
+    private const string SessionsPage = "/account";
     private const string Android = "Mozilla/5.0 (Linux; Android 14) Chrome/130.0 Safari/537.36";
 
     private readonly string user = host.NextUser();

@@ -94,7 +94,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     public async Task An_address_needs_the_password_and_its_own_code_and_that_code_replaces_no_password()
     {
         const string Address = "tam@example.org";
-        var page = await host.OpenAsync("/account/recovery", await host.SignInAsync(SecretaryOf(22)));
+        var page = await host.OpenAsync("/account?open=recovery", await host.SignInAsync(SecretaryOf(22)));
         await page.SendAsync(("address", Address), ("password", "sai"));
         page.Errors.ShouldNotBeNull().ShouldContain("Mật khẩu hiện tại không đúng");
         var code = await host.CodeOfAsync(Address, () => page.SendAsync(("address", Address), ("password", "demo")));

@@ -74,7 +74,7 @@ public sealed class ReachableHost : AHost, IAsyncLifetime
 
     public async Task ConfirmAddressAsync(string userName, string address)
     {
-        var page = await OpenAsync("/account/recovery", await SignInAsync(userName));
+        var page = await OpenAsync("/account?open=recovery", await SignInAsync(userName));
         var code = await CodeOfAsync(address, () => page.SendAsync(("address", address), ("password", "demo")));
         await page.SendAsync(("code", code));
         page.TextOf(".note.done").ShouldBe("Đã ghi nơi nhận mã.");
@@ -105,7 +105,7 @@ internal static class TypedForms
     {
         foreach (var (name, value) in typed)
             page.Type(name, value).ShouldBeTrue(name);
-        return page.PressAsync(page.Find("button.main").ShouldNotBeNull());
+        return page.PressAsync(page.MainButton.ShouldNotBeNull());
     }
 
     public static Task ChooseFirstPasswordAsync(this Screen page) =>

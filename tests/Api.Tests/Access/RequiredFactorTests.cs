@@ -66,7 +66,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
 
         await holder.Client.GetAsync("/api/users").ProblemAsync(403, Refusals.Unconfirmed.Code);
         var asked = await holder.Client.GetAsync("/administration/users");
-        asked.Headers.Location!.OriginalString.ShouldBe("/account/confirmation");
+        asked.Headers.Location!.OriginalString.ShouldBe("/account?open=confirmation");
         (await CodeInAsync(withPassword)).ShouldBeNull();
         var operatorOfServer = new ActingUser(null, "", Administrator: true);
         var confirmations = host.Get<AccountConfirmations>();
@@ -74,7 +74,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
         await holder.Client.GetAsync("/api/users").JsonAsync();
 
         static async Task<string?> CodeInAsync(PortalSession session) =>
-            (await session.Client.GetAsync("/account/confirmation").PageAsync())
+            (await session.Client.GetAsync("/account?open=confirmation").PageAsync())
                 .QuerySelector("#confirmation-code")
                 ?.TextContent;
     }

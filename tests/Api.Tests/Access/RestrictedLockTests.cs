@@ -244,7 +244,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     }
 
     private async Task<string?> CodeAsync(PortalSession browser) =>
-        (await host.OpenAsync("/account/confirmation", browser)).TextOf("#confirmation-code");
+        (await host.OpenAsync("/account?open=confirmation", browser)).TextOf("#confirmation-code");
 
     private async Task<HttpResponseMessage> ConfirmAsync(string by, string? code) =>
         await (await host.AsAsync(by)).PostAsJsonAsync(

@@ -80,9 +80,9 @@ public abstract class SessionTests(AccountsHost host)
     {
         var own = await host.SignInOnOwnDeviceAsync(user);
         var other = await PortalSession.SignInAsync(host, user);
-        var offer = await other.GetAsync("/account/sessions");
+        var offer = await other.GetAsync("/account");
         host.AdvanceTime(TimeSpan.FromMinutes(10));
-        await other.PostAsync("/account/sessions", offer, "own-device");
+        await other.PostAsync("/account", offer, "own-device");
 
         host.AdvanceTime(TimeSpan.FromDays(29));
         await ShouldBeSignedInAsync(own.Client);
@@ -97,7 +97,7 @@ public abstract class SessionTests(AccountsHost host)
     {
         var browser = await PortalSession.SignInAsync(host, user);
 
-        await browser.PostAsync("/account/sessions", await browser.GetAsync("/account/sessions"), "own-device");
+        await browser.PostAsync("/account", await browser.GetAsync("/account"), "own-device");
 
         host.AdvanceTime(TimeSpan.FromDays(29));
         await ShouldBeSignedInAsync(browser.Client);

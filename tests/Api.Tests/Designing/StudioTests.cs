@@ -24,7 +24,7 @@ public sealed class StudioTests(AHost host)
             var secretary = await PortalSession.SignInAsync(host, host.Secretary);
             (await secretary.Client.GetAsync(page))
                 .Headers.Location!.ToString()
-                .ShouldContain("/no-right", customMessage: page);
+                .ShouldContain("/status/403", customMessage: page);
             (await host.Anonymous.GetAsync(page))
                 .Headers.Location!.ToString()
                 .ShouldContain("/sign-in?to=%2Fstudio", customMessage: page);

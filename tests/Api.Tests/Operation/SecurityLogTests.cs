@@ -51,7 +51,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
             await host.TrySignInAsync(user, "a guessed password");
         using var form = new FormUrlEncodedContent([new("_handler", "end-session")]);
 
-        await browser.Client.PostAsync("/account/sessions", form);
+        await browser.Client.PostAsync("/account", form);
 
         Refusals
             .Select(line => line.Split(':')[0])

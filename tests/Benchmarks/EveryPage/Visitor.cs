@@ -101,7 +101,7 @@ internal sealed partial class Visitor(string userName, HttpClient small, HttpCli
     private async Task<string?> ReadAsync(HttpClient browser, string route, string address)
     {
         using var response = await browser.GetAsync(new Uri(address, UriKind.Relative));
-        var isStatusPage = route is "/error" or "/not-found" or "/no-right" or "/status/{Code:int}";
+        var isStatusPage = route is "/not-found" or "/status/{Code:int}";
         if (response.StatusCode >= HttpStatusCode.InternalServerError && !isStatusPage)
             throw new InvalidOperationException($"{address} answers {userName} with {response.StatusCode}.");
         var arrived = PageRoutes.Of(response.RequestMessage!.RequestUri!.AbsolutePath) == route;

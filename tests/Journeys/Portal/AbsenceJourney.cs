@@ -19,7 +19,7 @@ public sealed class AbsenceJourney(Browser browser)
 
         await page.GotoAsync("/account");
         await page.ShouldSuitAllWidthsAsync();
-        await page.GetByRole(AriaRole.Link, new() { Name = "Ghi vắng mặt" }).ClickAsync();
+        await page.Locator("#absence > summary").ClickAsync();
         await page.ShouldSuitAllWidthsAsync();
         await page.GetByLabel("Vắng từ ngày").FillAsync("12/01/2026");
         await page.GetByLabel("Đến hết ngày").FillAsync("16/01/2026");

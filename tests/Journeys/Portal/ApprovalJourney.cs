@@ -34,12 +34,11 @@ public sealed class ApprovalJourney(Browser browser)
         await page.ShouldSuitAllWidthsAsync();
         await official.PressAsync("Đồng ý");
         await Assertions.Expect(main).ToContainTextAsync("Đã duyệt");
-        await page.GotoAsync("/approvals/audit-log");
+        await page.GotoAsync("/account");
+        await main.GetByRole(AriaRole.Link, new() { Name = "Nhật ký giám sát" }).ClickAsync();
         await Assertions.Expect(main).ToContainTextAsync("chức danh chủ nhiệm ủy ban kiểm tra");
         await page.ShouldSuitAllWidthsAsync();
         await page.GotoAsync("/approvals/confirm-account");
-        await page.ShouldSuitAllWidthsAsync();
-        await page.GotoAsync("/approvals/access-log");
         await page.ShouldSuitAllWidthsAsync();
 
         await official.SignInAsync(Accounts.Administrator);

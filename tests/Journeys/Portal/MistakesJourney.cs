@@ -102,20 +102,23 @@ public sealed class MistakesJourney(Browser browser)
         await official.SignInAsync(Officer);
         await Page.GotoAsync($"/members/{member.Id}");
         await Page.Locator("main form button[name=accept]").ClickAsync();
-        await Page.GotoAsync($"/members/{member.Id}/edit");
+        await Page.GotoAsync($"/members/{member.Id}");
+        await Page.OpenActionsAsync();
         await FollowAsync("Hủy việc từ trần");
         await Page.GetByLabel("Lý do").FillAsync("Báo nhầm người.");
         await PressAsync("Tiếp tục");
         await PressAsync("Ghi vào sổ");
         await ApproveAsync();
-        await Page.GotoAsync($"/members/{member.Id}/edit");
+        await Page.GotoAsync($"/members/{member.Id}");
+        await Page.OpenActionsAsync();
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Ghi từ trần hoặc ra khỏi Đảng" }))
             .ToBeVisibleAsync();
     }
 
     private async Task MergeDuplicateAsync(Member duplicate, Member original)
     {
-        await Page.GotoAsync($"/members/{duplicate.Id}/edit");
+        await Page.GotoAsync($"/members/{duplicate.Id}");
+        await Page.OpenActionsAsync();
         await FollowAsync("Gộp với mục khác");
         await Page.GetByLabel("Tìm theo họ tên").Last.FillAsync(original.Name);
         await Page.Locator("main button[name=find]").ClickAsync();

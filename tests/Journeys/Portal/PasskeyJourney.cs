@@ -27,7 +27,7 @@ public sealed class PasskeyJourney(Browser browser)
             () => UsePasskeyAsync(page),
             request => request.Method == "POST"
         );
-        await Expect(page).ToHaveURLAsync(new Regex("/account/sessions$"));
+        await Expect(page).ToHaveURLAsync(new Regex(@"/account\?open=sessions$"));
         await Expect(page.Locator("main")).ToContainTextAsync("Máy riêng, nhớ đến");
         var replayed = await page.APIRequest.FetchAsync(signIn, new() { MaxRedirects = 0 });
         replayed.Status.ShouldNotBe(302);
@@ -41,7 +41,7 @@ public sealed class PasskeyJourney(Browser browser)
     private static async Task UsePasskeyAsync(IPage page)
     {
         await page.Context.ClearCookiesAsync();
-        await page.GotoAsync("/account/sessions");
+        await page.GotoAsync("/account?open=sessions");
         await page.GetByLabel("Máy của riêng tôi").CheckAsync();
         await page.GetByText("Dùng vân tay, khuôn mặt").ClickAsync();
     }

@@ -20,7 +20,6 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
         "/deadlines",
         "/organisations",
         "/members",
-        "/digest",
         "/notices",
         "/account",
         "/my-cell",
@@ -33,7 +32,7 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
     [InlineData(
         Accounts.Administrator,
         "/work",
-        "/digest",
+        "/account",
         "/administration/trouble",
         "/administration/outbox",
         "/administration/systems",

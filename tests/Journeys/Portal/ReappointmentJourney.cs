@@ -70,10 +70,10 @@ public sealed class ReappointmentJourney(Browser browser)
     {
         await official.SignInAsync("bithu.xa01");
         await Page.GotoAsync($"/organisations/{Commune}");
-        await Page.OpenActionsAsync();
-        await Page.RunAndWaitForLoadAsync(() => Link("Duyệt, ký văn bản").ClickAsync());
-        await Main.Locator("button.main").ClickAsync();
-        await ShouldSayAsync("Đang bật");
+        await Page.Locator("#signing > summary").ClickAsync();
+        await Page.Locator("#signing-on").CheckAsync();
+        await official.PressAsync("Lưu");
+        await Assertions.Expect(Page.Locator("#signing > summary")).ToContainTextAsync("Duyệt, cho số tại đây");
     }
 
     private async Task EnterTermAsync(string lastDay)

@@ -32,7 +32,7 @@ public sealed class SecondFactorJourney(Browser browser)
         await home.Page.ShouldSuitAllWidthsAsync();
 
         // The browser in the office is still signed in, and is signed out from here.
-        await home.Page.GetByRole(AriaRole.Link, new() { Name = "Nơi đang đăng nhập" }).ClickAsync();
+        await home.Page.Locator("#sessions > summary").ClickAsync();
         await Expect(home.Page.Locator("main")).ToContainTextAsync("đúng mật khẩu, sai mã xác thực");
         await home.Page.ShouldSuitAllWidthsAsync();
         await home.PressAsync("Đăng xuất nơi này");

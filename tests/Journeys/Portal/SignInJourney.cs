@@ -103,7 +103,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
                 .Expect(official.Page.GetByRole(AriaRole.Heading, new() { Name = "Không tìm thấy trang này" }))
                 .ToBeVisibleAsync();
         }
-        (await official.Page.GotoAsync("/administration/outbox"))!.Url.ShouldContain("/no-right");
+        (await official.Page.GotoAsync("/administration/outbox"))!.Url.ShouldContain("/status/403");
         await Assertions
             .Expect(official.Page.GetByRole(AriaRole.Heading, new() { Name = "Đồng chí không có quyền" }))
             .ToBeVisibleAsync();

@@ -72,10 +72,10 @@ public sealed class SigningJourney(Browser browser)
     private async Task SwitchOnAsync()
     {
         await signer.Page.GotoAsync($"/organisations/{Commune}");
-        await signer.Page.OpenActionsAsync();
-        await TapAsync(Link(signer, "Duyệt, ký văn bản"));
-        await TapAsync(MainButton(signer));
-        await ShouldSayAsync(signer, "Đang bật");
+        await signer.Page.Locator("#signing > summary").ClickAsync();
+        await signer.Page.Locator("#signing-on").CheckAsync();
+        await TapAsync(signer.Page.Locator("#signing button.main"));
+        await Assertions.Expect(signer.Page.Locator("#signing > summary")).ToContainTextAsync("Duyệt, cho số tại đây");
         await CheckPageAsync(signer);
     }
 

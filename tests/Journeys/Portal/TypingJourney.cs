@@ -140,7 +140,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
             Accounts.CellSecretary
         );
         var page = official.Page;
-        await page.GotoAsync("/account/absence");
+        await page.GotoAsync("/account?open=absence");
         await page.GetByLabel("Vắng từ ngày").FillAsync("12/01/2026");
         await page.GetByLabel("Đến hết ngày").FillAsync("16/01/2026");
         await page.GetByLabel("Không có người làm thay").CheckAsync();
@@ -167,7 +167,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
             new() { Headers = [new("RequestVerificationToken", token)] }
         );
         (await session.TextAsync()).ShouldContain(token);
-        await page.GotoAsync("/account/absence");
+        await page.GotoAsync("/account?open=absence");
         await Assertions.Expect(page.GetByLabel("Đến hết ngày")).ToHaveValueAsync("");
     }
 

@@ -167,7 +167,7 @@ internal sealed partial class RouteCatalogue
         ["/closings/preview"] = ["?reason=lapsed&idleDays=0"],
         ["/api/seats"] = [$"?organisation={DemoProvince.MainCommittee}"],
         ["/api/earlier-records/{kind}"] = ["?subject={member}"],
-        ["/organisations/{id}/bodies/seat"] = [QueryOfSeat()],
+        ["/organisations/{id}/bodies"] = [QueryOfSeat()],
         ["/members/choose"] = ["?situation=death"],
         ["/campaigns"] = ["?all=true"],
         ["/api/designer/procedures/{id}/versions/{versionid}/changes"] = [$"?since={CircleProcedure.Id}-1"],
@@ -361,7 +361,7 @@ internal sealed partial class RouteCatalogue
                     ("files", "id") => office.SecretFile,
                     ("members", "id") or ("users", "person") => Number(office.Somebody),
                     ("earlier-records", "kind") => "rating-of-member",
-                    ("organisations", "id") when step.EndsWith("/bodies/seat") => $"{DemoProvince.MainCommittee}",
+                    ("organisations", "id") when step.EndsWith("/bodies") => $"{DemoProvince.MainCommittee}",
                     ("units", "id") when names != TargetIds.Known => $"{DemoProvince.Commune}",
                     ("organisations" or "paper-books" or "units", "id" or "organisation") => Number(office.Host.Cell),
                     (

@@ -104,9 +104,9 @@ public sealed class StaffingTests : IAsyncLifetime
         var checks = await MailChecksAsync();
         checks.ShouldAllBe(check => check.IsBad);
         await administrator.OpenAsync("/administration/outbox?state=no-address");
-        administrator.Find("a[href='/members/31/contact']").ShouldNotBeNull();
+        administrator.Find("a[href='/administration/users/31?open=contact']").ShouldNotBeNull();
 
-        await head.OpenAsync("/account/contact");
+        await head.OpenAsync("/account?open=contact");
         await administrator.OpenAsync(checks[0].Page!);
         await head.SendAsync(("email-31", "chunhiem@example.org"));
         await administrator.SendAsync(($"email-{SampleRegister.AdministratorId}", "quantri@example.org"));
@@ -160,13 +160,13 @@ public sealed class StaffingTests : IAsyncLifetime
 
     private static async Task<string?> WhomToCallAsync(Screen owner)
     {
-        await owner.OpenAsync("/account/confirmation");
-        return owner.TextOf("dd");
+        await owner.OpenAsync("/account?open=confirmation");
+        return owner.TextOf("#confirmation dd");
     }
 
     private static async Task ConfirmAsync(Screen confirmer, Screen owner, int person)
     {
-        await owner.OpenAsync("/account/confirmation");
+        await owner.OpenAsync("/account?open=confirmation");
         await confirmer.OpenAsync("/approvals/confirm-account");
         var link = confirmer.All(".list a").Single(name => Screen.Words(name) == NameOf(person));
         await confirmer.OpenAsync(link.GetAttribute("href")!);

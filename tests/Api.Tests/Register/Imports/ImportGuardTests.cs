@@ -48,7 +48,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
         await using var office = await installations.EmptyAsync();
         var refused = await office.ReadAsync(ListKind.Members, "organisations.xlsx");
         (refused.State, refused.RefusedCode, refused.Refused).ShouldBe(
-            (ImportStates.Refused, "other-list", "Tệp này là danh sách tổ chức đảng. Mở ở mục Tổ chức?")
+            (ImportStates.Refused, "other-list", "Tệp này là danh sách tổ chức đảng.")
         );
         (await FilesAsync(office)).ShouldBe(0);
     }

@@ -49,13 +49,13 @@ public abstract class EarlierRecordTests(AHost host)
         var file =
             $"STT;Họ và tên;Ngày sinh;Năm;Xếp loại\n1;{who};2018;HTTNV\n2;{who};2017;Khá\n3;Lê Văn Mẫu Khác;1980;2018;Tốt\n4;{who};2018;Tốt";
 
-        var page = await PreviewAsync("/members", file);
+        var page = await PreviewAsync("rating-of-member", file);
 
         Screen.Words(page.Main).ShouldMatch("Dòng 3: Xếp loại.*Dòng 4: Không thấy.*Dòng 5: Mục này đã có");
         (await RatingsAsync(3, 2018)).ShouldBeEmpty();
         await page.PressMainAsync();
         (await RatingsAsync(3, 2018)).ShouldBe(["Hoàn thành tốt nhiệm vụ"]);
-        (await PreviewAsync("/members", file)).Find("button.main").ShouldBeNull();
+        (await PreviewAsync("rating-of-member", file)).Find("button.main").ShouldBeNull();
     }
 
     [Fact]
@@ -64,11 +64,11 @@ public abstract class EarlierRecordTests(AHost host)
         var member = (await MemberAsync(4)).GetProperty("member");
         var who = $"{string.Join(';', member.Text("name").Split(' ', 2))};{member.Text("birthDate")}";
         const string Header = "Họ đệm;Tên;Ngày, tháng, năm sinh;Năm xếp loại;Kết quả xếp loại;Số QĐ;Quê quán";
-        await (await PreviewAsync("/members", $"{Header}\n{who};2015;HTNV;7-QĐ/ĐU;Xã Mẫu")).PressMainAsync();
+        await (await PreviewAsync("rating-of-member", $"{Header}\n{who};2015;HTNV;7-QĐ/ĐU;Xã Mẫu")).PressMainAsync();
         var before = await RecordsAsync();
 
-        var page = await PreviewAsync("/members", $"{Header}\n{who};2015;HTTNV;;Xã Mẫu\n{who};2014;HTNV;;");
-        var stale = await PreviewAsync("/members", $"{Header}\n{who};2015;HTXSNV;;");
+        var page = await PreviewAsync("rating-of-member", $"{Header}\n{who};2015;HTTNV;;Xã Mẫu\n{who};2014;HTNV;;");
+        var stale = await PreviewAsync("rating-of-member", $"{Header}\n{who};2015;HTXSNV;;");
 
         Screen.Words(page.Main).ShouldContain("Không dùng các cột: Quê quán.");
         Screen.Words(page.Main).ShouldContain("Hoàn thành nhiệm vụ → Hoàn thành tốt nhiệm vụ; Số quyết định: 7-QĐ/ĐU");
@@ -92,7 +92,7 @@ public abstract class EarlierRecordTests(AHost host)
     public async Task A_congress_case_knows_the_term_that_was_imported()
     {
         var page = await PreviewAsync(
-            "/organisations",
+            "congress",
             "Tên tổ chức đảng,Ngày đại hội,Nhiệm kỳ,Ngày hết nhiệm kỳ\nChi bộ thôn Bình Minh,15/8/2025,2025–2026,17/3/2026"
         );
         await page.PressMainAsync();
@@ -131,10 +131,10 @@ public abstract class EarlierRecordTests(AHost host)
             .ProblemAsync(404, "not-found");
     }
 
-    private async Task<Screen> PreviewAsync(string register, string file)
+    private async Task<Screen> PreviewAsync(string kind, string file)
     {
-        var page = await host.ScreenAsync(Officer, $"{register}/import");
-        await page.FollowAsync("a[href$='/earlier-records']");
+        var page = await host.ScreenAsync(Officer, "/members/import");
+        page.Type("kind", kind).ShouldBeTrue();
         await page.UploadAsync(page.Find("button.main")!, Encoding.UTF8.GetBytes(file));
         page.Errors.ShouldBeNull();
         return page;

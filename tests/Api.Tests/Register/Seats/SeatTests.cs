@@ -41,7 +41,7 @@ public abstract class SeatTests(AHost host)
         var id = (await robot.OpenAsync("admission", applicant)).Text("id");
         var vote = (await robot.DriveAsync(id, until: "grassroots-vote")).Items("openWorkItems").Single();
         var members = await SeatsAsync(Committee, Bodies.FullCommittee);
-        var fix = $"/organisations/{Committee}/bodies/add?body=full-committee";
+        var fix = $"/organisations/{Committee}/bodies?open=add&body=full-committee";
         await PostAsync(Officer, "/api/seats", new { replaces = members, reason = Reason }).ApprovedAsync(host);
 
         (await GapPagesAsync()).ShouldContain(fix);

@@ -164,7 +164,7 @@ public sealed class VoteBaseTests(AHost host) : IClassFixture<AHost>
     {
         var seat = (await SeatsAsync(3, "full-committee"))[^1];
         var address =
-            $"/organisations/3/bodies/seat?body=full-committee&person={seat.Id("person")}&since={seat.Text("from")}";
+            $"/organisations/3/bodies?body=full-committee&person={seat.Id("person")}&since={seat.Text("from")}";
         var stale = await host.ScreenAsync(Officer, address);
         var other = await host.ScreenAsync(TheRecords.Commune, address);
         other.Type("to", "31/12/2025");

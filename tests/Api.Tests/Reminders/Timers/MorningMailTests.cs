@@ -62,7 +62,7 @@ public abstract class MorningMailTests
     public async Task A_person_chooses_how_often_mail_comes(string rhythm, string days, string firstReminder)
     {
         await using var host = await StartAsync();
-        (await host.Get<MailChoices>().SetAsync(host.ViewerOf(TimersHost.Secretary), rhythm, null)).ShouldBeNull();
+        (await host.Get<MailChoices>().SetAsync(host.ViewerOf(TimersHost.Secretary), rhythm)).ShouldBeNull();
         var @case = await host.OpenCeremonyAsync(ReceivedOn);
 
         await host.MoveToAsync("2026-01-30T08:00");

@@ -23,7 +23,7 @@ public abstract class CalendarFeedTests(AHost host)
     public async Task A_calendar_program_reads_deadlines_and_meetings_until_the_feed_is_revoked()
     {
         var secretary = TheRecords.SecretaryOf(12);
-        var page = await Visitor.AtAsync(host, secretary, "/digest");
+        var page = await Visitor.AtAsync(host, secretary, "/account?open=feed");
         await page.PostAsync("feed", ("act", "renew"));
         var replaced = new Uri(page.Values("#f-feed").Single()).PathAndQuery;
         await page.PostAsync("feed", ("act", "renew"));

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Storage.Database;
@@ -148,7 +149,8 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
         var secretary = host.ViewerOf(TimersHost.Secretary);
         await host.Get<IDatabase>()
             .WriteAsync([new Statement($"update persons set email = null where id = {secretary.Person}").With()]);
-        (await host.Get<MailChoices>().SetAsync(secretary, MailChoice.Daily, "0900 000 001")).ShouldBeNull();
+        var phone = new ContactChange(secretary.Person, Phone: "0900 000 001");
+        (await host.Get<ContactCommands>().SetAsync(secretary, phone)).ShouldBeNull();
         await host.OpenCeremonyAsync(new(2026, 1, 5));
         await host.MoveToAsync("2026-01-30T08:00");
         return host;

@@ -207,7 +207,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     [Fact]
     public async Task An_email_frequency_that_the_office_stops_allowing_is_neither_offered_nor_kept()
     {
-        var page = await Visitor.AtAsync(host, "bithu.thon1", "/digest");
+        var page = await Visitor.AtAsync(host, "bithu.thon1", "/account?open=mail");
         await page.PostAsync("choose", ("rhythm", "weekly"));
         page.Values("[name=rhythm][checked]").ShouldBe(["weekly"]);
         var administrator = await host.AsAsync("quantri");
@@ -225,7 +225,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         await page.PostAsync("choose", ("rhythm", "weekly"));
 
         page.Texts(".errors").ShouldNotBeEmpty();
-        await page.OpenAsync("/digest");
+        await page.OpenAsync("/account?open=mail");
         page.Values("[name=rhythm]").ShouldBe(["daily", "urgent"]);
         page.Values("[name=rhythm][checked]").ShouldBe(["daily"]);
     }

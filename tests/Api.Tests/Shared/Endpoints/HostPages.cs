@@ -13,7 +13,7 @@ internal static class HostPages
         return screen;
     }
 
-    public static Task PressMainAsync(this Screen screen) => screen.PressAsync(screen.Find("button.main")!);
+    public static Task PressMainAsync(this Screen screen) => screen.PressAsync(screen.MainButton!);
 
     public static Task FollowAsync(this Screen screen, string link) =>
         screen.OpenAsync(screen.Find(link).ShouldNotBeNull(Screen.Words(screen.Main)).GetAttribute("href")!);

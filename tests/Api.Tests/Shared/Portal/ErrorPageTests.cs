@@ -50,15 +50,15 @@ public sealed partial class ErrorPageTests(ProductionHost host) : IClassFixture<
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         using var answer = await browser.PostAsync(
-            "/account/absence",
-            await browser.GetAsync("/account/absence"),
+            "/account",
+            await browser.GetAsync("/account"),
             "of-last-year",
             ("reason", "x")
         );
         answer.StatusCode.ShouldBe(HttpStatusCode.BadRequest);
         var page = WebUtility.HtmlDecode(await answer.Content.ReadAsStringAsync());
         page.ShouldContain("Trang này mở đã lâu");
-        page.ShouldContain("href=\"/account/absence\"");
+        page.ShouldContain("href=\"/account\"");
     }
 
     [Fact, Trait("needs", "postgres")]

@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Shared.Portal;
 public sealed class OldPageTests(AHost host)
 {
     private const string Clerk = "vanthu.trungtam";
-    private const string Hold = "/papers/hold?organisation=3&series=QĐ/ĐU";
+    private const string Hold = "/papers?organisation=3&series=QĐ/ĐU";
 
     [Fact]
     public async Task A_form_acts_once_from_two_clicks_and_a_second_tab_and_all_land_at_the_same_page()
@@ -80,7 +80,7 @@ public sealed class OldPageTests(AHost host)
             "/demo/enter",
             "/demo/continue",
         ];
-        string[] withoutForm = ["/signed-out", "/demo", "/error", "/no-right", "/not-found", "/status/{Code:int}"];
+        string[] withoutForm = ["/signed-out", "/demo", "/not-found", "/status/{Code:int}"];
         string[] reading =
         [
             "/language",
@@ -221,13 +221,11 @@ public sealed class OldPageTests(AHost host)
     public async Task A_form_still_works_after_its_user_signs_in_again_in_another_tab()
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
-        var old = await browser.GetAsync("/account/absence");
+        var old = await browser.GetAsync("/account");
         await browser.PostAsync("/sign-out", old, "sign-out");
         await browser.SignInAsync(host.Secretary);
         (
-            await (
-                await browser.PostAsync("/account/absence", old, "act", ("from", "31/2"))
-            ).Content.ReadAsStringAsync()
+            await (await browser.PostAsync("/account", old, "act", ("from", "31/2"))).Content.ReadAsStringAsync()
         ).ShouldContain("value=\"31/2\"");
     }
 
@@ -235,11 +233,11 @@ public sealed class OldPageTests(AHost host)
     public async Task A_form_of_the_previous_user_redirects_to_sign_in_and_back()
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
-        var old = await browser.GetAsync("/account/absence");
+        var old = await browser.GetAsync("/account");
         await browser.SignInAsync(host.UserWith("administrator"));
-        var answer = await browser.PostAsync("/account/absence", old, "absence");
+        var answer = await browser.PostAsync("/account", old, "absence");
         answer.StatusCode.ShouldBe(HttpStatusCode.Found);
-        answer.Headers.Location!.OriginalString.ShouldBe("/sign-in?to=%2Faccount%2Fabsence&old=1");
-        (await browser.GetAsync("/sign-in?to=%2Faccount%2Fabsence&old=1")).ShouldContain("chưa được ghi");
+        answer.Headers.Location!.OriginalString.ShouldBe("/sign-in?to=%2Faccount&old=1");
+        (await browser.GetAsync("/sign-in?to=%2Faccount&old=1")).ShouldContain("chưa được ghi");
     }
 }

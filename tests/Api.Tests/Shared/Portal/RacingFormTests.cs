@@ -18,7 +18,7 @@ public abstract class RacingFormTests(AHost host)
         var pages = new List<Screen>();
         while (pages.Count < 6)
         {
-            var page = await host.ScreenAsync(host.Secretary, "/account/contact");
+            var page = await host.ScreenAsync(host.Secretary, "/account?open=contact");
             page.Type(page.Find("input[name^='was-']")!.GetAttribute("name")![4..], $"thu{pages.Count}@example.org");
             pages.Add(page);
         }

@@ -31,18 +31,19 @@ public sealed partial class StaleFormTests(LivedInHost host)
         ["CalendarDayPage"] = [Administrator, "/administration/calendar/day?day=01/01/2026"],
         ["CalendarYearPage"] = [Administrator, "/administration/calendar/year?year=2027"],
         ["CellBasicsPage"] = [Officer, "/organisations/cells?unit=3"],
-        ["ContactPage"] = ["bithu.thon1", "/account/contact"],
+        ["ContactForm"] = ["bithu.thon1", "/account?open=contact"],
         ["ContactsPage"] = [Administrator, "/administration/contacts"],
         ["CorrectPage"] = ["bithu.thon1", "/cases/{admission}/correct/open-dossier?field=ethnicity"],
-        ["DigestPage"] = ["bithu.thon1", "/digest"],
+        ["MailChoiceForm"] = ["bithu.thon1", "/account?open=mail"],
         ["DossierLinePage"] = ["bithu.thon1", "/cases/{admission}?tab=papers", "a[href*='/dossier/']"],
         ["EarlierRecordsPage"] = [Officer, "/members/2/earlier-records"],
-        ["EditSeatPage"] = [Officer, "/organisations/3/bodies", "a[href*='/bodies/seat']"],
+        ["EditSeatForm"] = [Officer, "/organisations/3/bodies", "a[href*='/bodies?body=']"],
         ["FigureNumbersPage"] = [Officer, "/figures/numbers"],
         ["FormTable"] = [Officer, "/figures/forms?typing=true"],
 
         ["PaperBooksPage"] = [Administrator, "/administration/paper-books?organisation=2"],
         ["ProvincePage"] = [Administrator, "/administration/province"],
+        ["SigningSwitchForm"] = [Administrator, "/organisations/2?open=signing"],
         ["RegisterActForm"] = [Officer, "/members/2/edit/correct"],
         ["SavedViewPage"] =
         [
@@ -96,7 +97,8 @@ public sealed partial class StaleFormTests(LivedInHost host)
     /// <summary>Sends the page's form as if every value had been another when it was opened, and the user had typed a third.</summary>
     internal static async Task ShouldShowAChangeInBetweenAsync(Screen page)
     {
-        var openedOn = page.All("input[name^='was-']").Cast<IHtmlInputElement>().ToArray();
+        var scope = page.Find(".form-row[open]") ?? page.Main;
+        var openedOn = scope.QuerySelectorAll("input[name^='was-']").Cast<IHtmlInputElement>().ToArray();
         openedOn.ShouldNotBeEmpty(page.Address);
         var form = openedOn[0].Form!;
         var typed = new List<string>();

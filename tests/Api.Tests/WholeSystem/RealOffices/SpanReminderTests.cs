@@ -83,7 +83,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain($"Có trong thư ngày {lastDay:dd/MM/yyyy}");
         (await TextAtAsync("/notices")).ShouldContain("Hôm nay đến hạn: Quyết định kết nạp");
 
-        await page.OpenAsync("/digest");
+        await page.OpenAsync("/account?open=feed");
         await page.ActAsync("renew");
         var feed = await office.Anonymous.GetStringAsync(Regex.Match(page.Html, @"/calendar\.ics\?token=\w+").Value);
         feed.Split("BEGIN:VEVENT")

@@ -8,11 +8,11 @@ internal static class LeftOut
     [
         (
             "It writes nothing: it searches, previews or exports.",
-            "/search /statistics/filter /statistics/columns /api/*/search /api/lists /lists /api/figures/forms/excel /figures/forms/file /rules/template/word /rules/template/pdf /api/calendars/preview /api/cases/*/verify /status /error /language"
+            "/search /statistics/filter /statistics/columns /api/*/search /api/lists /lists /api/figures/forms/excel /figures/forms/file /rules/template/word /rules/template/pdf /api/calendars/preview /api/cases/*/verify /status /language"
         ),
         (
             "It concerns only signing in, or what one person is mailed.",
-            "/sign-in /sign-out /signed-out /api/sign-in /account/password /account/recovery /account/second-factor /account/sessions /api/account/password /api/account/second-factor /api/account/sessions /api/account/sign-out-everywhere /api/users/*/one-time-password /api/users/*/subject /api/digest /api/outbox"
+            "/sign-in /sign-out /signed-out /api/sign-in /account/password /account/second-factor /api/account/password /api/account/second-factor /api/account/sessions /api/account/sign-out-everywhere /api/users/*/one-time-password /api/users/*/subject /api/digest /api/outbox"
         ),
         ("The storm drives the clock itself.", "/clock /api/simulation /demo"),
         (

@@ -30,6 +30,9 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
                 .Select(outcome => outcome.GetAttribute("value") ?? ""),
         ];
 
+    /// <summary>The main button of the unfolded row, or else of the page.</summary>
+    public IElement? MainButton => Find(".form-row[open] button.main") ?? Find("button.main");
+
     public IElement? Find(string selector) => Main.QuerySelector(selector);
 
     public IEnumerable<IElement> All(string selector) => Main.QuerySelectorAll(selector);

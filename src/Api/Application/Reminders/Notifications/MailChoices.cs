@@ -1,9 +1,5 @@
-using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access.Users;
-using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
@@ -13,22 +9,15 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Reminders.Notifications;
 
 /// <param name="Allowed">the rhythms that the office allows</param>
-/// <param name="HasGateway">the office can send short messages</param>
 /// <param name="ReportsBelow">whether the emails report other people's work; null for somebody who leads nothing</param>
-public sealed record MailChoiceView(
-    MailChoice Choice,
-    IReadOnlyList<string> Allowed,
-    bool HasGateway,
-    bool? ReportsBelow
-);
+public sealed record MailChoiceView(MailChoice Choice, IReadOnlyList<string> Allowed, bool? ReportsBelow);
 
 /// <summary>Each person's own choice of emails and short messages.</summary>
 public sealed class MailChoices(
     MailChoiceStore store,
     UserTransactions users,
     DigestStore digests,
-    ReferenceDataCache referenceData,
-    IOptions<GatewayOptions> gateway
+    ReferenceDataCache referenceData
 )
 {
     private static readonly (string Rhythm, string Rule)[] Optional =
@@ -49,12 +38,11 @@ public sealed class MailChoices(
                 Rhythm = RhythmOf(choice, current, viewer.Today),
             },
             [.. Allowed(current, viewer.Today)],
-            gateway.Value.IsConfigured,
             reportsBelow
         );
     }
 
-    public async Task<Refusal?> SetAsync(Viewer viewer, string? rhythm, string? typedPhone)
+    public async Task<Refusal?> SetAsync(Viewer viewer, string? rhythm)
     {
         if (rhythm is null || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
             return Refusal.Invalid(
@@ -62,17 +50,10 @@ public sealed class MailChoices(
                 "Đề nghị chọn một cách nhận thư.",
                 "Choose how you want to receive emails."
             );
-        var phone = PhoneNumbers.Read(typedPhone ?? "");
-        if (phone is null && !string.IsNullOrWhiteSpace(typedPhone))
-            return Refusal.At("phone", "invalid", ContactWords.WrongPhone);
         return await users.RunAsync<Refusal?>(async changes =>
         {
             var stored = (await changes.ContactsAsync([viewer.Person]))[viewer.Person];
-            var change = new ContactChange(viewer.Person, Phone: phone ?? "").DifferenceFrom(stored);
-            if (change is not null && viewer.MayBeSomebodyElse)
-                return Refusal.At("phone", Refusals.Unconfirmed.Code, ContactWords.PhoneNeedsConfirmation);
-            change?.WriteTo(changes, stored.Name);
-            changes.SetMailChoice(viewer.Person, new(rhythm, phone));
+            changes.SetMailChoice(viewer.Person, new(rhythm, stored.Phone));
             await changes.CommitAsync(viewer.Person, viewer.Name);
             return null;
         });

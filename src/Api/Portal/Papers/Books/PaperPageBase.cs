@@ -44,6 +44,8 @@ public abstract class PaperPageBase : PortalPage
     private protected (string, string)[] Trail =>
         [("/papers", T("Sổ văn bản đi", "Paper register")), (Home, ShownBook!.Book.Name)];
 
+    private protected string? PostedValue(string name) => Posted.ContainsKey(name) ? Posted[name].ToString() : null;
+
     protected override async Task LoadAsync()
     {
         ShownBook = await Papers.PageAsync(Viewer, Query, null, 1, Language);

@@ -162,6 +162,8 @@ internal static partial class PageActs
             return false;
         var buttons = screen
             .All("form[method=post] button:not([type=button], [disabled])")
+            // these rows of My account concern only signing in
+            .Where(button => button.Closest("#sessions, #recovery, #lost") is null)
             .OfType<IHtmlButtonElement>();
         if (
             turn.Dice.Pick(
