@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Storage.Database;
@@ -149,8 +148,8 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
         var secretary = host.ViewerOf(TimersHost.Secretary);
         await host.Get<IDatabase>()
             .WriteAsync([new Statement($"update persons set email = null where id = {secretary.Person}").With()]);
-        var phone = new ContactChange(secretary.Person, Phone: "0900 000 001");
-        (await host.Get<ContactCommands>().SetAsync(secretary, phone)).ShouldBeNull();
+        await host.Get<IDatabase>()
+            .WriteAsync([MailChoiceStore.Setting(secretary.Person, new(MailChoice.Daily, "+84900000001"))]);
         await host.OpenCeremonyAsync(new(2026, 1, 5));
         await host.MoveToAsync("2026-01-30T08:00");
         return host;
