@@ -148,7 +148,8 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
         var secretary = host.ViewerOf(TimersHost.Secretary);
         await host.Get<IDatabase>()
             .WriteAsync([new Statement($"update persons set email = null where id = {secretary.Person}").With()]);
-        (await host.Get<MailChoices>().SetAsync(secretary, MailChoice.Daily, "0900 000 001")).ShouldBeNull();
+        await host.Get<IDatabase>()
+            .WriteAsync([MailChoiceStore.Setting(secretary.Person, new(MailChoice.Daily, "+84900000001"))]);
         await host.OpenCeremonyAsync(new(2026, 1, 5));
         await host.MoveToAsync("2026-01-30T08:00");
         return host;
