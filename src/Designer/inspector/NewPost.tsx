@@ -35,7 +35,7 @@ export function NewPost({ added }: { readonly added: (role: string) => void }) {
           {t('Chức danh mới…', 'New post…')}
         </button>{' '}
         {isAdded && (
-          <a href="/administration/users" target="_blank">
+          <a href="/administration/posts" target="_blank">
             {t('Giao chức danh này cho một người', 'Give this post to a person')}
           </a>
         )}

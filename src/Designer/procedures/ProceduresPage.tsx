@@ -18,10 +18,15 @@ import { Retire } from './Retire';
 import type { ListedProcedure } from './useProcedures';
 import { useProcedures } from './useProcedures';
 
-/** Lists every procedure with its state. The user opens, creates, imports and exports procedures here. */
+const shortList = 10;
+
+const isInWork = (procedure: ListedProcedure): boolean => !procedure.isPublished || (procedure.running ?? 0) > 0;
+
+/** Lists the procedures with their state. The user opens, creates, imports and exports procedures here. */
 export function ProceduresPage() {
   const { items, kinds, topics, failure, reload } = useProcedures();
   const [query, setQuery] = useState('');
+  const [showsAll, setShowsAll] = useState(false);
   const [isCreating, setCreating] = useState(false);
   const [importing, setImporting] = useState<PendingImport>();
   const [removing, setRemoving] = useState<ListedProcedure>();
@@ -73,9 +78,12 @@ export function ProceduresPage() {
 
   if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
   if (items === undefined) return <Loading what={t('Đang tải các quy trình…', 'Loading the procedures…')} />;
-  const shown = items.filter((procedure) =>
-    foldAccents(`${procedure.name} ${procedure.definitionId}`).includes(foldAccents(query)),
-  );
+  const isShortened = query === '' && !showsAll && items.length > shortList;
+  const shown = isShortened
+    ? items.filter(isInWork)
+    : items.filter((procedure) =>
+        foldAccents(`${procedure.name} ${procedure.definitionId}`).includes(foldAccents(query)),
+      );
   const groups = topics
     .map((topic) => ({ topic, rows: shown.filter((procedure) => procedure.topic === topic.id) }))
     .filter((group) => group.rows.length > 0);
@@ -141,7 +149,7 @@ export function ProceduresPage() {
         </div>
       ) : (
         <>
-          {items.length > 5 && (
+          {items.length > shortList && (
             <p>
               <input
                 type="search"
@@ -186,7 +194,20 @@ export function ProceduresPage() {
               </tbody>
             ))}
           </table>
-          {shown.length === 0 && (
+          {isShortened && (
+            <p>
+              <span className="soft">
+                {t(
+                  'Đang hiện quy trình có hồ sơ đang chạy hoặc có bản nháp.',
+                  'Showing procedures with running cases or a draft.',
+                )}
+              </span>{' '}
+              <button type="button" className="button" onClick={() => setShowsAll(true)}>
+                {t(`Xem cả ${items.length} quy trình`, `Show all ${items.length} procedures`)}
+              </button>
+            </p>
+          )}
+          {!isShortened && shown.length === 0 && (
             <p className="empty">{t('Không có quy trình nào tên như vậy.', 'No procedures match your search.')}</p>
           )}
         </>

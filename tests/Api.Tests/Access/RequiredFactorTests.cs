@@ -65,7 +65,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
         await holder.PostAsync(Phone.Page, page, ("passkey", new SoftwarePasskey { Site = Site }.Create(page)));
 
         await holder.Client.GetAsync("/api/users").ProblemAsync(403, Refusals.Unconfirmed.Code);
-        var asked = await holder.Client.GetAsync("/administration/users");
+        var asked = await holder.Client.GetAsync("/administration/posts");
         asked.Headers.Location!.OriginalString.ShouldBe("/account/confirmation");
         (await CodeInAsync(withPassword)).ShouldBeNull();
         var operatorOfServer = new ActingUser(null, "", Administrator: true);
@@ -102,7 +102,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
     }
 
     [Theory]
-    [InlineData("quantri", "/administration/users", "/api/users")]
+    [InlineData("quantri", "/administration/posts", "/api/users")]
     [InlineData(SecondPerson.OfProvince, "/approvals", "/api/approvals")]
     public async Task Administration_and_approvals_lead_to_the_second_factor(string user, string page, string route)
     {
@@ -167,7 +167,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
         await host.Factory.Services.ShowSecondFactorAsync("quantri");
         var mails = (await administrator.GetAsync("/api/outbox?kind=account").JsonAsync()).Items();
         var mail = mails.Where(mail => mail.Id("person") == account.Person.Value).ShouldHaveSingleItem();
-        var sent = await administrator.GetStringAsync($"/administration/outbox/{mail.GetProperty("id")}");
+        var sent = await administrator.GetStringAsync($"/administration/outbox?open={mail.GetProperty("id")}");
         WebUtility.HtmlDecode(sent).ShouldContain("thêm một khóa truy cập");
     }
 

@@ -123,7 +123,7 @@ public abstract class SessionTests(AccountsHost host)
         host.AdvanceTime(TimeSpan.FromHours(8));
 
         await own.Client.GetAsync("/api/users").ProblemAsync(403, "sign-in-again");
-        (await own.Client.GetAsync("/administration/users")).Headers.Location!.OriginalString.ShouldStartWith(
+        (await own.Client.GetAsync("/administration/posts")).Headers.Location!.OriginalString.ShouldStartWith(
             "/sign-in?to="
         );
         await own.SignInAsync(administrator);

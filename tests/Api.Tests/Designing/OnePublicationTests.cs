@@ -19,7 +19,7 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
         foreach (var file in Directory.GetFiles(Repository.Workflows, "workflow.json", SearchOption.AllDirectories))
             (await ProblemsAsync(JsonNode.Parse(await File.ReadAllTextAsync(file))!)).ShouldBeEmpty(file);
 
-        (await shared.PageAsync(Administrator, "/administration/vacancies")).ShouldMatch(
+        (await shared.PageAsync(Administrator, "/administration/posts")).ShouldMatch(
             @"Người kiểm phiếu\s*\d+/\d+ tổ chức"
         );
     }

@@ -32,7 +32,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
 
         await program.GetAsync("/api/users/17?q=Nguyet%0Aforged").ProblemAsync(403, "not-allowed");
-        await browser.Client.GetAsync("/administration/users");
+        await browser.Client.GetAsync("/administration/posts");
 
         Refusals.Length.ShouldBe(2);
         Refusals.ShouldAllBe(line => line.StartsWith("Refused (no right): GET ", StringComparison.Ordinal));

@@ -74,7 +74,7 @@ public sealed class SetAsideWorkTests(AHost host)
     {
         var crashing = new Setbacks(Failures: 0, Setbacks.MaxAttempts, At: default);
         await host.Get<SetbackStore>().SaveAsync(WorkKind.Imports, "77777", crashing);
-        var page = await Visitor.AtAsync(host, "quantri", "/administration/health");
+        var page = await Visitor.AtAsync(host, "quantri", "/administration/begin");
         page.Text.ShouldContain("đã tạm gác lại: đọc danh sách tải lên");
         page.Text.ShouldNotContain("77777");
 

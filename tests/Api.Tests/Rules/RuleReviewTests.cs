@@ -55,8 +55,8 @@ public sealed class RuleReviewTests(AHost host)
     {
         var session = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
         Text(await session.GetAsync("/rules")).ShouldContain("giá trị dựa trên văn bản đã bị thay thế");
-        Text(await session.GetAsync("/rules/appeal.resolve")).ShouldContain($"đã được thay bằng {InForce}");
-        Text(await session.GetAsync("/regulations")).ShouldContain($"chưa được đối chiếu với {InForce}");
+        Text(await session.GetAsync("/rules/rule/appeal.resolve")).ShouldContain($"đã được thay bằng {InForce}");
+        Text(await session.GetAsync("/rules")).ShouldContain($"chưa được đối chiếu với {InForce}");
     }
 
     [Fact]
@@ -66,11 +66,11 @@ public sealed class RuleReviewTests(AHost host)
         var secretary = await PortalSession.SignInAsync(host, host.Secretary);
         var questions = RegulationClause.ReadAll(Repository.Workflows).Where(row => row.Question is not null).ToArray();
 
-        var page = Text(await administrator.GetAsync("/rules/questions"));
+        var page = Text(await administrator.GetAsync("/rules"));
 
         questions.ShouldNotBeEmpty();
         questions.ShouldAllBe(row => page.Contains(row.Question!.Vi));
-        Text(await administrator.GetAsync("/rules")).ShouldContain($"chưa nói rõ {questions.Length} điểm");
+        page.ShouldContain($"chưa nói rõ {questions.Length} điểm");
         Text(await secretary.GetAsync("/rules")).ShouldNotContain("chưa nói rõ");
     }
 

@@ -19,6 +19,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         await page.GotoAsync("/");
         await user.PressAsync(tutorial["Open the designer"]);
         await user.PressAsync("Back to procedures");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Show all" }).ClickAsync();
         await Assertions.Expect(page.Locator(".procedure-name").First).ToBeVisibleAsync();
         var procedureNames = await page.Locator(".procedure-name").AllInnerTextsAsync();
         procedureNames.ShouldContain("Member admission");

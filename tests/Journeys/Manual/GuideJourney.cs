@@ -84,7 +84,7 @@ public sealed partial class GuideJourney(Browser browser)
 
         await official.SignInAsync(Accounts.Administrator);
         await VisitAsync(page, "/administration/begin");
-        await VisitAsync(page, "/administration/users", "administrator-users", to: "main table tbody tr >> nth=4");
+        await VisitAsync(page, "/administration/posts", "administrator-users", to: "main table tbody tr >> nth=4");
         await page.GotoAsync("/designer");
         var running = DemoAdmission.All.Count(admission => admission.WaitingStep is not null);
         await Assertions

@@ -40,7 +40,8 @@ public sealed class WelcomeJourney(Browser browser)
         await page.SaveScreenshotDownToAsync("leader", ".heat-card + details");
         await OpenFromStartPageAsync(page, tutorial["Read the weekly brief"], "Weekly brief", picture: "brief");
         await OpenFromStartPageAsync(page, tutorial["See where cases wait"], "Member admission", picture: "report");
-        await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Phạm Văn Việt");
+        await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Outbox");
+        await Assertions.Expect(page.Locator("#subject")).ToContainTextAsync("Phạm Văn Việt");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("bithu.congty");
 

@@ -60,13 +60,13 @@ public sealed class AbsenceJourney(Browser browser)
         await using var demo = await DemoApp.StartAsync();
         var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.Administrator);
         var page = official.Page;
-        await page.GotoAsync("/administration/users");
+        await page.GotoAsync("/administration/posts");
         await page.ShouldSuitAllWidthsAsync();
+        await page.GetByLabel("Tìm người để tạo tài khoản").FillAsync("vo van tung");
+        await official.PressAsync("Lọc");
+        await page.ShouldSuitAllWidthsAsync();
+        await page.Locator("main tr", new() { HasText = "Chưa có tài khoản" }).Locator("a").First.ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Tạo tài khoản" }).ClickAsync();
-        await page.GetByLabel("Họ và tên trong danh sách").FillAsync("vo van tung");
-        await SearchAsync(page);
-        await page.ShouldSuitAllWidthsAsync();
-        await page.Locator("main table a").First.ClickAsync();
         await page.ShouldSuitAllWidthsAsync();
         var user = new Uri(page.Url).Segments[3].TrimEnd('/');
         await official.PressAsync("Tiếp tục");

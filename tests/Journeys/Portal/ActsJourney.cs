@@ -75,7 +75,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator(".note.late")).ToContainTextAsync("Hồ sơ có lỗi");
 
         await official.SwitchUserAsync(Accounts.Administrator);
-        await page.GotoAsync("/administration/trouble");
+        await page.GotoAsync("/administration/begin");
         await page.ShouldSuitAllWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Xử lý", Exact = true }).ClickAsync();
@@ -100,8 +100,8 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await page.GotoAsync($"/cases/{id}");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Đã nhận");
         await official.SwitchUserAsync(Accounts.Administrator);
-        await page.GotoAsync("/administration/trouble");
-        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Không có hồ sơ nào có lỗi");
+        await page.GotoAsync("/administration/begin");
+        await Assertions.Expect(page.Locator("main")).Not.ToContainTextAsync("Hồ sơ có lỗi");
     }
 
     [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]

@@ -131,7 +131,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/nowhere",
             "/status/400",
             "/status/500",
-            "/rules/vote.cell.admit"
+            "/rules/rule/vote.cell.admit"
         );
         await page.GotoAsync($"/cases/{id}");
         await page.OpenActionsAsync();
@@ -156,13 +156,11 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/figures/forms?period=2025-H2&form=3&typing=true",
             "/figures/half-year?period=2025-H2",
             "/closings",
-            "/administration/health",
+            "/administration/begin",
             "/administration/updates",
             "/administration/updates/admission",
-            "/administration/trouble",
-            "/administration/vacancies",
+            "/administration/posts?state=enabled",
             "/administration/outbox",
-            "/administration/gaps",
             "/organisations/2/bodies",
             "/organisations/2/bodies/add",
             "/seats/suggestions",
@@ -170,17 +168,15 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/administration/approvers",
             "/administration/contacts?organisation=12",
             "/administration/systems",
-            "/administration/systems/new",
             "/administration/anchors",
             "/administration/rollout?unit=2",
-            "/administration/rollout/units",
             "/administration/rollout/groups/cadres",
             "/administration/paper-books",
             "/administration/paper-books?organisation=2",
             "/administration/calendar?year=2026",
             "/administration/calendar/year?year=2028",
-            "/administration/calendar/day?day=2026-01-02",
-            "/administration/calendar/remove?day=2026-01-10"
+            "/administration/calendar?day=2026-01-02",
+            "/administration/calendar?day=2026-01-10"
         );
         await VisitAsync(
             page,
@@ -195,12 +191,10 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/rules/template/admission-decision/change",
             "/rules/mail/morning/change",
             "/rules/file",
-            "/rules/changed",
-            "/regulations",
             "/rules/affected-cases?rule=admission.decide",
-            "/rules/questions",
-            "/administration/calendar/remove?day=2026-01-10"
+            "/administration/calendar?day=2026-01-10"
         );
+        await page.GetByLabel("Bỏ dòng này").CheckAsync();
         await page.GetByLabel("Lý do thay đổi").FillAsync("Thử xem trước");
         await official.PressAsync("Xem trước thời hạn bị dời");
         await page.ShouldSuitAllWidthsAsync();

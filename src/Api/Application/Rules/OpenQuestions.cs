@@ -13,9 +13,6 @@ public sealed class OpenQuestions(ShippedFiles shipped)
         [.. RegulationClause.ReadAll(shipped.Folder).Where(clause => clause.Question is not null)]
     );
 
-    public int Count => clauses.Value.Length;
-
-    /// <summary>The first question that this rule's value answers; null: there is none.</summary>
     public Text? AnsweredBy(string rule) =>
         clauses.Value.FirstOrDefault(clause => clause.Rule == rule)?.Question is { } question
             ? new(question.Vi, question.En)

@@ -63,8 +63,6 @@ internal sealed partial class RouteCatalogue
         "/imports/{id}",
         "/imports/{number}/errors",
         "/api/calendars/changes/{id}",
-        "/administration/calendar/changes/{id}",
-        "/administration/calendar/remove",
         "/api/files/{id}",
         "/files/{id}",
         // no case is suspended, missed or faulty, or has a deadline to extend or a step to undo
@@ -89,7 +87,6 @@ internal sealed partial class RouteCatalogue
         "/work-items/{id}/preview",
         "/api/work-items/{id}/preview",
         "/administration/users/{person}/{act}/{of}",
-        "/administration/outbox/{id}",
         // nobody holds late work
         "/api/late/hand-over",
         // nobody has closed cases in bulk
@@ -184,6 +181,8 @@ internal sealed partial class RouteCatalogue
             "?Step=restricted/examine",
             "?Sheets=true",
         ],
+        ["/administration/outbox"] = ["?open=1"],
+        ["/administration/posts"] = ["?state=enabled"],
         ["/api/outbox"] = ["?state=queued"],
         ["/api/statistics/step-totals"] = ["?procedure=circle", "?procedure=restricted"],
         ["/api/statistics/steps"] = Reports(""),

@@ -161,7 +161,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         var holder = admission.Item()!.Assignees.ShouldHaveSingleItem();
         holder.Person.Value.ShouldBe(Member);
         (await shared.PageAsync(administrator, "/work")).ShouldContain("Có việc đang chờ người chưa có tài khoản");
-        (await shared.PageAsync(administrator, "/administration/trouble")).ShouldContain(
+        (await shared.PageAsync(administrator, "/administration/begin")).ShouldContain(
             $"{holder.Name} (Trưởng ban tổ chức"
         );
         (await shared.PageAsync(await shared.UserAsync(Officer), $"/cases/{admission.Case.Id}")).ShouldContain(

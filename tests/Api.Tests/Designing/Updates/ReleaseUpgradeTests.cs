@@ -78,7 +78,7 @@ public sealed class ReleaseUpgradeTests(PostgresServer postgres)
 
         (await host.CountAsync("select count(*) from outbox where key like '%updates:%'")).ShouldBe(1);
         var pages = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
-        foreach (var address in (string[])["/work", "/administration/health", "/administration/updates"])
+        foreach (var address in (string[])["/work", "/administration/begin", "/administration/updates"])
             WebUtility
                 .HtmlDecode(await pages.GetAsync(address))
                 .ShouldContain("Kết nạp đảng viên", Case.Sensitive, address);

@@ -97,7 +97,7 @@ public class ConnectedHost : AHost, IAsyncLifetime
     /// <summary>A client with the token that the administrator's page shows.</summary>
     public async Task<HttpClient> ServiceAsync(string right, int? unit = null, int days = 300, string? name = null)
     {
-        var page = await AdministratorAtAsync($"{SystemsPage}/new");
+        var page = await AdministratorAtAsync(SystemsPage);
         await page.PostAsync(
             "account",
             ("name", name ?? $"Kho {++serial}"),

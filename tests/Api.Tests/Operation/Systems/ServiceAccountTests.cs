@@ -191,7 +191,7 @@ public abstract class ServiceAccountTests(ConnectedHost host)
             ["lastDay"] = $"{host.Today:O}",
             [field] = value,
         };
-        var page = await host.AdministratorAtAsync($"{SystemsPage}/new");
+        var page = await host.AdministratorAtAsync(SystemsPage);
 
         await page.PostAsync("account", [.. form.Select(typed => (typed.Key, typed.Value))]);
 

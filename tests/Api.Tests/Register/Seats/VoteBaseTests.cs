@@ -236,9 +236,9 @@ public sealed class VoteBaseTests(AHost host) : IClassFixture<AHost>
                     (
                         await host.ScreenAsync(
                             TheRecords.Administrator,
-                            $"/administration/outbox/{mail.GetProperty("id")}"
+                            $"/administration/outbox?open={mail.GetProperty("id")}"
                         )
-                    ).Main
+                    ).Find("[aria-labelledby=subject]")!
                 )
             );
         return [.. texts];

@@ -119,7 +119,7 @@ public sealed class RegulationCheckTests(LivedInHost host) : IClassFixture<Lived
             .Select(rule => values[rule].Text("decision"))
             .ShouldBe(["changed", "changed", "kept", "confirmed", "confirmed"]);
         values["age.min"].Text("words").ShouldStartWith("Đủ 20 tuổi: ít nhất 240 tháng");
-        var official = await Visitor.AtAsync(host, "bithu.thon1", "/rules/readmit.after");
+        var official = await Visitor.AtAsync(host, "bithu.thon1", "/rules/rule/readmit.after");
         await official.FollowAsync("Xem đoạn văn bản");
         official.Texts(".clause.main").ShouldBe(["a) Chỉ xét kết nạp lại người đã ra khỏi Đảng ít nhất ba năm."]);
     }

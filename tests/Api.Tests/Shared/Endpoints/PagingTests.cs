@@ -87,7 +87,8 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             "/deadlines",
             "/members",
             "/organisations",
-            "/administration/users",
+            "/administration/begin",
+            "/administration/posts?state=enabled",
             "/administration/posts",
             "/administration/outbox",
             "/administration/protocol",
@@ -119,7 +120,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
                     (int)(await administrator.GetAsync($"{list}?cursor={cursor}&procedure=admission")).StatusCode
                 ).ShouldBeOneOf([200, 404, 422], $"{list} {cursor}");
             foreach (var page in pages)
-                ((int)(await browser.Client.GetAsync($"{page}?cursor={cursor}")).StatusCode).ShouldBeOneOf(
+                ((int)(await browser.Client.GetAsync($"{page}{(page.Contains('?') ? '&' : '?')}cursor={cursor}")).StatusCode).ShouldBeOneOf(
                     [200, 422],
                     $"{page} {cursor}"
                 );

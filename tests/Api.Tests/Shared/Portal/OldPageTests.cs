@@ -50,7 +50,7 @@ public sealed class OldPageTests(AHost host)
     [Fact]
     public async Task Reloading_a_page_with_a_secret_makes_no_second_one_and_says_so()
     {
-        const string Address = "/administration/systems/new";
+        const string Address = "/administration/systems";
         var browser = await PortalSession.SignInAsync(host, "quantri");
         var page = await browser.GetAsync(Address);
         (string, string)[] typed =

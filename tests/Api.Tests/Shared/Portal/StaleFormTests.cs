@@ -28,7 +28,7 @@ public sealed partial class StaleFormTests(LivedInHost host)
     /// <summary>For each file with <c>OpenedOn</c>: who opens it, where, and the links that lead on from there.</summary>
     private static readonly Dictionary<string, string[]> Visits = new()
     {
-        ["CalendarDayPage"] = [Administrator, "/administration/calendar/day?day=01/01/2026"],
+        ["CalendarDayForm"] = [Administrator, "/administration/calendar?day=01/01/2026"],
         ["CalendarYearPage"] = [Administrator, "/administration/calendar/year?year=2027"],
         ["CellBasicsPage"] = [Officer, "/organisations/cells?unit=3"],
         ["ContactPage"] = ["bithu.thon1", "/account/contact"],

@@ -32,7 +32,7 @@ internal sealed class GapChecks(GapQueries gaps) : IHealthChecks
             new(Id, Urgency.ThisWeek, state)
             {
                 Remedy = new(RemedyIn(Language.Vietnamese), RemedyIn(Language.English)),
-                Page = "/administration/gaps",
+                Page = "/administration/rollout#gaps",
             },
         ];
 

@@ -40,7 +40,7 @@ internal sealed class OfficeChecks(
                 "Cấp hoặc mở lại tài khoản, hoặc giao chức danh cho người khác.",
                 "Create or enable their accounts, or assign the posts to someone else."
             ),
-            Page = "/administration/trouble#stranded",
+            Page = "/administration/begin#stranded",
         };
     }
 

@@ -106,7 +106,7 @@ public sealed class AccountSteps(
                 )
                 : context.Say("Những gì quy trình cần ở từng đơn vị", "What the procedures need in each unit"),
             Done: hasMembers && blocking == 0,
-            "/administration/gaps",
+            "/administration/rollout#gaps",
             context.Say("Xem những gì còn thiếu", "See what is missing"),
             "5–30"
         );

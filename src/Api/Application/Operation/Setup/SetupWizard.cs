@@ -172,7 +172,7 @@ public sealed class SetupWizard(
             context.Say("Quy trình, hồ sơ đầu tiên", "Procedures and first case"),
             state,
             !isNew && hasCases,
-            isNew ? "/administration/rollout/first-set" : "/administration/rollout",
+            "/administration/rollout",
             context.Say("Chọn quy trình, đơn vị", "Choose procedures and units"),
             "5–10"
         );

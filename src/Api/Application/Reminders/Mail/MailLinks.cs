@@ -77,7 +77,7 @@ public sealed class MailLinks
     public string OfCampaign(CaseId campaign, OrganisationId unit) =>
         $"{Root}/campaigns/{campaign}/cases?unit={unit}&show=late";
 
-    public string OfHealth => $"{Root}/administration/health";
+    public string OfHealth => $"{Root}/administration/begin";
 
     public string OfDigest => $"{Root}/digest";
 

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Reports.Search;
 using Procedures.Api.Portal.Cases.Starting;
+using Procedures.Api.Portal.Operation;
 using Procedures.Api.Portal.Operation.Guide;
 
 namespace Procedures.Api.Portal.Reports.Search;
@@ -18,6 +19,11 @@ internal static class SearchablePages
                 text
             )
         );
+
+    public static IEnumerable<SearchablePage> OfAdministration(Language language) =>
+        from link in Administration.Links
+        let hit = new SearchHit(link.Title.In(language), link.Address, link.About.In(language))
+        select new SearchablePage(HitKind.Guide, hit, $"{link.Title.Vi} {link.Title.En} {link.About.In(language)}");
 
     public static IEnumerable<SearchablePage> OfRegister(Language language) =>
         from link in RegisterSituation.All.Select(known => known.Link)

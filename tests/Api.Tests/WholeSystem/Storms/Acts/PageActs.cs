@@ -111,7 +111,7 @@ internal static partial class PageActs
         await turn.Desk.FollowAsync(about: null);
 
         turn.Office.Findings.AddUnless(
-            screen.Address.Contains("/changes/") && !turn.Office.Reference.Calendars.Province.IsWorkingDay(day),
+            screen.Address.Contains("done=") && !turn.Office.Reference.Calendars.Province.IsWorkingDay(day),
             "a year is not confirmed as its notice says",
             () => $"{day:O} at {screen.Address}: {screen.Errors}"
         );

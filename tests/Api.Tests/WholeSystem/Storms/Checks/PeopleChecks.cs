@@ -89,7 +89,7 @@ internal sealed class PeopleChecks(Turn turn)
         if (stranded.Length == 0)
             return;
 
-        var list = await turn.Office.OpenPageAsync(turn.Staff.Administrator, "/administration/trouble", _ => { });
+        var list = await turn.Office.OpenPageAsync(turn.Staff.Administrator, "/administration/begin", _ => { });
         foreach (var (@case, item) in stranded)
         {
             // restricted work is in no list of the administrator's, but its post stands among those without an account

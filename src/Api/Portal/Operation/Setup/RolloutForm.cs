@@ -1,0 +1,13 @@
+using Procedures.Api.Application.Operation.Setup;
+
+namespace Procedures.Api.Portal.Operation.Setup;
+
+/// <summary>What the panel beside the switchboard shows.</summary>
+/// <param name="Day">as it was typed</param>
+public sealed record RolloutForm(string To, string? Day, bool WithRunningPeriod)
+{
+    public RolloutPreviewView? Preview { get; init; }
+
+    /// <summary>A hash of the change that was previewed. The button that applies it sends this back.</summary>
+    public string? ChangeHash { get; init; }
+}
