@@ -160,6 +160,19 @@ export function ProceduresPage() {
               />
             </p>
           )}
+          {isShortened && (
+            <p>
+              <span className="soft">
+                {t(
+                  'Đang hiện quy trình có hồ sơ đang chạy hoặc có bản nháp.',
+                  'Showing procedures with running cases or a draft.',
+                )}
+              </span>{' '}
+              <button type="button" className="button" onClick={() => setShowsAll(true)}>
+                {t(`Xem cả ${items.length} quy trình`, `Show all ${items.length} procedures`)}
+              </button>
+            </p>
+          )}
           <table className="procedures">
             <thead>
               <tr>
@@ -194,19 +207,6 @@ export function ProceduresPage() {
               </tbody>
             ))}
           </table>
-          {isShortened && (
-            <p>
-              <span className="soft">
-                {t(
-                  'Đang hiện quy trình có hồ sơ đang chạy hoặc có bản nháp.',
-                  'Showing procedures with running cases or a draft.',
-                )}
-              </span>{' '}
-              <button type="button" className="button" onClick={() => setShowsAll(true)}>
-                {t(`Xem cả ${items.length} quy trình`, `Show all ${items.length} procedures`)}
-              </button>
-            </p>
-          )}
           {!isShortened && shown.length === 0 && (
             <p className="empty">{t('Không có quy trình nào tên như vậy.', 'No procedures match your search.')}</p>
           )}

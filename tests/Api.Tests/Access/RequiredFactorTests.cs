@@ -55,6 +55,17 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
     }
 
     [Fact]
+    public async Task The_rules_offer_no_upload_to_an_editor_who_has_shown_no_second_factor()
+    {
+        var editor = await PortalSession.SignInAsync(host, host.UserWith("provincial-organisation-head"));
+
+        var page = await editor.Client.GetAsync("/rules").PageAsync();
+
+        page.QuerySelector("#regulations").ShouldBeNull();
+        page.QuerySelector($"main a[href^='{Phone.Page}']").ShouldNotBeNull();
+    }
+
+    [Fact]
     public async Task A_factor_that_the_password_alone_adds_opens_nothing_until_its_holder_is_confirmed()
     {
         var user = host.UserWith("administrator");
@@ -102,7 +113,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
     }
 
     [Theory]
-    [InlineData("quantri", "/administration/posts", "/api/users")]
+    [InlineData("quantri", "/administration/begin", "/api/users")]
     [InlineData(SecondPerson.OfProvince, "/approvals", "/api/approvals")]
     public async Task Administration_and_approvals_lead_to_the_second_factor(string user, string page, string route)
     {

@@ -26,6 +26,20 @@ public sealed class DemoReportTests(LivedInHost host)
     }
 
     [Fact]
+    public async Task The_ten_longest_waits_are_in_view_and_the_search_finds_the_others()
+    {
+        const string Report = "/statistics?procedure=admission";
+        const string Steps = ".time-bars th a[href*='by=step']";
+        var page = await Visitor.AtAsync(host, "bithu.tinh", Report);
+        var folded = page.Texts($"details {Steps}");
+        (page.Texts(Steps).Length - folded.Length).ShouldBe(10);
+
+        await page.OpenAsync($"{Report}&row={Uri.EscapeDataString(folded[^1])}");
+
+        page.Texts(Steps).ShouldBe([folded[^1]]);
+    }
+
+    [Fact]
     public async Task The_brief_begins_with_the_statutory_limit_states_each_problem_once_and_has_the_saved_view()
     {
         var brief = (await host.MailsSinceAsync(host.Get<CaseClock>().Today)).To("bithu.tinh").Single();

@@ -38,7 +38,9 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await ImportAsync("Đảng viên", "members.xlsx", "Ghi 40 dòng vào sổ");
 
         await page.GotoAsync("/administration/begin");
-        await ClickAsync(page.Locator("#setup").GetByRole(AriaRole.Link, new() { Name = "Chức danh, tài khoản", Exact = true }));
+        await ClickAsync(
+            page.Locator("#setup").GetByRole(AriaRole.Link, new() { Name = "Chức danh, tài khoản", Exact = true })
+        );
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Đảng bộ xã Mẫu 201" }));
         await AssignPostAsync("Bí thư đảng ủy", "Võ Văn Mẫu 0013");
         await AssignPostAsync("Cán bộ tổ chức", "le thi mau 0014");

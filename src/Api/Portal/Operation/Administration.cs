@@ -99,5 +99,7 @@ internal static class Administration
     public static IEnumerable<AdministrationLink> Links =>
         Sections
             .SelectMany(section => section.Links)
-            .Append(new(Address, Title, new("Tình trạng, hồ sơ có lỗi, thiết lập", "Health, cases with errors, setup")));
+            .Append(
+                new(Address, Title, new("Tình trạng, hồ sơ có lỗi, thiết lập", "Health, cases with errors, setup"))
+            );
 }
