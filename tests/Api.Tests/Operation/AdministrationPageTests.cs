@@ -84,13 +84,13 @@ public sealed class AdministrationPageTests(AHost host) : IClassFixture<AHost>
         page.All("tbody th a").ShouldHaveSingleItem().GetAttribute("href").ShouldBe(Rule);
 
         await page.OpenAsync($"{Rule}/change?restore=true");
-        page.Type("from", "01/06/2026");
+        page.Type("from", "06/01/2026");
         await PreviewAndConfirmAsync(page);
         await host.ApproveAsync(await host.NewestRequestAsync());
 
         await page.OpenAsync(Rule);
         var periods = page.All("tbody tr").Select(Screen.Words);
-        periods.Single(period => period.Contains("01/06/2026")).ShouldEndWith("Kèm hệ thống");
+        periods.Single(period => period.Contains("06/01/2026")).ShouldEndWith("Kèm hệ thống");
     }
 
     [Fact]
