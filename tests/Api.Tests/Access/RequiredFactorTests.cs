@@ -55,6 +55,17 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
     }
 
     [Fact]
+    public async Task The_rules_offer_no_upload_to_an_editor_who_has_shown_no_second_factor()
+    {
+        var editor = await PortalSession.SignInAsync(host, host.UserWith("provincial-organisation-head"));
+
+        var page = await editor.Client.GetAsync("/rules").PageAsync();
+
+        page.QuerySelector("#regulations").ShouldBeNull();
+        page.QuerySelector($"main a[href^='{Phone.Page}']").ShouldNotBeNull();
+    }
+
+    [Fact]
     public async Task A_factor_that_the_password_alone_adds_opens_nothing_until_its_holder_is_confirmed()
     {
         var user = host.UserWith("administrator");
@@ -65,7 +76,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
         await holder.PostAsync(Phone.Page, page, ("passkey", new SoftwarePasskey { Site = Site }.Create(page)));
 
         await holder.Client.GetAsync("/api/users").ProblemAsync(403, Refusals.Unconfirmed.Code);
-        var asked = await holder.Client.GetAsync("/administration/users");
+        var asked = await holder.Client.GetAsync("/administration/posts");
         asked.Headers.Location!.OriginalString.ShouldBe("/account?open=confirmation");
         (await CodeInAsync(withPassword)).ShouldBeNull();
         var operatorOfServer = new ActingUser(null, "", Administrator: true);
@@ -102,7 +113,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
     }
 
     [Theory]
-    [InlineData("quantri", "/administration/users", "/api/users")]
+    [InlineData("quantri", "/administration/begin", "/api/users")]
     [InlineData(SecondPerson.OfProvince, "/approvals", "/api/approvals")]
     public async Task Administration_and_approvals_lead_to_the_second_factor(string user, string page, string route)
     {
@@ -167,7 +178,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
         await host.Factory.Services.ShowSecondFactorAsync("quantri");
         var mails = (await administrator.GetAsync("/api/outbox?kind=account").JsonAsync()).Items();
         var mail = mails.Where(mail => mail.Id("person") == account.Person.Value).ShouldHaveSingleItem();
-        var sent = await administrator.GetStringAsync($"/administration/outbox/{mail.GetProperty("id")}");
+        var sent = await administrator.GetStringAsync($"/administration/outbox?open={mail.GetProperty("id")}");
         WebUtility.HtmlDecode(sent).ShouldContain("thêm một khóa truy cập");
     }
 
