@@ -121,7 +121,7 @@ function Publishing({
         <h2>{t('Đang chờ người thứ hai duyệt', 'Awaiting a second person’s approval')}</h2>
         <p>{approvalNotice}</p>
         <p className="acts">
-          <a className="button main" href="/approvals">
+          <a className="button main" href="/work?box=waiting">
             {t('Xem các đề nghị', 'View requests')}
           </a>
         </p>

@@ -103,7 +103,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
 
     [Theory]
     [InlineData("quantri", "/administration/users", "/api/users")]
-    [InlineData(SecondPerson.OfProvince, "/approvals", "/api/approvals")]
+    [InlineData(SecondPerson.OfProvince, "/approvals/confirm-account", "/api/approvals")]
     public async Task Administration_and_approvals_lead_to_the_second_factor(string user, string page, string route)
     {
         var browser = await PortalSession.SignInAsync(host, user);

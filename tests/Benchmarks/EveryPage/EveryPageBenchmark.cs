@@ -85,7 +85,7 @@ internal static class EveryPageBenchmark
             "/organisations/1",
             "/organisations/2",
             "/status/404",
-            "/members/choose?situation=death",
+            "/cases/start/register?situation=death",
             "/imports/1",
             "/approvals/1",
             "/designer/admission",

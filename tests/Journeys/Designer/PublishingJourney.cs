@@ -106,10 +106,10 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions
             .Expect(page.Locator(".now-card").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" }))
             .ToContainTextAsync("Hạn 20/01/2026");
-        await page.GotoAsync("/deadlines?state=late");
+        await page.GotoAsync("/cases?due=any");
         await Assertions
             .Expect(
-                page.GetByRole(AriaRole.Row)
+                page.Locator(".late-work > li")
                     .Filter(new() { HasText = "Người xin vào Đảng 201" })
                     .Filter(new() { HasText = "Giấy giới thiệu của đảng viên" })
             )

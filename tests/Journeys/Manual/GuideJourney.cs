@@ -33,9 +33,9 @@ public sealed partial class GuideJourney(Browser browser)
         await VisitAsync(page, "/work", "cell-work", to: ".tasks");
         await VisitAsync(page, "/my-cell");
         await VisitAsync(page, "/cases/start");
-        await VisitAsync(page, "/work?box=returned");
+        await VisitAsync(page, "/work?only=returned");
         await FollowLinkAsync(page, "Bổ sung hồ sơ theo yêu cầu");
-        await VisitAsync(page, "/work?box=queue");
+        await VisitAsync(page, "/work");
         await FollowLinkAsync(page, "Chi bộ xét, biểu quyết từng người một");
         await official.PressAsync("Điền mẫu");
         await SaveScreenshotAsync(page, "cell-vote", from: ".counts", to: "[data-result]");
@@ -44,7 +44,7 @@ public sealed partial class GuideJourney(Browser browser)
         await CheckGuideAsync(page, "Bí thư chi bộ");
 
         await official.SignInAsync("tochuc.xa01");
-        await VisitAsync(page, "/deadlines?state=late");
+        await VisitAsync(page, "/cases?due=late");
         await VisitAsync(page, "/work", "officer-work", to: ".tasks");
         await FollowLinkAsync(page, "Ban tổ chức thẩm định hồ sơ");
         await SaveScreenshotAsync(page, "officer-appraisal", from: "main h1", to: "ul.key");

@@ -72,7 +72,7 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
         (await BacklogAsync(api)).ShouldBe((0, 0));
         (await InboxesAsync(api)).Count.ShouldBeLessThan(inboxes.Count);
 
-        await FollowAsync("Hoàn tác");
+        await phone.TapAsync(page.Locator("main summary", new() { HasText = "Hoàn tác" }), "undo");
         await page.ShouldSuitAllWidthsAsync();
         await PressAsync();
 

@@ -49,7 +49,7 @@ public sealed class CampaignJourney(Browser browser)
         await official.PressAsync("Gửi 1 thư");
         await Assertions.Expect(page.GetByText("Đã gửi 1 thư nhắc.")).ToBeVisibleAsync();
 
-        await page.GotoAsync($"/campaigns/{id}/milestones");
+        await page.GetByText("Dời một mốc").ClickAsync();
         await page.Locator("input[name=milestone]").First.CheckAsync();
         await page.GetByLabel("Ngày mới").FillAsync("02/03/2026");
         await official.PressAsync("Dời mốc");

@@ -94,7 +94,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
     private static async Task<string> StartTransferAsync(CountingUser user)
     {
         var page = user.Page;
-        await user.GoToAsync("Báo việc");
+        await user.GoToAsync("Lập hồ sơ");
         await user.PressAsync("Chuyển đi nơi khác", user.Content());
         await user.CheckPageAsync();
         await user.AnswerAsync(LeavingMember);

@@ -66,7 +66,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         (clicks - clicksBefore).ShouldBeLessThanOrEqualTo(10);
 
         await SignInFirstTimeAsync(secretary.User, secretary.Password);
-        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Có việc gì xảy ra?", Exact = true }));
+        await ClickAsync(page.Locator("main").GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }));
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Có người muốn vào Đảng" }));
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync(Applicant);
         await page.GetByLabel("Ngày sinh").FillAsync("10/3/1998");

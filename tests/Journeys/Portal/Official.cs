@@ -81,7 +81,7 @@ internal sealed class Official(IPage page, string url)
     public async Task<string> StartAsync(string procedure, string applicant)
     {
         await page.GotoAsync("/work");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }).ClickAsync();
+        await page.Locator("main").GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }).ClickAsync();
         await page.GetByText("quy trình theo tên").WaitForAsync();
         var link = page.GetByRole(AriaRole.Link, new() { Name = procedure });
         // a procedure that has situations shows its own name only in the folded list
@@ -115,8 +115,8 @@ internal sealed class Official(IPage page, string url)
     public async Task ApproveAsAsync(string user = "bithu.tinh")
     {
         await SignInAsync(user);
-        await page.GotoAsync("/approvals");
-        await page.Locator("main .plain-list a").First.ClickAsync();
+        await page.GotoAsync("/work?box=waiting");
+        await page.Locator("main .requests a").First.ClickAsync();
         await PressAsync("Đồng ý");
     }
 

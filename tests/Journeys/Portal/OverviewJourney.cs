@@ -29,7 +29,7 @@ public sealed class OverviewJourney(Browser browser)
                 .ToBeVisibleAsync();
             await ShouldBeAccessibleAndFitAsync(page);
             await page.Locator(".heat tr", new() { HasText = "khu Trung tâm" })
-                .Locator("a.heat-cell[href^='/late']")
+                .Locator("a.heat-cell[href^='/cases?due=late']")
                 .ClickAsync();
             await page.WaitUntilLoadedAsync();
             await page.GetByRole(AriaRole.Link, new() { Name = $"{cell}, tháng 3/2026" }).ClickAsync();

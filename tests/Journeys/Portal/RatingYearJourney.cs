@@ -149,7 +149,7 @@ public sealed class RatingYearJourney(Browser browser)
         await SendAsync($"Đã ghi {Members} hồ sơ.");
 
         await official.SignInAsync("thuongtruc.xa01");
-        await OpenAsync("decision", "queue");
+        await OpenAsync("decision");
         await FillHeaderAsync(CommuneConfirmerId, ("present", 9), ("listFor", 9));
         // three hold leading posts and wait for their rating there
         foreach (var leader in (int[])[5, 7, 11])
@@ -225,9 +225,9 @@ public sealed class RatingYearJourney(Browser browser)
         }
     }
 
-    private async Task OpenAsync(string sheet, string? box = null)
+    private async Task OpenAsync(string sheet)
     {
-        await Page.GotoAsync(box is null ? "/work" : $"/work?box={box}");
+        await Page.GotoAsync("/work");
         // the inbox has one line for a campaign, and its later parts are tabs
         await TapAsync(Page.Locator("a[href^='/work/sheets/']").First);
         if (!Page.Url.Contains($"/{sheet}.", StringComparison.Ordinal))

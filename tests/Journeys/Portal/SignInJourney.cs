@@ -69,10 +69,10 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
             Accounts.CellSecretary
         );
         var page = official.Page;
-        await page.GotoAsync("/work?box=queue");
+        await page.GotoAsync("/work?box=waiting");
         await page.Locator(".who > summary").ClickAsync();
         await official.PressAsync("English");
-        page.Url.ShouldEndWith("/work?box=queue");
+        page.Url.ShouldEndWith("/work?box=waiting");
         await Assertions.Expect(page.Locator("html")).ToHaveAttributeAsync("lang", "en");
         await page.GotoAsync("/members");
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Members" })).ToBeVisibleAsync();

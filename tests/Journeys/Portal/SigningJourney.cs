@@ -39,10 +39,11 @@ public sealed class SigningJourney(Browser browser)
         await CheckPageAsync(signer);
         await TapAsync(MainButton(signer));
         await ShouldSayAsync(signer, "Đã duyệt 11 văn bản");
-        await TapAsync(signer.Page.Locator("main a.whole"));
+        await TapAsync(signer.Page.Locator(".signing a.whole"));
         await CheckPageAsync(signer);
         await TapAsync(MainButton(signer));
-        await ShouldSayAsync(signer, "Không còn văn bản chờ duyệt");
+        await ShouldSayAsync(signer, "Đã duyệt 1 văn bản");
+        await Assertions.Expect(signer.Page.Locator("a[href^='/signing/drafts/']")).ToHaveCountAsync(0);
         taps.ShouldBeLessThanOrEqualTo(5);
 
         await IssueAllAsync();
@@ -90,7 +91,7 @@ public sealed class SigningJourney(Browser browser)
 
     private async Task ReturnOneAndSubmitItAgainAsync()
     {
-        await signer.Page.GotoAsync("/signing");
+        await signer.Page.GotoAsync("/work");
         await TapAsync(Link(signer, "Đọc").First);
         await TapAsync(signer.Page.GetByText("Trả lại văn bản này?"));
         await signer.Page.GetByLabel("Cần sửa gì?").FillAsync("Đối chiếu lại ngày sinh");

@@ -22,7 +22,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         var votes = await PrepareTwelveVotesAsync(preparation);
 
         var clerk = await InboxAsync(demo, Clerk, width);
-        await TapAsync(clerk.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }));
+        await TapAsync(clerk.Locator("main").GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }));
         await TapAsync(Link(clerk, "Sắp họp ban thường vụ"));
         await TapAsync(Button(clerk, "Lập hồ sơ"));
         await TypeAsync(clerk.GetByLabel("Ngày họp"), "5/1/2026");

@@ -62,7 +62,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         var cell = DemoProvince.GrassrootsCell.Value;
         var totalMembers = await CountMembersAsync(cell) + await CountMembersAsync(cell + 1);
 
-        await user.GoToAsync("Báo việc");
+        await user.GoToAsync("Lập hồ sơ");
         await user.PressAsync("Một chi bộ thôi hoạt động");
         await user.AnswerAsync("^Chi bộ thôn Cây Gạo ");
         await user.PressAsync("Lập hồ sơ");

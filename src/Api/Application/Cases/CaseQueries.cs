@@ -178,6 +178,40 @@ public sealed class CaseQueries(
         return new Page<CaseRowView>([.. page.Items.Select(row => Row(row, context))], page.Next);
     }
 
+    /// <summary>As <see cref="ListAsync"/>, with one row for each cell's rating. A page does not end inside a rating.</summary>
+    public async Task<Page<CaseRowView>> ListByRatingAsync(Viewer viewer, CaseQuery query, Language language)
+    {
+        var page = await ListAsync(viewer, query, language);
+        while (page.Next is not null && RatingOf(page.Items[^1]) is { } rating)
+        {
+            var following = query with { Cursor = page.Next };
+            var next = await ListAsync(viewer, following, language);
+            var missing = next.Items.TakeWhile(row => RatingOf(row) == rating).Count();
+            if (missing == 0)
+                break;
+            var rest = await ListAsync(viewer, following with { Size = missing }, language);
+            page = new([.. page.Items, .. rest.Items], rest.Next);
+        }
+        var rows = page
+            .Items.GroupBy(row => RatingOf(row) ?? row.Id)
+            .Select(members => members.Count() == 1 ? members.Single() : CellRatings.RowOf([.. members], language));
+        return new([.. rows], page.Next);
+
+        string? RatingOf(CaseRowView row) =>
+            IsRating(row.Procedure.Id) ? $"{row.Procedure.Id} {row.Organisation.Id} {row.OpenedOn:yyyy-MM}" : null;
+    }
+
+    /// <summary>As <see cref="DeadlinesAsync"/>, with one row for each step of a cell's rating.</summary>
+    public async Task<Page<DueRow>> DueAsync(Viewer viewer, DeadlineQuery query, Language language)
+    {
+        var page = await DeadlinesAsync(viewer, query, language);
+        var rows = page.Items.Select(row => DueRow.Of(row, IsRating(row.Case.Procedure)));
+        return new(DueRow.Fold(rows, language), page.Next);
+    }
+
+    private bool IsRating(string procedure) =>
+        views.Definitions.Latest(procedure) is { } definition && CellRatings.Covers(definition);
+
     public async Task<Page<DeadlineRowView>> DeadlinesAsync(Viewer viewer, DeadlineQuery query, Language language)
     {
         QueryValues.Organisation("organisation", query.Organisation, views.Context(viewer, language).Organisations);

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Cases;
@@ -22,4 +23,8 @@ public sealed record CaseRowView(
 {
     /// <summary>The earliest deadline of the task: the step's own, those over several steps, and that of a written vote.</summary>
     public DeadlineView? BindingDeadline { get; init; }
+
+    /// <summary>If the row stands for a cell's rating: the list of its members' cases.</summary>
+    [JsonIgnore]
+    public string? MembersAddress { get; init; }
 }

@@ -59,7 +59,7 @@ internal static class RegisterAccess
     {
         var ofCells = VoteBaseChange.OfMember(facts.History, decision.Added, facts.Directory, facts.Now, firstLists);
         var ofSeats = VoteBaseChange.OfSeats(decision.Seats, facts.Directory);
-        var title = new Text($"Sửa sổ về đồng chí {record.Name}", $"Change the record of {record.Name}");
+        var title = TitleOf(act, new(record.Name));
         // an approver must not approve a change of their own record; other members are not written to
         var isApprover = facts.Directory.PostsOf(act.Person, guard.Today).Any(post => GuardedPosts.Approves(post.Role));
         return new(title, VoteBaseChange.Earliest([.. ofCells, .. ofSeats]))
@@ -81,10 +81,29 @@ internal static class RegisterAccess
     )
     {
         var name = before.Find(act.Organisation) is { } found ? new Text(found.Name, found.NameEn) : detail;
-        return new(new($"Sửa sổ về {name.Vi}", $"Change the record of {name.En}"), VoteBaseChange.OfTree(before, after))
+        return new(TitleOf(act, name), VoteBaseChange.OfTree(before, after))
         {
             Lines = [detail, .. GroundsOf(act)],
         };
+    }
+
+    /// <summary>Names only the kind of change, because the title also appears in emails.</summary>
+    private static Text TitleOf(RegisterAct act, Text name)
+    {
+        Text change = act switch
+        {
+            AddMember or FoundOrganisation => new("Thêm vào sổ", "Add to the register"),
+            MoveMember => new("Chuyển chi bộ", "Move to another cell"),
+            RecogniseMember => new("Ghi công nhận chính thức", "Record full membership"),
+            EndMember => new("Ghi thôi sinh hoạt", "Record the end of membership"),
+            AmendMember => new("Đính chính quá trình sinh hoạt", "Correct the membership history"),
+            RemoveMember => new("Xóa bản ghi nhầm", "Remove a mistaken record"),
+            MoveOrganisation => new("Đổi cấp trên", "Change the parent organisation"),
+            EndOrganisation => new("Giải thể, sáp nhập", "Dissolve or merge"),
+            RestoreOrganisation => new("Khôi phục", "Restore"),
+            _ => new("Sửa thông tin", "Change the details"),
+        };
+        return new($"{change.Vi}: {name.Vi}", $"{change.En}: {name.En}");
     }
 
     private static IEnumerable<Text> GroundsOf(RegisterAct act)

@@ -19,15 +19,15 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     private static readonly MenuEntry Overview = new("/", "layout-dashboard", "Bảng tình hình", "Dashboard");
     private static readonly MenuEntry MyCell = new("/my-cell", "house", "Chi bộ", "My cell");
     private static readonly MenuEntry Work = new("/work", "inbox", "Việc của tôi", "My tasks");
-    private static readonly MenuEntry NewCase = new("/cases/start", "plus", "Báo việc", "New case");
+    private static readonly MenuEntry NewCase = new("/cases/start", "plus", "Lập hồ sơ", "New case");
     private static readonly MenuEntry Cases = new("/cases", "folder-open", "Hồ sơ", "Cases");
     private static readonly MenuEntry Campaigns = new("/campaigns", "flag", "Đợt công tác", "Campaigns");
     private static readonly MenuEntry Members = new("/members", "users", "Đảng viên", "Members");
-    private static readonly MenuEntry Deadlines = new("/deadlines", "calendar-clock", "Thời hạn", "Deadlines");
+    private static readonly MenuEntry Deadlines = new("/cases?due=late", "calendar-clock", "Thời hạn", "Deadlines");
     private static readonly MenuEntry Papers = new("/papers", "stamp", "Sổ văn bản", "Paper register");
     private static readonly MenuEntry Guide = new("/guide", "book-open", "Hướng dẫn", "Guide");
     private static readonly MenuEntry Rules = new("/rules", "scale", "Quy định", "Rules");
-    private static readonly MenuEntry Approvals = new("/approvals", "user-check", "Duyệt quyền", "Approvals");
+    private static readonly MenuEntry Approvals = new("/approvals/confirm-account", "user-check", "Duyệt quyền", "Approvals");
     private static readonly MenuEntry Users = new("/administration/users", "user", "Người dùng", "Users");
     private static readonly MenuEntry FailedCases = new(
         "/administration/trouble",
@@ -116,7 +116,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         yield return MenuGroup.Of(Guide);
 
         var settings = viewer.HasAdministratorPost ? AdministratorEntries : OnlyIf(viewer.MayEditRules(), Rules);
-        var approvals = OnlyIf(viewer.IsApprover || viewer.HasAdministratorPost || viewer.MayEditRules(), Approvals);
+        var approvals = OnlyIf(viewer.IsApprover, Approvals);
         yield return new("wrench", new("Quản trị", "Administration"), [.. settings, .. approvals]);
     }
 

@@ -60,7 +60,7 @@ public sealed class CampaignEndpointTests(AHost host) : IClassFixture<AHost>
         board.Text("headline").ShouldBe($"Đến 8 giờ ngày 05/01/2026: 0/{scope} chi bộ hoàn thành đại hội, đạt 0 %");
         board.Items("milestones").Select(column => column.Text("id")).ShouldBe(["scheduled", "held", "planned"]);
         await StaleFormTests.ShouldShowAChangeInBetweenAsync(
-            await host.ScreenAsync(host.UserWith("provincial-organisation-officer"), $"/campaigns/{id}/milestones")
+            await host.ScreenAsync(host.UserWith("provincial-organisation-officer"), $"/campaigns/{id}")
         );
         board.Items("units").Sum(unit => unit.GetProperty("counts").GetProperty("scope").GetInt32()).ShouldBe(scope);
 

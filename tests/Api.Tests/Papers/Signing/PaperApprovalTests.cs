@@ -99,7 +99,7 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
 
         var signer = await PortalSession.SignInAsync(host, Signer);
         (await signer.GetAsync("/")).ShouldContain("văn bản chờ đồng chí duyệt");
-        (await signer.GetAsync("/work")).ShouldContain("văn bản chờ đồng chí duyệt");
+        (await signer.GetAsync("/work")).ShouldContain("/signing/drafts/");
         foreach (var other in new[] { Clerk, "bithu.tinh", TheRecords.Administrator })
         {
             (await host.GetAsync(other, "/api/signing")).Items().ShouldBeEmpty();

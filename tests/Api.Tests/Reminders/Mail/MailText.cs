@@ -25,7 +25,7 @@ internal static class MailText
             _ => throw new ArgumentException("It is no reminder or notice.", nameof(sent)),
         };
         return mail.Items().FirstOrDefault(item => item.Contains($"{@case.Id}") && ContainsAll(item, expected))
-            ?? mail.Items().FirstOrDefault(item => item.Contains("/notices") && (IsOwnLine(item) || IsSharedLine(item)))
+            ?? mail.Items().FirstOrDefault(item => item.Contains("#notices") && (IsOwnLine(item) || IsSharedLine(item)))
             ?? mail.Items().FirstOrDefault(IsLineOfSheet);
 
         // the rows of a shared sheet are one line, which links to the sheet

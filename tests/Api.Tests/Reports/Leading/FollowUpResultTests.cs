@@ -32,7 +32,7 @@ public abstract class FollowUpResultTests(AHost host)
         await page.OpenAsync("/units/1/below");
         page.Texts(".heat .follow a").ShouldBe(["Hẹn 09/01", "Đôn đốc", "Đôn đốc"]);
         var silent = (await host.GetAsync("bithu.thon1", "/api/me")).Id("person");
-        await page.OpenAsync($"/late/urge?holder={silent}");
+        await page.OpenAsync($"/units/1/urge?due=late&holder={silent}");
         await page.PostAsync("urge", ("message", "Đề nghị làm ngay."), ("asks", "reason"), ("people", $"{silent}"));
 
         await host.MoveClockAsync("2026-01-12");
@@ -50,17 +50,17 @@ public abstract class FollowUpResultTests(AHost host)
         page.Text.ShouldContain("Đã đôn đốc 1 người, chưa ai trả lời");
 
         var head = (await host.GetAsync("bithu.xa01", "/api/me")).Id("person");
-        await page.OpenAsync("/late/urge?organisation=2");
+        await page.OpenAsync("/units/2/urge?due=late");
         await page.PostAsync("urge", ("message", "Đề nghị chấn chỉnh."), ("asks", "nothing"), ("people", $"{head}"));
         await page.OpenAsync("/units/1/urgings");
-        page.Link("Đã đôn đốc").ShouldBe("/late?organisation=2", "a head answers for the whole unit");
-        await page.OpenAsync("/late?organisation=2");
+        page.Link("Đã đôn đốc").ShouldBe("/cases?due=late&organisation=2", "a head answers for the whole unit");
+        await page.OpenAsync("/cases?due=late&organisation=2");
         page.Texts(".late-steps .urged").ShouldContain("Đã đôn đốc ngày 12/01");
 
         var promised = host.Get<DemoActor>()
             .Holder(Procedures.Organisations.Roles.CellSecretary, DemoProvince.DelegatedCell)
             .Person;
-        await page.OpenAsync($"/late/urge?holder={promised}");
+        await page.OpenAsync($"/units/1/urge?due=late&holder={promised}");
         await page.PostAsync("urge", ("message", "Đã lỡ hẹn."), ("asks", "reason"), ("people", $"{promised}"));
         await page.OpenAsync("/units/1/urgings");
         page.Texts(".rows > li > a").ShouldContain("Lỡ hẹn 09/01, chờ trả lời");

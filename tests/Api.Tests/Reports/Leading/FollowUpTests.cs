@@ -27,7 +27,7 @@ public abstract class FollowUpTests(AHost host)
     public async Task The_assignee_answers_and_the_leader_reads_it_in_the_list_and_in_the_case()
     {
         var person = await PersonAsync("bithu.thon1");
-        var leader = await Visitor.AtAsync(host, Leader, $"/late/urge?holder={person}");
+        var leader = await Visitor.AtAsync(host, Leader, $"/units/1/urge?due=late&holder={person}");
         await FollowUpAsync(leader, person);
         leader.Text.ShouldContain("chưa trả lời");
 
@@ -39,7 +39,7 @@ public abstract class FollowUpTests(AHost host)
         assignee.Texts("textarea").ShouldBe(["Chờ xác minh"]);
         await assignee.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "9/1/2026"));
 
-        await leader.OpenAsync($"/late?holder={person}");
+        await leader.OpenAsync($"/cases?due=late&holder={person}");
         leader.Text.ShouldContain("Hẹn xong ngày 09/01/2026. Chờ xác minh");
         await leader.OpenAsync($"{leader.Values(".rows .text a", "href")[0]}?tab=history");
         leader.Text.ShouldContain(Message);
@@ -55,8 +55,8 @@ public abstract class FollowUpTests(AHost host)
         var person = await PersonAsync("tochuc.xa01");
         Visitor[] leaders =
         [
-            await Visitor.AtAsync(host, Leader, "/late/urge?holders=true"),
-            await Visitor.AtAsync(host, "bithu.xa01", "/late/urge"),
+            await Visitor.AtAsync(host, Leader, "/units/1/urge?due=late&holders=true"),
+            await Visitor.AtAsync(host, "bithu.xa01", "/units/2/urge?due=late"),
         ];
 
         await Task.WhenAll(leaders.Select(leader => FollowUpAsync(leader, person)));
@@ -71,7 +71,7 @@ public abstract class FollowUpTests(AHost host)
     {
         var leaver = await PersonAsync("vanthu.xa01");
         var officer = await PersonAsync("tochuc.trungtam");
-        var leader = await Visitor.AtAsync(host, Leader, "/late/urge?holders=true");
+        var leader = await Visitor.AtAsync(host, Leader, "/units/1/urge?due=late&holders=true");
         leader.Values("[name=people]").ShouldContain($"{leaver}");
         await host.DoAsync(
             TheRecords.Province,
@@ -91,12 +91,13 @@ public abstract class FollowUpTests(AHost host)
     public async Task Nobody_can_follow_up_or_reassign_the_tasks_of_a_person_they_do_not_lead(string user)
     {
         var person = await PersonAsync("thuongtruc.xa01");
-        var page = await Visitor.AtAsync(host, user, "/late/urge?holders=true");
+        var unit = (await host.GetAsync(user, "/api/late")).GetProperty("unit").Id("id");
+        var page = await Visitor.AtAsync(host, user, $"/units/{unit}/urge?due=late&holders=true");
         await FollowUpAsync(page, person);
         (await MailsToAsync(person)).ShouldBe(0);
 
-        await page.OpenAsync($"/late/hand-over?holder={person}");
-        await page.PostAsync("hand-over", ("to", $"{await PersonAsync("tochuc.xa01")}"), ("reason", "Thử"));
+        await page.OpenAsync($"/work/hand-over?due=late&holder={person}&to={await PersonAsync("tochuc.xa01")}");
+        await page.PostAsync("hand-over", ("reason", "Thử"));
         page.Texts(".errors").ShouldNotBeEmpty();
     }
 
@@ -104,14 +105,14 @@ public abstract class FollowUpTests(AHost host)
     public async Task A_leader_reassigns_all_overdue_tasks_of_an_assignee_to_a_colleague()
     {
         var person = await PersonAsync("bithu.trungtam");
-        var leader = await Visitor.AtAsync(host, Leader, $"/late/hand-over?organisation=4&holder={person}");
+        var leader = await Visitor.AtAsync(host, Leader, $"/work/hand-over?due=late&organisation=4&holder={person}");
         var cases = leader.Values(".late-lines a", "href");
         cases.ShouldNotBeEmpty();
-        var receiver = ("to", $"{await PersonAsync("thuongtruc.trungtam")}");
-        await leader.PostAsync("hand-over", receiver, ("reason", ""));
+        await leader.FollowAsync((await host.GetAsync("thuongtruc.trungtam", "/api/me")).Text("name")!);
+        await leader.PostAsync("hand-over", ("reason", ""));
         leader.Texts(".errors").ShouldNotBeEmpty();
 
-        await leader.PostAsync("hand-over", receiver, ("reason", "Bí thư đi học"));
+        await leader.PostAsync("hand-over", ("reason", "Bí thư đi học"));
 
         cases.ShouldBeSubsetOf(leader.Values(".rows .text a", "href"));
         (await host.GetAsync(Leader, $"/api/late?organisation=4&holder={person}")).Items().ShouldBeEmpty();
@@ -203,7 +204,6 @@ public abstract class FollowUpTests(AHost host)
         mail.Html.ShouldMatch(@"&lt;b&gt;\s*<br ?/?>\s*Hai");
 
         var head = await Visitor.AtAsync(host, Head, "/work");
-        await head.FollowAsync("đôn đốc");
         head.Text.ShouldContain(figure);
         await head.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Thiếu nguồn"), ("day", "20/1/2026"));
         await leader.OpenAsync($"/units/{unit}/urgings");

@@ -121,7 +121,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
                 $"/units/{unit}/below?sort=late",
                 $"/units/{unit + 1}",
                 $"/units/{MergedCell}",
-                "/late",
+                "/cases?due=late",
                 "/figures",
                 "/figures?tab=organisations",
                 "/figures?tab=work",
@@ -139,7 +139,9 @@ public sealed class LeaderNumberTests : IAsyncLifetime
             foreach (var mail in mails.To(user))
                 await checker.MailAsync(mail);
             var late = (await host.GetAsync(user, "/api/late")).GetProperty("count");
-            await checker.CheckAsync("/api/late", $"{late}", $"/deadlines?state=late&organisation={unit}");
+            await checker.CheckAsync("/api/late", $"{late}", $"/cases?due=late&organisation={unit}");
+            var deadlines = await host.GetAsync(user, $"/api/deadlines?state=late&organisation={unit}&size=200");
+            deadlines.Items().Count().ShouldBe(late.GetInt32());
             await CheckFilesAsync(user, checker);
             numbers.AddRange(checker.Checked);
         }

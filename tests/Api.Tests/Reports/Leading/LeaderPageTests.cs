@@ -91,13 +91,13 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     [Fact]
     public async Task A_long_list_of_overdue_tasks_is_grouped_and_the_groups_add_up()
     {
-        var page = await Visitor.AtAsync(host, "bithu.tinh", "/late");
+        var page = await Visitor.AtAsync(host, "bithu.tinh", "/cases?due=late");
 
         var inGroups = page.Texts(".part-head a").Sum(count => int.Parse(count.Split(' ')[0]));
 
-        page.Texts("h1").ShouldBe([$"{inGroups} việc quá hạn"]);
+        page.Texts(".head h2").ShouldBe([$"{inGroups} việc quá hạn"]);
         await page.FollowAsync("Từng việc");
-        page.Texts(".late-work > li").Length.ShouldBe(inGroups);
+        page.Texts(".late-work > li:not(.rating)").Length.ShouldBe(inGroups);
     }
 
     [Fact]
@@ -105,14 +105,14 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     {
         const string Reader = "bithu.trungtam";
         var name = (await host.GetAsync(Reader, "/api/me")).Text("name")!;
-        var page = await Visitor.AtAsync(host, Reader, $"/late?organisation={DemoProvince.MainCell}&each=true");
+        var page = await Visitor.AtAsync(host, Reader, $"/cases?due=late&organisation={DemoProvince.MainCell}&each=true");
         page.Texts(".held-by").ShouldContain(holder => holder.Contains(name));
 
         var ofCell = new List<string>();
         foreach (var address in new[] { "/brief", $"/units/{DemoProvince.MainCommittee}/below" })
         {
             await page.OpenAsync(address);
-            ofCell.AddRange(page.Values($"main a[href^='/late?organisation={DemoProvince.MainCell}']", "href"));
+            ofCell.AddRange(page.Values($"main a[href^='/cases?due=late&organisation={DemoProvince.MainCell}']", "href"));
         }
 
         ofCell.ShouldNotBeEmpty();
@@ -138,7 +138,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
                 "/units/1/urgings",
                 "/units/1/urge",
                 "/units/1/lists/paused",
-                "/late?organisation=1",
+                "/cases?due=late&organisation=1",
                 "/statistics?organisation=1",
             }
         )

@@ -92,7 +92,7 @@ public sealed class NeglectTests : IAsyncLifetime
         EachShouldSay(
             BriefsOf(mails, Officer),
             day => day is { Year: 2026, Month: > 1 },
-            $"{Screening}\n.*\n.*\nMở đợt: .*/suggestions"
+            $"{Screening}\n.*\n.*\nMở đợt: .*/work\\?suggestions=all"
         );
         await ShouldNameEveryLapseAsync(briefs);
         return briefs;
@@ -127,7 +127,7 @@ public sealed class NeglectTests : IAsyncLifetime
                 );
 
             var lateWorkFell =
-                Regex.Match(brief.Text, @"(\d+) → (\d+)\nXem: \S+/late\?") is { Success: true } change
+                Regex.Match(brief.Text, @"(\d+) → (\d+)\nXem: \S+/cases\?due=late") is { Success: true } change
                 && int.Parse(change.Groups[2].Value) < int.Parse(change.Groups[1].Value);
             if (lateWorkFell && past.Exists(lapse => lapse.At > earlier.QueuedAt))
                 brief.Text.ShouldContain("đã bị bỏ lỡ, không phải đã làm xong", customMessage: brief.Subject);

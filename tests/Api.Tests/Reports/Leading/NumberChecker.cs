@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Reports.Leading;
 /// <summary>Opens the list behind each number that one reader is shown, and counts its rows over all pages.</summary>
 internal sealed partial class NumberChecker(Visitor reader)
 {
-    private const string Rows = "main ul.rows > li, main tbody > tr";
+    private const string Rows = "main ul.rows > li:not(.rating), main tbody > tr";
 
     private readonly Dictionary<string, string[]> lists = [];
 
@@ -25,7 +25,7 @@ internal sealed partial class NumberChecker(Visitor reader)
         var page = reader.Page;
         if (
             address.StartsWith("/campaigns/", StringComparison.Ordinal)
-            && page.QuerySelector("main a[href^='/late'], main .late") is not null
+            && page.QuerySelector("main a[href^='/cases?due=late'], main .late") is not null
         )
             reader.Text.ShouldNotMatch(@"Đúng lịch|Sớm \d+ so với lịch");
         // a sum opens its cases too, but does not count them
@@ -109,7 +109,7 @@ internal sealed partial class NumberChecker(Visitor reader)
         if (lists.TryGetValue(list, out var known))
             return known;
         var rows = new List<string>();
-        var first = list.StartsWith("/late?", StringComparison.Ordinal) ? $"{list}&each=true" : list;
+        var first = list.StartsWith("/cases?due=late", StringComparison.Ordinal) ? $"{list}&each=true" : list;
         for (var address = first; address is not null; address = reader.Values("a[rel=next]", "href").SingleOrDefault())
         {
             await reader.OpenAsync(address);
@@ -130,7 +130,7 @@ internal sealed partial class NumberChecker(Visitor reader)
         new Uri(new Uri("http://localhost"), link.GetAttribute("href")).PathAndQuery;
 
     [GeneratedRegex(
-        @"^/(late\?|deadlines\?|members\?|figures/list/|units/\d+/lists/|ratings/list|statistics/cases|statistics\?.*group=none|campaigns/[^/]+/cases)"
+        @"^/(cases\?due=|members\?|figures/list/|units/\d+/lists/|ratings/list|statistics/cases|statistics\?.*group=none|campaigns/[^/]+/cases)"
     )]
     private static partial Regex ListAddress();
 

@@ -181,18 +181,18 @@ public abstract class SearchTests(AHost host)
     }
 
     [Theory]
-    [InlineData("/cases")]
-    [InlineData("/members")]
-    [InlineData("/deadlines")]
+    [InlineData("/cases?")]
+    [InlineData("/members?")]
+    [InlineData("/cases?due=any&")]
     public async Task Cells_are_named_with_their_commune_for_whoever_sees_several(string list)
     {
-        var address = $"{list}?organisation={DemoProvince.MainCell}";
+        var address = $"{list}organisation={DemoProvince.MainCell}";
 
         (await AtAsync("chuyenvien.tinh", address))
-            .Texts("tbody")[0]
+            .Texts("tbody, .late-work")[0]
             .ShouldContain("Chi bộ thôn Bình Minh, Đảng bộ xã An Lạc");
         (await AtAsync("tochuc.xa01", address))
-            .Texts("tbody")[0]
+            .Texts("tbody, .late-work")[0]
             .ShouldNotContain("Chi bộ thôn Bình Minh, Đảng bộ xã An Lạc");
     }
 

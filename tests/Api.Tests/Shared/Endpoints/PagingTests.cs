@@ -84,7 +84,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
         [
             "/work",
             "/cases",
-            "/deadlines",
+            "/cases?due=any",
             "/members",
             "/organisations",
             "/administration/users",
@@ -119,7 +119,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
                     (int)(await administrator.GetAsync($"{list}?cursor={cursor}&procedure=admission")).StatusCode
                 ).ShouldBeOneOf([200, 404, 422], $"{list} {cursor}");
             foreach (var page in pages)
-                ((int)(await browser.Client.GetAsync($"{page}?cursor={cursor}")).StatusCode).ShouldBeOneOf(
+                ((int)(await browser.Client.GetAsync($"{page}{(page.Contains('?') ? '&' : '?')}cursor={cursor}")).StatusCode).ShouldBeOneOf(
                     [200, 422],
                     $"{page} {cursor}"
                 );

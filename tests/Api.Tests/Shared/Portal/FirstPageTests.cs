@@ -10,8 +10,8 @@ namespace Procedures.Api.Tests.Shared.Portal;
 public sealed class FirstPageTests(AHost host)
 {
     [Theory]
-    [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Báo việc, Đảng viên")]
-    [InlineData("tochuc.xa01", "/", "Bảng tình hình, Việc của tôi, Báo việc, Đợt công tác")]
+    [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Lập hồ sơ, Đảng viên")]
+    [InlineData("tochuc.xa01", "/", "Bảng tình hình, Việc của tôi, Lập hồ sơ, Đợt công tác")]
     [InlineData("bithu.xa01", "/", "Bảng tình hình, Việc của tôi, Hồ sơ, Đợt công tác")]
     [InlineData("vanthu.xa01", "/work", "Việc của tôi, Hồ sơ, Sổ văn bản, Thời hạn")]
     [InlineData("giupdo.thon1", "/work", "Việc của tôi, Về tôi, Hồ sơ, Hướng dẫn")]

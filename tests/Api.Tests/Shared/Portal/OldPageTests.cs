@@ -164,15 +164,15 @@ public sealed class OldPageTests(AHost host)
     public async Task A_search_from_an_expired_session_redirects_to_sign_in_and_back()
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
-        var old = await browser.GetAsync("/deadlines");
-        browser.Client.DefaultRequestHeaders.Referrer = new Uri("http://localhost/deadlines?state=late");
+        var old = await browser.GetAsync("/cases");
+        browser.Client.DefaultRequestHeaders.Referrer = new Uri("http://localhost/cases?due=late");
         await browser.PostAsync("/sign-out", old, "sign-out");
         (await browser.PostAsync("/search", old, "", ("q", "mai"))).Headers.Location!.OriginalString.ShouldEndWith(
-            "/sign-in?to=%2Fdeadlines%3Fstate%3Dlate&old=1"
+            "/sign-in?to=%2Fcases%3Fdue%3Dlate&old=1"
         );
         await browser.SignInAsync(host.UserWith("administrator"));
         (await browser.PostAsync("/search", old, "", ("q", "mai"))).Headers.Location!.OriginalString.ShouldEndWith(
-            "/sign-in?to=%2Fdeadlines%3Fstate%3Dlate&old=1"
+            "/sign-in?to=%2Fcases%3Fdue%3Dlate&old=1"
         );
     }
 

@@ -18,7 +18,7 @@ public sealed partial class StaleFormTests(LivedInHost host)
     private const string Administrator = TheRecords.Administrator;
 
     /// <summary>The demo has no campaign with milestones.</summary>
-    private const string VisitedByCampaignTests = "MoveMilestonePage";
+    private const string VisitedByCampaignTests = "CampaignPage";
 
     /// <summary>The demo has no uploaded regulation.</summary>
     private const string VisitedByRegulationTests = "RegulationPage";

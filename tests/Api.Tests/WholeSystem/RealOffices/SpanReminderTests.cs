@@ -81,7 +81,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         mail.Text.ShouldContain($"Hạn pháp định “Quyết định kết nạp”: {lastDay:dd/MM/yyyy}");
         mail.Text.ShouldNotContain("Còn 6 ngày");
         (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain($"Có trong thư ngày {lastDay:dd/MM/yyyy}");
-        (await TextAtAsync("/notices")).ShouldContain("Hôm nay đến hạn: Quyết định kết nạp");
+        (await TextAtAsync("/work?box=done")).ShouldContain("Hôm nay đến hạn: Quyết định kết nạp");
 
         await page.OpenAsync("/digest");
         await page.ActAsync("renew");

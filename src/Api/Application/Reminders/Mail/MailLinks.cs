@@ -63,7 +63,7 @@ public sealed class MailLinks
 
     public string OfSheet(string key) => $"{Root}/work/sheets/{key}";
 
-    public string OfNotices => $"{Root}/notices";
+    public string OfNotices => $"{Root}/work?box=done#notices";
 
     public string OfWork => $"{Root}/work";
 

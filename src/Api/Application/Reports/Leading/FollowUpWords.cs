@@ -26,6 +26,21 @@ public static class FollowUpWords
         "Please look into this and let me know the cause and how you plan to address it."
     );
 
+    /// <summary>Who follows up on how much, and whether the recipient still owes a reply.</summary>
+    public static Text Headline(ReceivedFollowUp received)
+    {
+        var followUp = received.Urging;
+        var count = received.Items.Count + followUp.Figures.Count;
+        var state = followUp.IsAnswered ? new Text("Đã trả lời", "Replied") : ReplyKindLabel(followUp.Asks);
+        return new(
+            $"Đồng chí {followUp.LeaderName} đôn đốc {count} việc · {state.Vi}",
+            $"{followUp.LeaderName} followed up on {Plural.Of(count, "task")} · {state.En}"
+        );
+    }
+
+    /// <summary>Where the recipient reads and answers the follow-up of a day.</summary>
+    public static string AddressOf(DateOnly day) => $"/work?day={day.ToIso()}";
+
     public static Text ReplyKindLabel(string asks) =>
         asks switch
         {
@@ -95,7 +110,7 @@ public static class FollowUpWords
             Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
             Lead = $"{lead}.",
             Paragraphs = [followUp.Message, $"{ReplyKindLabel(followUp.Asks).In(language)}."],
-            Button = new(button, addresses.Of("/urgings")),
+            Button = new(button, addresses.Of(AddressOf(followUp.Day))),
             Footer = language.Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
                 "This follow-up and your reply are recorded in each case."
@@ -111,7 +126,6 @@ public static class FollowUpWords
                 $"{followUp.LeaderName} is following up on:"
             ),
             Paragraphs = [.. followUp.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
-            Button = new(button, addresses.Of($"/urgings?day={followUp.Day.ToIso()}")),
             Footer = language.Say(
                 "Đề nghị trả lời trong hệ thống, không trả lời thư này.",
                 "Please reply in the system, not by email."

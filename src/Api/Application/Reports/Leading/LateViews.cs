@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Reports.Leading;
@@ -39,6 +40,10 @@ public sealed record LateRowView(
     public string? UrgeAddress { get; init; }
 
     public string? HandOverAddress { get; init; }
+
+    /// <summary>The overdue tasks at this step of the cell's rating. Null for any other case.</summary>
+    [JsonIgnore]
+    public OverdueFilter? Rating { get; init; }
 }
 
 /// <param name="Count">the rows of all pages</param>

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Leading;
 
@@ -7,6 +8,9 @@ namespace Procedures.Api.Application.Reports.Leading;
 /// <summary>A filter on overdue tasks. A number and the list behind it use the same filter.</summary>
 public sealed record OverdueFilter(OrganisationId Unit)
 {
+    /// <summary>The value of the parameter "due" in an address that selects overdue tasks.</summary>
+    public const string Due = "late";
+
     /// <summary>Only the unit's own tasks, without those of lower units.</summary>
     public bool Itself { get; init; }
 
@@ -33,14 +37,14 @@ public sealed record OverdueFilter(OrganisationId Unit)
     /// <summary>A follow-up of a whole unit goes to heads first.</summary>
     public bool GoesToHeads => this is { ToHolders: false, Holder: null, Case: null, Step: null, Statutory: false };
 
-    public string Address => AddressOf("/late");
+    public string Address => AddressOf("/cases");
 
     /// <summary>The list with a row for each task, however long it is.</summary>
     public string UngroupedAddress => $"{Address}&each=true";
 
-    public string FollowUpAddress => AddressOf("/late/urge") + (ToHolders ? "&holders=true" : "");
+    public string FollowUpAddress => AddressOf($"/units/{Unit}/urge") + (ToHolders ? "&holders=true" : "");
 
-    public string HandOverAddress => AddressOf("/late/hand-over");
+    public string HandOverAddress => AddressOf("/work/hand-over");
 
     internal Text PlaceName(string unitName)
     {
@@ -83,9 +87,27 @@ public sealed record OverdueFilter(OrganisationId Unit)
         return Itself ? UnitPaths.Last(path) == Unit : isWithin;
     }
 
+    /// <summary>Reads what <see cref="AddressOf"/> writes.</summary>
+    public OverdueFilter NarrowedBy(ListFilter address) =>
+        this with
+        {
+            Itself = address.Flag("itself"),
+            WhereHeld = address.Flag("held"),
+            HeldAbove = address.Flag("above"),
+            Statutory = address.Flag("statutory"),
+            Holder = address.Number("holder") is { } person ? new PersonId(person) : null,
+            Case = address["case"] is { } id ? ReadCase(id) : null,
+            Step = address["step"],
+            ToHolders = address.Flag("holders"),
+        };
+
+    private static CaseId ReadCase(string id) =>
+        Guid.TryParse(id, out var known) ? new(known) : throw RefusedQueryException.WrongValue("case");
+
     private string AddressOf(string page) =>
         Addresses.With(
             page,
+            ("due", Due),
             ("organisation", $"{Unit}"),
             ("itself", Itself ? "true" : null),
             ("held", WhereHeld ? "true" : null),

@@ -1,4 +1,6 @@
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Reports.Figures;
+using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
@@ -23,6 +25,10 @@ public sealed class OverdueQueries(
     /// <summary>A filter for the requested unit, by default the viewer's highest. Null if they may not see it.</summary>
     public OverdueFilter? FilterFor(Viewer viewer, int? unit) =>
         FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } seen ? new(seen) : null;
+
+    /// <summary>The filter in the address of a page. Null if the viewer may not see its unit.</summary>
+    public OverdueFilter? FilterIn(Viewer viewer, ListFilter address) =>
+        FilterFor(viewer, address.Number("organisation"))?.NarrowedBy(address);
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
     public async Task<int> CountAsync(OverdueFilter filter) => (await CachedAsync(filter.Unit)).Count(filter);
@@ -62,6 +68,9 @@ public sealed class OverdueQueries(
                     : null,
                 HandOverAddress = subordinates is [var first, ..]
                     ? (ofCase with { Holder = first.Person }).HandOverAddress
+                    : null,
+                Rating = CellRatings.Covers(referenceData.Current.Definitions.Find(item.Case.DefinitionVersion)!)
+                    ? new(item.Case.Organisation) { Step = ofCase.Step, Holder = filter.Holder }
                     : null,
             };
         }

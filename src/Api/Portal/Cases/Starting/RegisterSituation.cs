@@ -8,6 +8,9 @@ namespace Procedures.Api.Portal.Cases.Starting;
 /// <param name="Proposing">the act by which a cell's secretary asks the officer for it</param>
 internal sealed record RegisterSituation(Situation Situation, string Editing, string Proposing)
 {
+    /// <summary>Takes the place of a procedure in the address of the start page.</summary>
+    public const string Page = "register";
+
     private static readonly Situation Death = new("death", new("Từ trần", "A member has died"))
     {
         Follows = new(
@@ -40,7 +43,7 @@ internal sealed record RegisterSituation(Situation Situation, string Editing, st
     ];
 
     /// <summary>It leads to the choice of the member.</summary>
-    public SituationLink Link => new(Situation, Subject.Member, $"/members/choose?situation={Situation.Id}");
+    public SituationLink Link => new(Situation, Subject.Member, $"/cases/start/{Page}?situation={Situation.Id}");
 
     public SituationLink LinkFor(int member, bool proposes) =>
         Link with

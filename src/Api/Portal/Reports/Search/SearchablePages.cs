@@ -19,6 +19,22 @@ internal static class SearchablePages
             )
         );
 
+    private static readonly (Text Name, string Address)[] SectionsOfWork =
+    [
+        (new("Việc quá hạn, đôn đốc", "Overdue tasks and follow-ups"), "/cases?due=late"),
+        (new("Thời hạn của các hồ sơ", "Deadlines of cases"), "/cases?due=any"),
+        (new("Đợt công tác", "Campaigns"), "/campaigns"),
+        (new("Việc nên làm", "Suggestions"), "/work?suggestions=all#suggestions"),
+        (new("Văn bản chờ duyệt, lời đôn đốc", "Papers to approve, follow-ups received"), "/work?box=mine"),
+        (new("Đề nghị duyệt quyền", "Requests for approval"), "/work?box=waiting"),
+        (new("Lời nhắc và thông báo", "Reminders and notices"), "/work?box=done#notices"),
+    ];
+
+    public static IEnumerable<SearchablePage> OfWork(Language language) =>
+        from section in SectionsOfWork
+        let hit = new SearchHit(section.Name.In(language), section.Address)
+        select new SearchablePage(HitKind.Guide, hit, $"{section.Name.Vi} {section.Name.En}");
+
     public static IEnumerable<SearchablePage> OfRegister(Language language) =>
         from link in RegisterSituation.All.Select(known => known.Link)
         let situation = link.Situation

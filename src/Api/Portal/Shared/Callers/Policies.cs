@@ -53,8 +53,6 @@ public sealed record KnownViewer(bool Administrator, bool AllowsUnfinishedAccoun
 /// <summary>Fails explicitly only if further proof would let the viewer in. Any other refusal leaves the requirement unmet.</summary>
 public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : AuthorizationHandler<KnownViewer>
 {
-    private const string OwnRequests = "/approvals";
-
     private static readonly string[] AdministrationPaths = ["/administration", "/approvals", "/api/approvals"];
 
     protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, KnownViewer requirement)
@@ -69,7 +67,7 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
             return;
         if (viewer.HasOneTimePassword && !requirement.AllowsUnfinishedAccount)
             return;
-        if (viewer.NeedsProof && IsAdministration(requirement, viewer, http.Request.Path))
+        if (viewer.NeedsProof && IsAdministration(requirement, http.Request.Path))
             context.Fail();
         else
             context.Succeed(requirement);
@@ -83,13 +81,10 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
             && (!requirement.ClosesCases || viewer.MayCloseInBulk())
         );
 
-    private static bool IsAdministration(KnownViewer requirement, Viewer viewer, PathString path)
+    private static bool IsAdministration(KnownViewer requirement, PathString path)
     {
         if (requirement.Administrator || requirement.KeepsRules || requirement.ClosesCases)
             return true;
-        // an ordinary edit may wait for approval, and its author must be able to see that
-        if (path == OwnRequests && viewer is { IsApprover: false, HasAdministratorPost: false, MustSignInAgain: false })
-            return false;
         return AdministrationPaths.Any(prefix => path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase));
     }
 }

@@ -16,13 +16,13 @@ internal static class LastInbox
 
     private const string Cookie = "inbox";
 
-    private static readonly string[] Parameters = ["box", "only", "step", "organisation", "group", "sort", "s"];
+    private static readonly string[] Parameters = ["only", "step", "organisation", "group", "sort", "s"];
 
     /// <summary>Remembers the filter of this request. The Waiting and Done tabs clear it.</summary>
     public static void Remember(HttpContext http, string box)
     {
         var filter = Addresses.With("", [.. Parameters.Select(name => (name, (string?)http.Request.Query[name]))]);
-        var hasOwnWork = box is InboxQueries.Mine or InboxQueries.Queue or InboxQueries.Returned;
+        var hasOwnWork = box == InboxQueries.Mine;
         var options = new CookieOptions
         {
             SameSite = SameSiteMode.Lax,
@@ -52,14 +52,14 @@ internal static class LastInbox
     {
         var filter = new QueryCollection(QueryHelpers.ParseQuery(FilterOf(http)));
         var query = new InboxQuery(
-            Box: filter["box"],
+            Box: InboxQueries.Mine,
             Q: words.Open(filter["s"]),
             Only: filter["only"],
             Step: filter["step"],
             Organisation: int.TryParse(filter["organisation"], CultureInfo.InvariantCulture, out var id) ? id : null,
             Sort: filter["sort"]
         );
-        return query with { WithQueue = true, Sheets = !IsFiltered(query) && query.Box != InboxQueries.Returned };
+        return query with { WithQueue = true, Sheets = !IsFiltered(query) };
     }
 
     public static bool IsFiltered(InboxQuery query) =>

@@ -64,7 +64,7 @@ internal static class StatutoryNews
             ),
             count == 1 ? detail : context.Say($"sớm nhất: {detail}", $"the first: {detail}"),
             context.Say("Xem thời hạn", "View deadlines"),
-            Addresses.With("/deadlines", ("state", "near"), ("organisation", $"{top.Unit}"))
+            Addresses.With("/cases", ("due", "near"), ("organisation", $"{top.Unit}"))
         )
         {
             Icon = "calendar-clock",

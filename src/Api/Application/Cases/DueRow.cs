@@ -1,0 +1,80 @@
+using Procedures.Api.Application.Reports.Leading;
+using Procedures.Api.Application.Shared.Viewing;
+
+namespace Procedures.Api.Application.Cases;
+
+/// <summary>A row in a list of cases by deadline. It stands for one deadline, or for a step of a cell's rating.</summary>
+/// <param name="Holders">who has the task, with their posts</param>
+public sealed record DueRow(string Case, string Number, string Step, string Subject, string Place, string Holders)
+{
+    public required DateOnly Due { get; init; }
+
+    /// <summary>Null in a list of overdue tasks, which has <see cref="DaysLate"/> instead.</summary>
+    public DeadlineView? Deadline { get; init; }
+
+    public int DaysLate { get; init; }
+
+    public IReadOnlyList<string> FollowUps { get; init; } = [];
+
+    public string? FollowUpAddress { get; init; }
+
+    public string? HandOverAddress { get; init; }
+
+    /// <summary>The members' own rows, if this row stands for a cell's rating.</summary>
+    public IReadOnlyList<DueRow> Members { get; init; } = [];
+
+    /// <summary>The same for all rows at one step of a cell's rating. Null for any other row.</summary>
+    private OverdueFilter? Rating { get; init; }
+
+    public static IReadOnlyList<DueRow> Of(LateListView overdue, Language language) =>
+        Fold(overdue.Items.Select(Of), language);
+
+    internal static DueRow Of(DeadlineRowView row, bool isOfRating) =>
+        new(
+            row.Case.Id,
+            row.Case.Number,
+            row.Deadline.Name,
+            row.Case.Subject.Name,
+            row.Case.Organisation.Label,
+            Holders: row.Assignees is [var first, ..] ? $"{first.Name}, {first.Post.LowerFirst()}" : row.Step?.Name ?? ""
+        )
+        {
+            Due = row.Deadline.Due,
+            Deadline = row.Deadline,
+            Rating = isOfRating
+                ? new(new OrganisationId(row.Case.Organisation.Id)) { Step = $"{row.Case.Procedure}/{row.Deadline.Name}" }
+                : null,
+        };
+
+    /// <summary>A rating takes the place of its first row, which is the most urgent one.</summary>
+    internal static DueRow[] Fold(IEnumerable<DueRow> rows, Language language) =>
+        [
+            .. rows.Index()
+                .GroupBy(entry => entry.Item.Rating ?? (object)entry.Index, entry => entry.Item)
+                .Select(members => members.Count() == 1 ? members.Single() : OfRating([.. members], language)),
+        ];
+
+    private static DueRow Of(LateRowView row) =>
+        new(row.Case, row.Number, row.Step, row.Subject, row.Place, string.Join("; ", row.Holders))
+        {
+            Due = row.Due,
+            DaysLate = row.Days,
+            FollowUps = row.Urgings,
+            FollowUpAddress = row.UrgeAddress,
+            HandOverAddress = row.HandOverAddress,
+            Rating = row.Rating,
+        };
+
+    private static DueRow OfRating(DueRow[] members, Language language) =>
+        members[0] with
+        {
+            Subject = CellRatings.NameOf(members.Length, language),
+            Holders = members.All(row => row.Holders == members[0].Holders) ? members[0].Holders : "",
+            FollowUps = [.. members.SelectMany(row => row.FollowUps).Distinct()],
+            FollowUpAddress = members.Any(row => row.FollowUpAddress is not null)
+                ? members[0].Rating!.FollowUpAddress
+                : null,
+            HandOverAddress = null,
+            Members = [.. members.Select(row => row with { FollowUps = [] })],
+        };
+}
