@@ -36,13 +36,18 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
             row.Deadline.Name,
             row.Case.Subject.Name,
             row.Case.Organisation.Label,
-            Holders: row.Assignees is [var first, ..] ? $"{first.Name}, {first.Post.LowerFirst()}" : row.Step?.Name ?? ""
+            Holders: row.Assignees is [var first, ..]
+                ? $"{first.Name}, {first.Post.LowerFirst()}"
+                : row.Step?.Name ?? ""
         )
         {
             Due = row.Deadline.Due,
             Deadline = row.Deadline,
             Rating = isOfRating
-                ? new(new OrganisationId(row.Case.Organisation.Id)) { Step = $"{row.Case.Procedure}/{row.Deadline.Name}" }
+                ? new(new OrganisationId(row.Case.Organisation.Id))
+                {
+                    Step = $"{row.Case.Procedure}/{row.Deadline.Name}",
+                }
                 : null,
         };
 

@@ -81,10 +81,7 @@ internal static class RegisterAccess
     )
     {
         var name = before.Find(act.Organisation) is { } found ? new Text(found.Name, found.NameEn) : detail;
-        return new(TitleOf(act, name), VoteBaseChange.OfTree(before, after))
-        {
-            Lines = [detail, .. GroundsOf(act)],
-        };
+        return new(TitleOf(act, name), VoteBaseChange.OfTree(before, after)) { Lines = [detail, .. GroundsOf(act)] };
     }
 
     /// <summary>Names only the kind of change, because the title also appears in emails.</summary>

@@ -27,7 +27,12 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     private static readonly MenuEntry Papers = new("/papers", "stamp", "Sổ văn bản", "Paper register");
     private static readonly MenuEntry Guide = new("/guide", "book-open", "Hướng dẫn", "Guide");
     private static readonly MenuEntry Rules = new("/rules", "scale", "Quy định", "Rules");
-    private static readonly MenuEntry Approvals = new("/approvals/confirm-account", "user-check", "Duyệt quyền", "Approvals");
+    private static readonly MenuEntry Approvals = new(
+        "/approvals/confirm-account",
+        "user-check",
+        "Duyệt quyền",
+        "Approvals"
+    );
     private static readonly MenuEntry Users = new("/administration/users", "user", "Người dùng", "Users");
     private static readonly MenuEntry FailedCases = new(
         "/administration/trouble",

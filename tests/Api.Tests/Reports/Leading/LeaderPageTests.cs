@@ -105,14 +105,20 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     {
         const string Reader = "bithu.trungtam";
         var name = (await host.GetAsync(Reader, "/api/me")).Text("name")!;
-        var page = await Visitor.AtAsync(host, Reader, $"/cases?due=late&organisation={DemoProvince.MainCell}&each=true");
+        var page = await Visitor.AtAsync(
+            host,
+            Reader,
+            $"/cases?due=late&organisation={DemoProvince.MainCell}&each=true"
+        );
         page.Texts(".held-by").ShouldContain(holder => holder.Contains(name));
 
         var ofCell = new List<string>();
         foreach (var address in new[] { "/brief", $"/units/{DemoProvince.MainCommittee}/below" })
         {
             await page.OpenAsync(address);
-            ofCell.AddRange(page.Values($"main a[href^='/cases?due=late&organisation={DemoProvince.MainCell}']", "href"));
+            ofCell.AddRange(
+                page.Values($"main a[href^='/cases?due=late&organisation={DemoProvince.MainCell}']", "href")
+            );
         }
 
         ofCell.ShouldNotBeEmpty();

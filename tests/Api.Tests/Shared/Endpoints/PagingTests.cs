@@ -119,10 +119,12 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
                     (int)(await administrator.GetAsync($"{list}?cursor={cursor}&procedure=admission")).StatusCode
                 ).ShouldBeOneOf([200, 404, 422], $"{list} {cursor}");
             foreach (var page in pages)
-                ((int)(await browser.Client.GetAsync($"{page}{(page.Contains('?') ? '&' : '?')}cursor={cursor}")).StatusCode).ShouldBeOneOf(
-                    [200, 422],
-                    $"{page} {cursor}"
-                );
+                (
+                    (int)
+                        (
+                            await browser.Client.GetAsync($"{page}{(page.Contains('?') ? '&' : '?')}cursor={cursor}")
+                        ).StatusCode
+                ).ShouldBeOneOf([200, 422], $"{page} {cursor}");
         }
 
         static string OldCursor(params string[] parts) =>

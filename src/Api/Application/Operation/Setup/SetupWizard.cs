@@ -165,7 +165,10 @@ public sealed class SetupWizard(
                 "No procedures have been chosen for any unit yet"
             ),
             (_, true) => context.Say("Đã có hồ sơ", "Cases have been started"),
-            _ => context.Say("Bí thư chi bộ đăng nhập, nhấn “Lập hồ sơ”", "A cell secretary signs in and starts a case"),
+            _ => context.Say(
+                "Bí thư chi bộ đăng nhập, nhấn “Lập hồ sơ”",
+                "A cell secretary signs in and starts a case"
+            ),
         };
         return new(
             "procedures",

@@ -18,7 +18,11 @@ public abstract class CampaignPageBase : PortalPage
     private protected string? Step => ValueOf("step");
 
     private protected UnitFilter Filter =>
-        new(ValueOf("kind"), ValueOf("area"), ValueOf("mark")) { Only = ValueOf("only"), Procedure = ValueOf("procedure") };
+        new(ValueOf("kind"), ValueOf("area"), ValueOf("mark"))
+        {
+            Only = ValueOf("only"),
+            Procedure = ValueOf("procedure"),
+        };
 
     /// <summary>The address of the board or of a page below it, with this page's filter and some parameters replaced.</summary>
     private protected string AddressOf(string page, params (string Name, string? Value)[] changes)

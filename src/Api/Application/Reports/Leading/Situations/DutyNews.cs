@@ -58,7 +58,11 @@ internal static class DutyNews
             .Organisations.Holders(role, top.Unit, context.Today)
             .Any(holder => holder.Person == reader);
         if (isOfficer && duty.Since is not null)
-            return line with { Button = context.Say("Mở đợt", "Launch"), Address = "/work?suggestions=all#suggestions" };
+            return line with
+            {
+                Button = context.Say("Mở đợt", "Launch"),
+                Address = "/work?suggestions=all#suggestions",
+            };
         var post = context.RoleInSentence(role);
         return line with { Detail = detail + context.Say($", việc của {post}", $", and the {post} is responsible") };
     }
