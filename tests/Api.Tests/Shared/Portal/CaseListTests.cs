@@ -1,4 +1,5 @@
 using Procedures.Api.Tests.Operation.Demo;
+using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Shared.Endpoints;
 
 namespace Procedures.Api.Tests.Shared.Portal;
