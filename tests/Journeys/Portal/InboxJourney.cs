@@ -44,6 +44,7 @@ public sealed class InboxJourney(Browser browser)
         await page.GetByRole(AriaRole.Link, new() { Name = "Bỏ lọc" }).First.ClickAsync();
 
         // the same step of two cases: one has its paper, the other has not
+        await page.GetByRole(AriaRole.Link, new() { Name = "Chọn nhiều việc" }).ClickAsync();
         foreach (var applicant in (string[])[withPaper, withoutPaper])
             await page.GetByRole(AriaRole.Checkbox, new() { Name = $"{applicant}, Nhận đơn xin vào Đảng" })
                 .CheckAsync();
