@@ -84,7 +84,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
         [
             "/work",
             "/cases",
-            "/deadlines",
+            "/cases?due=any",
             "/members",
             "/organisations",
             "/administration/begin",
