@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Rules;
@@ -201,21 +202,25 @@ public sealed class CaseReportTests(AHost host)
         await WithThreeCasesAsync("pay-page");
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/statistics?procedure=pay-page&view=cases");
 
-        await page.OpenAsync(page.Address.Replace("/statistics?", "/statistics/filter?"));
-        await page.FollowAsync("Số tiền");
+        await ChooseFilterAsync("Số tiền");
         await page.PostAsync("filter", ("test", "ge"), ("value", "một triệu"));
         page.Text.ShouldContain("cần một số");
         page.Values("#f-value").ShouldBe(["một triệu"]);
         await page.PostAsync("filter", ("test", "ge"), ("value", "1.000.000"));
         page.Texts(".report-groups tfoot a").ShouldBe(["2", "3.000.000 đồng"]);
 
-        await page.OpenAsync(page.Address.Replace("/statistics?", "/statistics/filter?"));
-        await page.FollowAsync("Ghi chú");
+        await ChooseFilterAsync("Ghi chú");
         await page.PostAsync("filter", ("value", "ba dao"));
         await page.OpenAsync(page.Values(".report-groups tfoot a", "href")[0]);
 
         page.Texts("tbody td[data-label='Ghi chú']").ShouldBe(["Bà Đào"]);
         Uri.UnescapeDataString(page.Address).ShouldNotContain("ba dao");
+
+        Task ChooseFilterAsync(string label)
+        {
+            var column = page.Page.QuerySelectorAll("#column option").First(option => option.TextContent == label);
+            return page.OpenAsync($"{page.Address}&column={column.GetAttribute("value")}");
+        }
     }
 
     [Fact]
@@ -227,7 +232,6 @@ public sealed class CaseReportTests(AHost host)
             "chuyenvien.tinh",
             "/statistics?procedure=pay-shared&view=cases&organisation=1"
         );
-        await owner.FollowAsync("Lưu báo cáo này");
         await owner.PostAsync(
             "view",
             ("name", "Tiền <thăm>"),
@@ -237,9 +241,9 @@ public sealed class CaseReportTests(AHost host)
         );
         owner.Texts("h1").ShouldBe(["Tiền <thăm>"]);
 
-        (await PinnedAsync("bithu.tinh", "/")).ShouldBe(["Tổng: 3 hồ sơ, số tiền 3.500.000 đồng"]);
-        (await PinnedAsync("bithu.xa01", "/brief")).ShouldBe(["Tổng: 2 hồ sơ, số tiền 1.500.000 đồng"]);
-        (await PinnedAsync("thuongtruc.xa01", "/brief")).ShouldBeEmpty();
+        (await PinnedAsync("bithu.tinh")).ShouldBe(["Tổng: 3 hồ sơ, số tiền 3.500.000 đồng"]);
+        (await InBriefAsync("bithu.xa01")).ShouldBe(["Tổng: 2 hồ sơ, số tiền 1.500.000 đồng"]);
+        (await InBriefAsync("thuongtruc.xa01")).ShouldBeEmpty();
 
         var reader = await host.AsAsync("bithu.xa01");
         var address =
@@ -249,16 +253,22 @@ public sealed class CaseReportTests(AHost host)
             .PutAsJsonAsync(address, new { inBrief = true })
             .ProblemAsync(404, "not-found");
         await reader.PutAsJsonAsync(address, new { name = "Tên khác", onDashboard = true }).JsonAsync();
-        (await PinnedAsync("bithu.xa01", "/brief")).ShouldBeEmpty();
-        (await PinnedAsync("bithu.tinh", "/brief")).ShouldHaveSingleItem();
+        (await InBriefAsync("bithu.xa01")).ShouldBeEmpty();
+        (await InBriefAsync("bithu.tinh")).ShouldHaveSingleItem();
 
-        await owner.FollowAsync("Sửa báo cáo đã lưu");
         await owner.PostAsync("delete");
-        (await PinnedAsync("bithu.tinh", "/")).ShouldBeEmpty();
+        (await PinnedAsync("bithu.tinh")).ShouldBeEmpty();
 
-        async Task<string[]> PinnedAsync(string user, string address)
+        async Task<string?[]> InBriefAsync(string user)
         {
-            var lines = (await Visitor.AtAsync(host, user, address)).Page.QuerySelectorAll(".brief-lines li");
+            var reports = (await host.GetAsync(user, "/api/brief")).GetProperty("reports");
+            var lines = reports.ValueKind == JsonValueKind.Null ? [] : reports.Items("lines");
+            return [.. lines.Where(line => line.Text("title") == "Tiền <thăm>").Select(line => line.Text("state"))];
+        }
+
+        async Task<string[]> PinnedAsync(string user)
+        {
+            var lines = (await Visitor.AtAsync(host, user, "/")).Page.QuerySelectorAll(".brief-lines li");
             var ofView = lines.Where(line => line.QuerySelector("strong")!.TextContent == "Tiền <thăm>");
             return [.. ofView.Select(line => line.QuerySelector(".state")!.TextContent)];
         }
@@ -276,8 +286,8 @@ public sealed class CaseReportTests(AHost host)
         var officer = await host.AsAsync("tochuc.xa01");
         var id = (await officer.PostAsJsonAsync("/api/statistics/views", view).JsonAsync()).Text("id");
 
-        (await Visitor.AtAsync(host, "bithu.xa01", $"/statistics/views/{id}")).Texts("h1").ShouldBe(["Của xã"]);
-        (await Visitor.AtAsync(host, "bithu.tinh", $"/statistics/views/{id}")).Status.ShouldBe(HttpStatusCode.NotFound);
+        (await Visitor.AtAsync(host, "bithu.xa01", $"/statistics?saved={id}")).Texts("h1").ShouldBe(["Của xã"]);
+        (await Visitor.AtAsync(host, "bithu.tinh", $"/statistics?saved={id}")).Status.ShouldBe(HttpStatusCode.NotFound);
         (await officer.DeleteAsync($"/api/statistics/views/{id}")).EnsureSuccessStatusCode();
     }
 }

@@ -47,12 +47,15 @@ public sealed class WaitingReportTests(AHostWithoutIndexing host) : IClassFixtur
             await leader
                 .PostAsJsonAsync($"/api/lists/{list}/excel", new { filter = query })
                 .ProblemAsync(503, "still-counting");
-        foreach (var page in (string[])["/statistics", "/statistics/cases", "/lists/report/excel", "/", "/brief"])
+        foreach (var page in (string[])["/statistics", "/statistics/cases", "/lists/report/excel", "/"])
         {
             var text = (await Visitor.AtAsync(host, Leader, $"{page}?procedure=pay-backlog&view=cases")).Text;
             text.ShouldContain("còn đang đếm hồ sơ", customMessage: page);
             text.ShouldNotContain("100 đồng", customMessage: page);
         }
+
+        var inBrief = (await host.GetAsync(Leader, "/api/brief")).GetProperty("reports").Items("lines");
+        inBrief.ShouldContain(line => line.Text("note")!.Contains("còn đang đếm hồ sơ"));
 
         await host.Get<ReportIndexer>().CatchUpAsync();
         (await procedure.LinesAsync())[^1].ShouldBe("Tổng: 2, 300");

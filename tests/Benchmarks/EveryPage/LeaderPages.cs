@@ -11,7 +11,7 @@ internal static class LeaderPages
     private const string Inbox = "/work";
 
     private static readonly string[] Leaders = ["bithu.tinh", "bithu.xa01"];
-    private static readonly string[] Pages = [Inbox, "/", "/units/2", "/units/4"];
+    private static readonly string[] Pages = [Inbox, "/", "/?unit=2", "/?unit=4"];
 
     /// <returns>whether each kept its limit</returns>
     public static async Task<bool> RunAsync(PublishedProgram province)

@@ -85,7 +85,7 @@ internal static class BoardBenchmark
         );
         await PageAsync("/", "a leader's first page, the whole province");
         await PageAsync("/figures", "the board of the province, by unit");
-        await PageAsync("/figures?period=2026-H1&by=kind", "the board of the province, by kind");
+        await PageAsync("/figures?tab=comparison&period=2026-H1&by=kind", "the board of the province, by kind");
         Limits.Row(
             "memory of the host with the register's people in it",
             databases,

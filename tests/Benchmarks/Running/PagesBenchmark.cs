@@ -57,7 +57,7 @@ internal static class PagesBenchmark
         await PageAsync(province, "/cases", "the province, all cases");
         await PageAsync(province, "/cases?q=0000123", "the province, a search");
         await PageAsync(province, "/deadlines", "the province, all deadlines");
-        await PageAsync(province, "/organisations", "the province");
+        await PageAsync(province, "/organisations/1", "the province");
         await PageAsync(province, "/members", "the province");
         table.Row("resident memory", "", "", "", Table.Size(program.Resident));
 

@@ -31,7 +31,7 @@ public sealed partial class GuideJourney(Browser browser)
 
         await official.SignInAsync(Accounts.CellSecretary);
         await VisitAsync(page, "/work", "cell-work", to: ".tasks");
-        await VisitAsync(page, "/my-cell");
+        await VisitAsync(page, "/");
         await VisitAsync(page, "/cases/start");
         await VisitAsync(page, "/work?box=returned");
         await FollowLinkAsync(page, "Bổ sung hồ sơ theo yêu cầu");
@@ -60,8 +60,8 @@ public sealed partial class GuideJourney(Browser browser)
         await FollowLinkAsync(page, "Cấp ủy cơ sở chứng nhận lý lịch");
         await SaveScreenshotAsync(page, "leader-question", from: "main h1", to: ".opinions li");
         await VisitAsync(page, "/account");
-        await VisitAsync(page, "/brief");
-        await FollowLinkAsync(page, "Đôn đốc");
+        await VisitAsync(page, "/");
+        await FollowLinkAsync(page, "việc tất cả");
         await FollowLinkAsync(page, "Đôn đốc");
         // only a leader with units that are behind gets headlines about them
         await official.SignInAsync("bithu.tinh");

@@ -38,7 +38,10 @@ public sealed class WelcomeJourney(Browser browser)
 
         await OpenFromStartPageAsync(page, tutorial["Open the dashboard"], "Dashboard");
         await page.SaveScreenshotDownToAsync("leader", ".heat-card + details");
-        await OpenFromStartPageAsync(page, tutorial["Read the weekly brief"], "Weekly brief", picture: "brief");
+        await OpenFromStartPageAsync(page, tutorial["Read the weekly brief"], "Outbox");
+        await page.Locator("main tbody :is(a, summary)").First.ClickAsync();
+        await Assertions.Expect(page.Locator(".mailbody").First).ToBeVisibleAsync();
+        await page.SaveScreenshotAsync("brief", height: 900);
         await OpenFromStartPageAsync(page, tutorial["See where cases wait"], "Member admission", picture: "report");
         await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Phạm Văn Việt");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");

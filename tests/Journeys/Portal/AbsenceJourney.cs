@@ -111,7 +111,7 @@ public sealed class AbsenceJourney(Browser browser)
         await page.GetByLabel("Mật khẩu mới", new() { Exact = true }).FillAsync("Sông Hồng nước lũ");
         await page.GetByLabel("Nhập lại mật khẩu mới").FillAsync("Sông Hồng nước lũ");
         await official.PressAsync("Đặt mật khẩu");
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Cần làm trước" })).ToBeVisibleAsync();
         await Assertions.Expect(page.GetByText("Phó bí thư chi bộ").First).ToBeAttachedAsync();
     }
 

@@ -32,7 +32,7 @@ public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper 
         await TypeAsync("Nhập lại mật khẩu mới", NewPassword);
         await TapAsync(page.GetByRole(AriaRole.Button, new() { Name = "Đặt mật khẩu" }));
 
-        await Expect(page).ToHaveURLAsync(new Regex("/my-cell$"));
+        await Expect(page).ToHaveURLAsync(new Regex(@"/organisations/\d+$"));
         output.WriteLine($"{taps} taps");
         taps.ShouldBeLessThanOrEqualTo(MostTaps);
         await page.GotoAsync("/work");

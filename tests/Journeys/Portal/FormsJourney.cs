@@ -15,7 +15,7 @@ public sealed class FormsJourney(Browser browser, DemoApp app)
         var official = await Official.CreateAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
         await official.SwitchUserAsync("tochuc.xa01");
-        await page.GotoAsync("/figures/forms?period=2025-H2&form=3");
+        await page.GotoAsync("/figures?tab=forms&period=2025-H2&form=3");
         await page.GetByRole(AriaRole.Link, new() { Name = unit, Exact = true }).ClickAsync();
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Ghi số còn thiếu" }).ClickAsync();

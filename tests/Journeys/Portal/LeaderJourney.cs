@@ -13,7 +13,7 @@ public sealed class LeaderJourney(Browser browser)
         await using var demo = await StartAsync();
         var leader = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync("bithu.tinh");
         var page = leader.Page;
-        await page.GotoAsync("/brief");
+        await page.GotoAsync("/");
 
         await TapAsync(page.Locator("main"), "Xem và đôn đốc");
         await TapAsync(
@@ -45,19 +45,19 @@ public sealed class LeaderJourney(Browser browser)
         string[] addresses =
         [
             "/",
-            "/units/2/below",
-            "/units/2/below?sort=late",
-            "/units/1/urgings",
-            "/units/2/lists/met?month=2025-11",
+            "/?unit=2&by=late",
+            "/?unit=2&sort=late",
+            "/?unit=1",
+            "/figures/list/met?unit=2&month=2025-11",
             "/late",
             "/late/urge",
             "/units/2/urge",
             "/units/1/urge?figure=admitted",
-            "/figures?tab=charts",
+            "/figures?tab=comparison",
             "/late/hand-over?holder=1",
             "/statistics?procedure=admission",
             "/statistics/cases?procedure=admission",
-            "/units/2",
+            "/?unit=2",
         ];
         foreach (var address in addresses)
         {

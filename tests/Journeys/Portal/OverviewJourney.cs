@@ -38,7 +38,7 @@ public sealed class OverviewJourney(Browser browser)
 
             await page.GotoAsync("/figures");
             await ShouldBeAccessibleAndFitAsync(page);
-            await page.GetByRole(AriaRole.Link, new() { Name = "Ghi chỉ tiêu, số liệu" }).ClickAsync();
+            await page.GetByText("Ghi chỉ tiêu, số liệu").ClickAsync();
             await ShouldBeAccessibleAndFitAsync(page);
             await page.GetByLabel("Kết nạp đảng viên").FillAsync("mười");
             await official.PressAsync("Lưu");

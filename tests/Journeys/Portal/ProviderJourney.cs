@@ -40,7 +40,7 @@ public sealed class ProviderJourney(Browser browser)
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập lại" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập bằng tài khoản cơ quan" }).ClickAsync();
         await SignInAtProviderAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Cần làm trước" })).ToBeVisibleAsync();
 
         // an administrator sees the link and undoes it; the session ends with it
         var administrator = await (await Official.CreateAsync(browser, app.Url)).SignInAsync(Accounts.Administrator);

@@ -39,7 +39,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
                 "Quản trị",
             ]);
         await page.GetByRole(AriaRole.Button, new() { Name = "bithu.thon1" }).First.ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Cần làm trước" })).ToBeVisibleAsync();
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
         await page.Keyboard.PressAsync("Tab");
         await page.Keyboard.TypeAsync("demo");
         await page.Keyboard.PressAsync("Enter");
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/my-cell$"));
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex(@"/organisations/\d+$"));
         // the address changes before the script that listens for the key has run
         await page.WaitUntilLoadedAsync();
         await page.Keyboard.PressAsync("/");

@@ -23,7 +23,7 @@ public sealed record SavedViewView(
 
     public bool CanDelete { get; init; }
 
-    public string Address => $"/statistics/views/{Id}";
+    public string Address => $"/statistics?saved={Id}";
 }
 
 /// <summary>What a person enters to save a view. Of somebody else's view, only the last two count.</summary>

@@ -13,7 +13,8 @@ const SIGN_IN_PAGE = '/sign-in';
 const PROVIDER_PAGES = /^\/(sign-in\/|signed-out$)/;
 
 /** People begin here. Other pages without a copy may be slow for a good reason, and get all the time they need. */
-const START_PAGES = ['/', '/work', '/my-cell', SIGN_IN_PAGE];
+const START_PAGES = ['/', '/work', SIGN_IN_PAGE];
+const UNIT_PAGE = /^\/organisations\/\d+$/;
 const SERVER_DOWN = [502, 503, 504];
 
 let wait = FIRST_WAIT_MILLISECONDS;
@@ -40,7 +41,8 @@ async function openPage(request: Request): Promise<Response> {
   const copy = await cached(pathname);
   if (!copy && !(await cached(DEVICE_PAGE))) return fetch(request);
   try {
-    if (!copy && !START_PAGES.includes(pathname)) return await fetch(request);
+    const isStartPage = START_PAGES.includes(pathname) || UNIT_PAGE.test(pathname);
+    if (!copy && !isStartPage) return await fetch(request);
     if (!copy && needsPatience(request)) return await fetchWhole(request);
     const timeout = new Promise<never>((_, reject) => setTimeout(reject, wait));
     return await Promise.race([fetchWhole(request), timeout]);

@@ -17,7 +17,6 @@ namespace Procedures.Api.Portal.Frame;
 public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<MenuEntry> Bar)
 {
     private static readonly MenuEntry Overview = new("/", "layout-dashboard", "Bảng tình hình", "Dashboard");
-    private static readonly MenuEntry MyCell = new("/my-cell", "house", "Chi bộ", "My cell");
     private static readonly MenuEntry Work = new("/work", "inbox", "Việc của tôi", "My tasks");
     private static readonly MenuEntry NewCase = new("/cases/start", "plus", "Báo việc", "New case");
     private static readonly MenuEntry Cases = new("/cases", "folder-open", "Hồ sơ", "Cases");
@@ -36,15 +35,14 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         "Cases with errors"
     );
 
-    private static readonly MenuEntry Forms = new("/figures/forms", "file-text", "Biểu thống kê", "Report forms");
+    private static readonly MenuEntry Forms = new("/figures?tab=forms", "file-text", "Biểu thống kê", "Report forms");
 
-    private static readonly MenuEntry Tree = new("/organisations", "network", "Tổ chức", "Organisations");
-    private static readonly MenuEntry Meetings = new("/meetings", "list-checks", "Sinh hoạt", "Meetings");
+    private static readonly MenuEntry Meetings = new("/figures?tab=meetings", "list-checks", "Sinh hoạt", "Meetings");
     private static readonly MenuEntry Ratings = new("/ratings", "star", "Xếp loại", "Ratings");
 
     private static readonly MenuEntry[] FigureEntries =
     [
-        new("/figures", "chart-pie", "Số liệu", "Figures"),
+        new("/figures", "chart-pie", "Báo cáo", "Reports"),
         new("/statistics", "chart-column", "Báo cáo hồ sơ", "Case reports"),
     ];
 
@@ -88,10 +86,13 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     {
         var viewer = context.Viewer;
         var directory = context.Organisations;
+        var cell = MyCellQueries.CellOf(viewer);
+        var myCell = new MenuEntry($"/organisations/{cell}", "house", "Chi bộ", "My cell");
+        var myUnit = new MenuEntry(viewer.OwnUnitPage(), "network", "Đơn vị", "My unit");
         MenuEntry[] homes =
         [
             .. OnlyIf(HomeQueries.IsFor(viewer, directory), Overview),
-            .. OnlyIf(MyCellQueries.CellOf(viewer) is not null, MyCell),
+            .. OnlyIf(cell is not null, myCell),
         ];
         if (homes is [var home, ..])
             yield return MenuGroup.Of(home);
@@ -109,7 +110,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         yield return new(
             "users",
             new("Tổ chức đảng", "The Party"),
-            [.. homes.Skip(1), Members, Tree, .. meetings, .. ratings]
+            [.. homes.Skip(1), Members, .. OnlyIf(myUnit.Address != myCell.Address, myUnit), .. meetings, .. ratings]
         );
         var reports = viewer.Posts.Any(post => ReportingUnits.Reports(post.Organisation, directory, viewer.Today));
         yield return new("chart-column", new("Thống kê", "Statistics"), [.. OnlyIf(reports, Forms), .. FigureEntries]);

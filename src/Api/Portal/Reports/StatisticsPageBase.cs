@@ -18,7 +18,11 @@ public abstract class StatisticsPageBase : PortalPage
     internal ProcedureQueries Catalogue { get; set; } = default!;
 
     /// <summary>It is about the first procedure if the URL names none.</summary>
-    private protected ReportQuery Query => field ??= ReadQuery();
+    private protected ReportQuery Query
+    {
+        get => field ??= ReadQuery();
+        set;
+    }
 
     private protected ReportSelection Selection { get; private set; } = default!;
 

@@ -74,8 +74,6 @@ internal sealed partial class RouteCatalogue
         "/cases/{id}/repair-together/{token}",
         "/cases/{id}/extend/{of}",
         "/cases/{id}/take-back/{of}",
-        // only redirects to the report that the view describes
-        "/statistics/views/{id}",
         // nobody is recorded as having done a step on paper
         "/cases/{id}/objection",
         // the second page of a form; what is printed before a meeting, of which there is none
@@ -196,14 +194,14 @@ internal sealed partial class RouteCatalogue
         ["/cases/{id}"] = ["?tab=content", "?tab=papers", "?tab=diagram", "?tab=history"],
         ["/work"] = ["?box=queue", "?box=waiting", "?box=done"],
         ["/statistics/cases"] = ["?procedure=circle", "?procedure=restricted"],
-        ["/statistics"] = Reports("", "&view=cases", "&view=cases&group=none&columns=step"),
-        ["/statistics/filter"] = Reports("", "&column=step"),
-        ["/statistics/columns"] = Reports(""),
+        ["/statistics"] = Reports("", "&column=step", "&view=cases", "&view=cases&group=none&columns=step"),
+        ["/"] = ["?unit=1", "?unit=2&by=late", "?unit=4", "?unit=1&sort=late"],
+        ["/figures"] = ["?tab=forms", "?tab=comparison", "?tab=meetings"],
+        ["/ratings"] = ["?due=true"],
         ["/rules/passage"] = ["?rule=admission.decide"],
         ["/rules/affected-cases"] = ["?rule=admission.decide", "?rule=vote.standing"],
         ["/api/rules/affected-cases"] = ["?rule=admission.decide", "?rule=vote.standing"],
         ["/lists/reassessed/excel"] = ["?rule=admission.decide"],
-        ["/statistics/views/new"] = Reports(""),
         ["/lists/report/excel"] = Reports("", "&group=none"),
         ["/lists/cases/excel"] = ["?procedure=circle", "?procedure=restricted", "?state=running"],
         ["/lists/campaign/excel"] = ["?campaign={campaign}"],

@@ -44,7 +44,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
         await asker.PostAsync("ask", ("to", asker.Values("[checked]").Single()), ("text", Question));
 
         asker.Address.ShouldBe($"{address}?step={item}");
-        await asker.OpenAsync("/my-cell");
+        await asker.OpenAsync("/");
         asker.Texts($".questions a[href='{address}']").ShouldBe([$"Đang chờ đồng chí {NameOf(Officer)} trả lời"]);
         var officer = await Visitor.AtAsync(host, Officer, "/work");
         officer.Texts($".questions a[href='{address}']").ShouldBe([$"Đồng chí {NameOf(Secretary)} hỏi, chờ trả lời"]);

@@ -53,7 +53,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
     [Fact]
     public async Task A_unit_that_uses_nothing_has_no_menu_entry_and_no_suggestion_for_it()
     {
-        string[] entries = ["/cases/start", "/campaigns", "/meetings", "/ratings"];
+        string[] entries = ["/cases/start", "/campaigns", "/figures?tab=meetings", "/ratings"];
         var officer = host.UserWith(Roles.OrganisationOfficer, DemoProvince.MainCommittee.Value);
         var before = await PageAsync(officer, "/work");
         entries.ShouldAllBe(entry => before.Html.Contains($"href=\"{entry}\"", StringComparison.Ordinal));
@@ -63,7 +63,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
         var after = await PageAsync(officer, "/work");
         entries.Where(entry => after.Html.Contains($"href=\"{entry}\"", StringComparison.Ordinal)).ShouldBeEmpty();
         (await (await host.AsAsync(officer)).GetAsync("/api/suggestions").JsonAsync()).Items().ShouldBeEmpty();
-        await after.OpenAsync("/meetings");
+        await after.OpenAsync("/figures?tab=meetings");
         after.TextOf(".empty").ShouldNotBeNull().ShouldContain("chưa áp dụng");
     }
 

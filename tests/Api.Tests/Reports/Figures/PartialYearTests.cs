@@ -19,7 +19,7 @@ public sealed class PartialYearTests(AHost host)
     public async Task Board_and_form_agree_on_what_a_register_that_began_in_mid_year_cannot_know()
     {
         var board = await Visitor.AtAsync(host, "tochuc.xa01", "/figures?period=2025");
-        var form = await Visitor.AtAsync(host, "tochuc.xa01", "/figures/forms?period=2025");
+        var form = await Visitor.AtAsync(host, "tochuc.xa01", "/figures?tab=forms&period=2025");
 
         foreach (var page in new[] { board, form })
         {

@@ -29,7 +29,6 @@ public abstract class FollowUpResultTests(AHost host)
         page.Texts(".urged-sum a").ShouldBe(["Đã đôn đốc 1 người, 1 đã trả lời"]);
         const string Answer = $"trả lời, hẹn 09/01: “{DemoEvents.FollowUpAnswer}”";
         page.Texts(".urged-sum small").ShouldHaveSingleItem().ShouldEndWith(Answer);
-        await page.OpenAsync("/units/1/below");
         page.Texts(".heat .follow a").ShouldBe(["Hẹn 09/01", "Đôn đốc", "Đôn đốc"]);
         var silent = (await host.GetAsync("bithu.thon1", "/api/me")).Id("person");
         await page.OpenAsync($"/late/urge?holder={silent}");
@@ -46,14 +45,17 @@ public abstract class FollowUpResultTests(AHost host)
         await page.FollowAsync(Tally);
         page.Texts(".rows > li > a").ShouldBe(["Lỡ hẹn 09/01", "Chờ trả lời"]);
         page.Text.ShouldContain(DemoEvents.FollowUpAnswer);
-        await page.OpenAsync($"/units/{DemoAdmission.SisterCell}/urgings");
+        await page.OpenAsync($"/?unit={DemoAdmission.SisterCell}");
         page.Text.ShouldContain("Đã đôn đốc 1 người, chưa ai trả lời");
 
         var head = (await host.GetAsync("bithu.xa01", "/api/me")).Id("person");
         await page.OpenAsync("/late/urge?organisation=2");
         await page.PostAsync("urge", ("message", "Đề nghị chấn chỉnh."), ("asks", "nothing"), ("people", $"{head}"));
-        await page.OpenAsync("/units/1/urgings");
-        page.Link("Đã đôn đốc").ShouldBe("/late?organisation=2", "a head answers for the whole unit");
+        await page.OpenAsync("/?unit=1");
+        page.Page.QuerySelectorAll(".rows > li > a")
+            .First(state => state.TextContent.Contains("Đã đôn đốc"))
+            .GetAttribute("href")
+            .ShouldBe("/late?organisation=2", "a head answers for the whole unit");
         await page.OpenAsync("/late?organisation=2");
         page.Texts(".late-steps .urged").ShouldContain("Đã đôn đốc ngày 12/01");
 
@@ -62,7 +64,7 @@ public abstract class FollowUpResultTests(AHost host)
             .Person;
         await page.OpenAsync($"/late/urge?holder={promised}");
         await page.PostAsync("urge", ("message", "Đã lỡ hẹn."), ("asks", "reason"), ("people", $"{promised}"));
-        await page.OpenAsync("/units/1/urgings");
+        await page.OpenAsync("/?unit=1");
         page.Texts(".rows > li > a").ShouldContain("Lỡ hẹn 09/01, chờ trả lời");
         page.Texts(".urged").ShouldHaveSingleItem().ShouldStartWith("Trả lời lần đôn đốc ngày ");
     }

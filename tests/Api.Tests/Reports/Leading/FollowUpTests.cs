@@ -31,7 +31,7 @@ public abstract class FollowUpTests(AHost host)
         await FollowUpAsync(leader, person);
         leader.Text.ShouldContain("chưa trả lời");
 
-        var assignee = await Visitor.AtAsync(host, "bithu.thon1", "/my-cell");
+        var assignee = await Visitor.AtAsync(host, "bithu.thon1", "/");
         await assignee.FollowAsync("đôn đốc");
         assignee.Text.ShouldContain(Message);
         await assignee.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "2/1/2026"));
@@ -206,9 +206,8 @@ public abstract class FollowUpTests(AHost host)
         await head.FollowAsync("đôn đốc");
         head.Text.ShouldContain(figure);
         await head.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Thiếu nguồn"), ("day", "20/1/2026"));
-        await leader.OpenAsync($"/units/{unit}/urgings");
+        await leader.OpenAsync($"/?unit={unit}");
         leader.Text.ShouldMatch("Thiếu nguồn ?Hẹn 20/01");
-        await leader.OpenAsync($"/units/{unit}");
         leader.Text.ShouldMatch(@"Đã đôn đốc \d+ người, \d+ đã trả lời");
 
         await leader.OpenAsync(form);

@@ -72,9 +72,9 @@ public sealed class LeaderNumberTests : IAsyncLifetime
             {
                 "mail",
                 "Excel",
+                "Word",
                 "/api/home",
-                "/brief",
-                "/units",
+                "/?unit",
                 "/campaigns",
                 "/figures",
                 "/ratings",
@@ -116,17 +116,15 @@ public sealed class LeaderNumberTests : IAsyncLifetime
             var boards = (await checker.PageAsync("/")).Where(link => Regex.IsMatch(link, @"^/campaigns/[^/]+$"));
             string[] pages =
             [
-                "/brief",
-                $"/units/{unit}/below",
-                $"/units/{unit}/below?sort=late",
-                $"/units/{unit + 1}",
-                $"/units/{MergedCell}",
+                $"/?unit={unit}&by=late",
+                $"/?unit={unit}&sort=late",
+                $"/?unit={unit + 1}",
+                $"/?unit={MergedCell}",
                 "/late",
                 "/figures",
-                "/figures?tab=organisations",
-                "/figures?tab=work",
-                "/figures?tab=charts",
-                "/figures/forms",
+                "/figures?tab=comparison",
+                "/figures?tab=forms",
+                $"/organisations/{unit}",
                 "/ratings?year=2025",
                 "/statistics?procedure=admission",
                 "/statistics?procedure=admission&view=cases&filters=age:lt:30",
@@ -159,18 +157,24 @@ public sealed class LeaderNumberTests : IAsyncLifetime
         var browser = await PortalSession.SignInAsync(host, user);
         using var word = new ZipArchive(await browser.Client.GetStreamAsync("/brief/word"));
         var text = XDocument.Load(word.GetEntry("word/document.xml")!.Open()).Root!.Value;
-        var page = await Visitor.AtAsync(host, user, "/brief");
-        page.Texts(".brief-lines .state").ShouldAllBe(state => text.Contains(state));
+        var brief = await host.GetAsync(user, "/api/brief");
+        foreach (
+            var line in brief.GetProperty("needs").Items("lines").Concat(brief.GetProperty("changes").Items("lines"))
+        )
+        {
+            text.ShouldContain(line.Text("state")!);
+            await checker.CheckAsync("Word", line.Text("state")!.Split('→', ':')[^1], line.Text("address")!);
+        }
     }
 
     /// <summary>What it did before still counts above it, so the rows add up to the whole.</summary>
     private async Task ShouldKeepTheMergedCellAsync()
     {
-        var page = await Visitor.AtAsync(host, "bithu.tinh", $"/units/{MergedCell}");
+        var page = await Visitor.AtAsync(host, "bithu.tinh", $"/?unit={MergedCell}");
         page.Text.ShouldContain("Đã sáp nhập vào");
-        await page.OpenAsync($"{page.Values(".trail a", "href").Single()}/below?sort=late");
+        await page.OpenAsync($"{page.Values(".trail a", "href")[^1]}&sort=late");
         page.Text.ShouldContain("Đã sáp nhập vào");
-        int[] owed = [.. page.Texts("tbody a[href*='/lists/met']").Select(share => int.Parse(share.Split('/')[1]))];
+        int[] owed = [.. page.Texts(".unit-sums a[href*='/list/met']").Select(share => int.Parse(share.Split('/')[1]))];
         owed[1..].Sum().ShouldBe(owed[0]);
     }
 }

@@ -64,25 +64,18 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     public async Task The_curves_of_admissions_and_overdue_tasks_span_a_year(string leader)
     {
         var home = await Visitor.AtAsync(host, leader, "/");
-        var figures = await Visitor.AtAsync(host, leader, "/figures?tab=charts");
+        var figures = await Visitor.AtAsync(host, leader, "/figures?tab=comparison");
 
         var curves = home.Values(".overall polyline", "points").Select(points => points.Split(' ').Length);
         curves.ShouldBe([12, 12]);
-        figures.Values("polyline.plan", "points").Single().Split(' ').Length.ShouldBeGreaterThanOrEqualTo(12);
+        figures.Texts("#months small").Length.ShouldBeGreaterThanOrEqualTo(12);
     }
 
     [Fact]
-    public async Task Each_figure_of_the_board_is_on_exactly_one_tab()
+    public async Task Each_figure_of_the_board_is_listed_once()
     {
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/figures");
-        var shown = new List<string>();
-
-        foreach (var tab in page.Values(".tabs a", "href"))
-        {
-            await page.OpenAsync(tab);
-            page.Texts("tbody tr").ShouldNotBeEmpty(tab);
-            shown.AddRange(page.Values("tbody tr[id]", "id"));
-        }
+        var shown = page.Values("tbody tr[id]", "id");
 
         var lines = (await host.GetAsync("bithu.tinh", "/api/figures")).Items("lines");
         shown.ShouldBe(lines.Select(line => line.Text("id")!), ignoreOrder: true);
@@ -109,7 +102,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         page.Texts(".held-by").ShouldContain(holder => holder.Contains(name));
 
         var ofCell = new List<string>();
-        foreach (var address in new[] { "/brief", $"/units/{DemoProvince.MainCommittee}/below" })
+        foreach (var address in new[] { "/", $"/?unit={DemoProvince.MainCommittee}&by=late" })
         {
             await page.OpenAsync(address);
             ofCell.AddRange(page.Values($"main a[href^='/late?organisation={DemoProvince.MainCell}']", "href"));
@@ -132,12 +125,13 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         foreach (
             var address in new[]
             {
-                "/units/1",
-                "/units/1/below",
-                "/units/1/below?sort=late",
-                "/units/1/urgings",
+                "/?unit=1",
+                "/?unit=1&by=late",
+                "/?unit=1&sort=late",
+                "/organisations/1",
+                "/figures?unit=1&tab=meetings",
                 "/units/1/urge",
-                "/units/1/lists/paused",
+                "/figures/list/paused?unit=1",
                 "/late?organisation=1",
                 "/statistics?organisation=1",
             }

@@ -130,7 +130,7 @@ internal sealed partial class NumberChecker(Visitor reader)
         new Uri(new Uri("http://localhost"), link.GetAttribute("href")).PathAndQuery;
 
     [GeneratedRegex(
-        @"^/(late\?|deadlines\?|members\?|figures/list/|units/\d+/lists/|ratings/list|statistics/cases|statistics\?.*group=none|campaigns/[^/]+/cases)"
+        @"^/(late\?|deadlines\?|members\?|figures/list/|ratings/list|statistics/cases|statistics\?.*group=none|campaigns/[^/]+/cases)"
     )]
     private static partial Regex ListAddress();
 

@@ -16,21 +16,31 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
     private const string Leader = "bithu.tinh";
 
     [Fact]
-    public async Task Every_unit_has_a_tile_and_the_table_lists_those_behind_or_at_risk_with_the_weakest_first()
+    public async Task The_table_lists_a_few_units_in_full_and_of_many_the_weakest_first()
     {
         var page = await Visitor.AtAsync(host, Leader, "/");
 
-        page.Values(".tiles a", "href").Length.ShouldBe(3);
-        var flaggedUnits = page.Values(".tiles :is(.is-poor, .is-watch)", "href");
         var rows = page.Values(".heat tbody tr th a", "href");
-        rows.ShouldBe(flaggedUnits, ignoreOrder: true);
-        rows[0].ShouldBe("/units/2", "it has most late work");
+        rows.Length.ShouldBe(3);
+        rows[0].ShouldBe("/?unit=2", "it has most late work");
         page.Values(".heat td.is-watch .signal", "aria-label").Distinct().ShouldBe(["cần để ý"]);
 
         await page.FollowAsync("2 ổn");
         page.Texts(".heat tbody tr th").ShouldBe(["Đảng bộ các cơ quan Đảng tỉnh Lam Giang", "Đảng bộ xã Sơn Hà"]);
-        await page.OpenAsync("/units/1/below?row=2&by=nothing");
-        page.Text.ShouldContain("0 đơn vị");
+
+        await page.OpenAsync(rows[0]);
+        page.Texts(".heat tbody tr").Length.ShouldBe(7);
+        await page.FollowAsync("Xem cả 12");
+        page.Texts(".heat tbody tr").Length.ShouldBe(12);
+    }
+
+    [Fact]
+    public async Task Somebody_who_does_not_lead_a_unit_sees_its_figures_but_is_asked_to_follow_up_nothing()
+    {
+        var page = await Visitor.AtAsync(host, "vanthu.xa01", "/?unit=2");
+
+        page.Texts(".overall > li").Length.ShouldBe(4);
+        page.Values("main a[href*='/urge']", "href").ShouldBeEmpty();
     }
 
     [Fact]
@@ -40,7 +50,7 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
         var firstDay = host.Get<ReferenceDataCache>().Current.FirstDays["cell-meeting"].Day;
         await firstDays.SetAsync("cell-meeting", null);
 
-        var page = await Visitor.AtAsync(host, Leader, "/units/1/below");
+        var page = await Visitor.AtAsync(host, Leader, "/");
 
         await firstDays.SetAsync("cell-meeting", firstDay);
         page.Texts(".heat tbody td:first-of-type").Distinct().ShouldBe(["chưa áp dụng"]);
@@ -52,17 +62,17 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
         var cells = new[] { new { group = "joining", units = new[] { 2 } } };
         await host.DoAsync("quantri", "/api/rollout", new { cells, to = "off" });
 
-        var page = await Visitor.AtAsync(host, Leader, "/units/1/below");
+        var page = await Visitor.AtAsync(host, Leader, "/");
 
         await host.DoAsync("quantri", "/api/rollout", new { cells, to = "on" });
-        page.Texts(".heat tbody tr:has(th a[href='/units/2']) td:nth-of-type(2)").ShouldBe(["chưa áp dụng"]);
+        page.Texts(".heat tbody tr:has(th a[href='/?unit=2']) td:nth-of-type(2)").ShouldBe(["chưa áp dụng"]);
         page.Texts(".heat tbody td:nth-of-type(2)").Count(cell => cell == "chưa áp dụng").ShouldBe(1);
     }
 
     [Fact]
     public async Task The_Word_brief_has_the_news_the_coloured_table_its_curves_and_the_tiles()
     {
-        var page = await Visitor.AtAsync(host, Leader, "/brief");
+        var page = await Visitor.AtAsync(host, Leader, "/");
         var browser = await PortalSession.SignInAsync(host, Leader);
 
         using var stream = new MemoryStream(await browser.Client.GetByteArrayAsync("/brief/word"));
@@ -77,8 +87,9 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
         sentences.Length.ShouldBeGreaterThan(1);
         sentences.ShouldAllBe(sentence => body.InnerText.Contains(sentence));
         body.Descendants<Drawing>().Count().ShouldBe(page.Texts(".spark polyline").Length);
-        var coloured = page.Texts(":is(.overall > li, .heat td, .tiles a):is(.is-poor, .is-watch, .is-fine)");
-        body.Descendants<Shading>().Count().ShouldBe(coloured.Length);
+        var coloured = page.Texts(":is(.overall > li, .heat td):is(.is-poor, .is-watch, .is-fine)");
+        var tiles = page.Texts(".heat tbody tr").Length;
+        body.Descendants<Shading>().Count().ShouldBe(coloured.Length + tiles);
         (await browser.Client.GetAsync("/brief/pdf")).EnsureSuccessStatusCode();
     }
 }

@@ -64,7 +64,7 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
     public async Task Meetings_are_summed_by_commune_and_lead_down_to_the_cells()
     {
         var officer = await Visitor.SignInAsync(host, "chuyenvien.tinh");
-        await officer.OpenAsync("/meetings");
+        await officer.OpenAsync("/figures?tab=meetings");
 
         var owed = officer
             .Texts("tbody td:last-child")

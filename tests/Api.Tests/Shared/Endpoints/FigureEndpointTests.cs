@@ -55,7 +55,7 @@ public sealed class FigureEndpointTests(AHost host)
         var secretary = await PortalSession.SignInAsync(host, host.Secretary);
         using var answer = await secretary.Client.GetAsync("/");
         answer.StatusCode.ShouldBe(HttpStatusCode.Found);
-        answer.Headers.Location!.ToString().ShouldEndWith("/my-cell");
+        answer.Headers.Location!.ToString().ShouldMatch(@"/organisations/\d+$");
         await (await host.AsAsync(host.Secretary)).GetAsync("/api/home").ProblemAsync(404, "not-found");
         (await (await host.AsAsync(Officer)).GetAsync("/api/home").JsonAsync())
             .Items("figures")

@@ -86,7 +86,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             "/cases",
             "/deadlines",
             "/members",
-            "/organisations",
+            "/organisations/1",
             "/administration/users",
             "/administration/posts",
             "/administration/outbox",

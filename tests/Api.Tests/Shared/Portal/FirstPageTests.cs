@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Shared.Portal;
 public sealed class FirstPageTests(AHost host)
 {
     [Theory]
-    [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Báo việc, Đảng viên")]
+    [InlineData("bithu.thon1", "/organisations/4", "Chi bộ, Việc của tôi, Báo việc, Đảng viên")]
     [InlineData("tochuc.xa01", "/", "Bảng tình hình, Việc của tôi, Báo việc, Đợt công tác")]
     [InlineData("bithu.xa01", "/", "Bảng tình hình, Việc của tôi, Hồ sơ, Đợt công tác")]
     [InlineData("vanthu.xa01", "/work", "Việc của tôi, Hồ sơ, Sổ văn bản, Thời hạn")]
@@ -82,7 +82,7 @@ public sealed class FirstPageTests(AHost host)
         var officer = await Visitor.AtAsync(host, "tochuc.xa01", "/statistics");
 
         officer.Texts(".side details[open] > summary").ShouldBe(["Thống kê"]);
-        officer.Values(".side details[open] a", "href").ShouldBe(["/figures/forms", "/figures", "/statistics"]);
+        officer.Values(".side details[open] a", "href").ShouldBe(["/figures?tab=forms", "/figures", "/statistics"]);
     }
 
     [Theory, InlineData(Bodies.FullCommittee, "Ban chấp hành"), InlineData(Bodies.StandingCommittee, "Ban thường vụ")]
@@ -95,7 +95,7 @@ public sealed class FirstPageTests(AHost host)
         var secretary = await Visitor.AtAsync(host, "bithu.xa01", $"/organisations/{commune}");
 
         seats.ShouldNotBeEmpty();
-        secretary.Texts($"#{body} h2").ShouldBe([$"{name} ({seats.Length})"]);
+        secretary.Texts($"#{body} summary").ShouldBe([$"{name} ({seats.Length})"]);
         secretary.Texts($"#{body} a").ShouldBe(seats.Select(seat => seat.Name), ignoreOrder: true);
     }
 
@@ -107,7 +107,7 @@ public sealed class FirstPageTests(AHost host)
         await host.SendAsync(await host.MeetingAsync(Cell), MeetingForm(absent: members[^1])).JsonAsync();
         await host.OpenAboutAsync("leaving", Cell, members[0]);
 
-        var secretary = await Visitor.AtAsync(host, SecretaryOf(Cell), "/my-cell");
+        var secretary = await Visitor.AtAsync(host, SecretaryOf(Cell), "/");
 
         secretary.Values(".folk a", "href")[0].ShouldBe($"/members/{members[^1]}");
         secretary
@@ -146,7 +146,7 @@ public sealed class FirstPageTests(AHost host)
         (await ListAsync(HostCell)).ShouldNotContain(Guest);
 
         async Task<string> ListAsync(int cell) =>
-            string.Concat((await Visitor.AtAsync(host, SecretaryOf(cell), "/my-cell")).Texts(".folk"));
+            string.Concat((await Visitor.AtAsync(host, SecretaryOf(cell), "/")).Texts(".folk"));
     }
 
     [Fact]

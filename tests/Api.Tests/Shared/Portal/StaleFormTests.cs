@@ -38,19 +38,13 @@ public sealed partial class StaleFormTests(LivedInHost host)
         ["DossierLinePage"] = ["bithu.thon1", "/cases/{admission}?tab=papers", "a[href*='/dossier/']"],
         ["EarlierRecordsPage"] = [Officer, "/members/2/earlier-records"],
         ["EditSeatPage"] = [Officer, "/organisations/3/bodies", "a[href*='/bodies/seat']"],
-        ["FigureNumbersPage"] = [Officer, "/figures/numbers"],
-        ["FormTable"] = [Officer, "/figures/forms?typing=true"],
+        ["ManualFigures"] = [Officer, "/figures"],
+        ["FormTable"] = [Officer, "/figures?tab=forms&typing=true"],
 
         ["PaperBooksPage"] = [Administrator, "/administration/paper-books?organisation=2"],
         ["ProvincePage"] = [Administrator, "/administration/province"],
         ["RegisterActForm"] = [Officer, "/members/2/edit/correct"],
-        ["SavedViewPage"] =
-        [
-            "bithu.tinh",
-            "/statistics",
-            "a[href^='/statistics/views/']:not([href*='/new'])",
-            "a[href$='/settings']",
-        ],
+        ["SavedViewForm"] = ["bithu.tinh", "/statistics", "a[href^='/statistics?saved=']"],
     };
 
     public static TheoryData<string> Editors => [.. Visits.Keys];

@@ -66,7 +66,7 @@ public sealed class DemoDoors(
             door switch
             {
                 DemoDoor.Leader => AtProvinceAsync(Roles.CommitteeSecretary, "/"),
-                DemoDoor.Brief => AtProvinceAsync(Roles.CommitteeSecretary, "/brief"),
+                DemoDoor.Brief => AtProvinceAsync(Roles.Administrator, "/administration/outbox?kind=brief"),
                 DemoDoor.Report => AtProvinceAsync(
                     Roles.CommitteeSecretary,
                     new ReportQuery(showcases.First().Procedure).Address

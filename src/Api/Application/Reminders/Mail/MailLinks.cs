@@ -69,7 +69,7 @@ public sealed class MailLinks
 
     public string OfRequest(int number) => $"{Root}/approvals/{number}";
 
-    /// <param name="page">"/brief"</param>
+    /// <param name="page">"/work"</param>
     public string Of(string page) => Root + page;
 
     public string OfBoard(CaseId campaign) => $"{Root}/campaigns/{campaign}";

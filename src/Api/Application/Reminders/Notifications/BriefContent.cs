@@ -20,7 +20,7 @@ internal static class BriefContent
             new(SituationWords.MoreNews.In(language), [.. brief.News.Skip(SituationView.MaxNews).Select(NewsItem)]),
             SectionOf(brief.Changes),
         ];
-        var asOf = new MailButton(brief.AsOf, addresses.Of("/brief"));
+        var asOf = new MailButton(brief.AsOf, addresses.Of("/"));
         return new MailContent
         {
             Language = language,

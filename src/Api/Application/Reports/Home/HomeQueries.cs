@@ -42,6 +42,21 @@ public sealed record HomeView(
     public SituationView? Situation { get; init; }
 }
 
+/// <param name="Unit">null: the committee that the viewer leads</param>
+/// <param name="Table">null: only the weakest of the units below</param>
+public sealed record DashboardQuery(int? Unit = null, HeatFilter? Table = null);
+
+/// <summary>The dashboard of any unit, as its page shows it.</summary>
+/// <param name="IsLed">the viewer leads the unit, and so can act on its news</param>
+public sealed record DashboardView(HomeView Home, bool IsLed)
+{
+    /// <summary>The units below; null while the register is being read.</summary>
+    public HeatTableView? Table { get; init; }
+
+    /// <summary>The steps with most overdue tasks.</summary>
+    public IReadOnlyList<OverdueStepView> OverdueSteps { get; init; } = [];
+}
+
 /// <summary>Builds a leader's dashboard. From restricted cases it shows only the leader's own work.</summary>
 public sealed class HomeQueries(
     InboxQueries inbox,
@@ -56,6 +71,7 @@ public sealed class HomeQueries(
     private static readonly TimeSpan RegisterTimeout = TimeSpan.FromSeconds(1);
 
     private const int MaxWork = 5,
+        MaxSteps = 5,
         MaxUnits = 10,
         MaxScanned = 100;
 
@@ -67,10 +83,22 @@ public sealed class HomeQueries(
         Leadership.CommitteeOf(viewer, tree) is not null;
 
     /// <returns>null if the viewer leads no organisation that has others below it</returns>
-    public async Task<HomeView?> OfAsync(Viewer viewer, Language language, CancellationToken cancel = default)
+    public async Task<HomeView?> OfAsync(Viewer viewer, Language language, CancellationToken cancel = default) =>
+        (await DashboardAsync(viewer, new(), language, cancel))?.Home;
+
+    /// <returns>null if the viewer does not see the unit, or asks for none and leads no committee</returns>
+    public async Task<DashboardView?> DashboardAsync(
+        Viewer viewer,
+        DashboardQuery query,
+        Language language,
+        CancellationToken cancel
+    )
     {
         var context = views.Context(viewer, language);
-        if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
+        var wanted = query.Unit is null
+            ? Leadership.CommitteeOf(viewer, context.Organisations)
+            : FigureQueries.UnitOf(viewer, query.Unit, context);
+        if (wanted is not { } unit)
             return null;
         LastOpened = context.Now;
         var readingWork = inbox.InboxAsync(
@@ -94,7 +122,7 @@ public sealed class HomeQueries(
                 HomeFigures.Campaign(overviewView),
                 HomeFigures.Meetings(overview)
             );
-        return new(
+        var home = new HomeView(
             Unit: context.Organisation(unit),
             At: overviewView?.At ?? context.Now.InVietnam,
             Figures: [.. headlines.OfType<HomeFigure>()],
@@ -110,6 +138,11 @@ public sealed class HomeQueries(
             IsReading = overview is null,
             Overview = overviewView,
             Situation = situation?.View(viewer.Person),
+        };
+        return new(home, context.Leads(unit))
+        {
+            Table = query.Table is { } filter ? situation?.Heat.Table(filter) : home.Situation?.Heat,
+            OverdueSteps = [.. overview?.OverdueSteps().Take(MaxSteps) ?? []],
         };
     }
 

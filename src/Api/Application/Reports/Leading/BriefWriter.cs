@@ -143,7 +143,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
                 note?.In(context.Language) ?? "",
                 state,
                 OpenLabel,
-                figure.Address ?? $"/units/{overview.Unit}",
+                figure.Address ?? $"/?unit={overview.Unit}",
                 IsPressing: change * figure.Direction < 0 || lapsed > 0
             );
         }
@@ -172,7 +172,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
             "",
             context.Say("Đã hết việc quá hạn", "All overdue tasks cleared"),
             OpenLabel,
-            $"/units/{child.Unit}",
+            $"/?unit={child.Unit}",
             IsPressing: false
         );
 

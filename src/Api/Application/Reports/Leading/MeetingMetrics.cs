@@ -81,7 +81,7 @@ internal sealed class MeetingMetrics(
                 ? FigureNumber.Unknown
                 : new(meetings.Count(meeting => meeting.IsHeld), meetings.Length);
         var name = new Text($"Chi bộ đã họp {month.Name.Vi}", $"Cells that met in {month.Name.En}");
-        return new(UnitFigure.Met, name, number, $"/units/{unit}/lists/{UnitFigure.Met}?month={month.Id}")
+        return new(UnitFigure.Met, name, number, $"/figures/list/{UnitFigure.Met}?unit={unit}&month={month.Id}")
         {
             Direction = 1,
             Period = month.Id,
@@ -105,7 +105,7 @@ internal sealed class MeetingMetrics(
                 $"Cells past the deadline with no meeting recorded for {month.Name.En}"
             ),
             new(NotMet(unit, month).Count()),
-            $"/units/{unit}/lists/{UnitFigure.NotMet}?month={month.Id}"
+            $"/figures/list/{UnitFigure.NotMet}?unit={unit}&month={month.Id}"
         )
         {
             Period = month.Id,
@@ -153,7 +153,7 @@ internal sealed class MeetingMetrics(
             UnitFigure.Paused,
             name,
             isKnown ? new(Paused(unit).Count()) : FigureNumber.Unknown,
-            $"/units/{unit}/lists/{UnitFigure.Paused}"
+            $"/figures/list/{UnitFigure.Paused}?unit={unit}"
         )
         {
             Note = isKnown ? null : new("cần hai tháng đã hết hạn ghi mới tính được", "needs two full months of data"),

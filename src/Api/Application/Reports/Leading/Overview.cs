@@ -105,20 +105,21 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     public string AddressOf(CampaignListView campaign, string page, string? show) =>
         Addresses.With($"/campaigns/{campaign.Id}{page}", ("step", campaign.Step), ("unit", $"{Unit}"), ("show", show));
 
-    public CountLink? Bottleneck()
-    {
-        if (
-            Late.List(new(Unit)).GroupBy(OverdueFilter.StepOf).MaxBy(step => step.Count()) is not { } worstStep
-            || worstStep.Count() < 2
-        )
-            return null;
-        var name = Late.StepName(worstStep.First());
-        return Link(
-            worstStep.Count(),
-            new($"việc quá hạn dồn ở “{name.Vi}”", $"tasks overdue at “{name.En}”"),
-            new OverdueFilter(Unit) { Step = worstStep.Key }.Address
-        );
-    }
+    /// <summary>The steps at which tasks are overdue. The step with most tasks comes first.</summary>
+    public IEnumerable<OverdueStepView> OverdueSteps() =>
+        from step in Late.List(new(Unit)).GroupBy(OverdueFilter.StepOf)
+        orderby step.Count() descending
+        let filter = new OverdueFilter(Unit) { Step = step.Key }
+        select new OverdueStepView(Context.Say(Late.StepName(step.First())), step.Count(), filter.Address);
+
+    public CountLink? Bottleneck() =>
+        OverdueSteps().FirstOrDefault() is { Count: > 1 } step
+            ? Link(
+                step.Count,
+                new($"việc quá hạn dồn ở “{step.Name}”", $"tasks overdue at “{step.Name}”"),
+                step.Address
+            )
+            : null;
 
     public string? EndedNote()
     {

@@ -164,7 +164,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
             UnitFigure.NoSecretary,
             new("Tổ chức khuyết bí thư", "Organisations without a secretary"),
             new(WithoutSecretary(unit).Count()),
-            $"/units/{unit}/lists/{UnitFigure.NoSecretary}"
+            $"/figures/list/{UnitFigure.NoSecretary}?unit={unit}"
         );
 
     private UnitFigure VacantSeats(OrganisationId unit)

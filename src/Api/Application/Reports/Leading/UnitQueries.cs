@@ -71,7 +71,7 @@ public sealed class UnitQueries(
         ];
     }
 
-    public async Task<UnitListView?> ListAsync(Viewer viewer, UnitListQuery query, Language language)
+    public async Task<FigureListView?> ListAsync(Viewer viewer, UnitListQuery query, Language language)
     {
         var context = views.Context(viewer, language);
         if (FigureQueries.UnitOf(viewer, query.Unit, context) is not { } unit)
@@ -99,7 +99,7 @@ public sealed class UnitQueries(
 
         async Task<LapsedDuty?> LapsedAsync() => (await duties.CachedAsync(unit)).Lapses.Find(unit, query.Duty);
 
-        UnitListView List(UnitFigure figure, IEnumerable<OrganisationId> rows)
+        FigureListView List(UnitFigure figure, IEnumerable<OrganisationId> rows)
         {
             var tree = context.Organisations;
             var (page, next) = OrganisationQueries.PageAfter(
@@ -111,14 +111,34 @@ public sealed class UnitQueries(
             );
             var (count, whole) = figure.Number;
             return new(
-                context.Organisation(unit),
+                query.Figure,
                 context.Say(figure.Name),
-                (int)(count ?? 0),
-                (int?)(whole - count),
-                new([.. page.Select(context.Organisation)], next)
+                context.Organisation(unit),
+                Period: "",
+                Count: (int)(count ?? 0),
+                Missing: (int?)(whole - count),
+                ShowsMissing: query.Missing,
+                [.. page.Select(RowOf)],
+                next
             )
             {
-                Notes = page.ToDictionary(id => id.Value, NoteOn),
+                Head = new(
+                    context.Say("Tổ chức", "Organisation"),
+                    context.Say("Trực thuộc", "Parent organisation"),
+                    context.Say("Người phụ trách", "Led by")
+                ),
+            };
+        }
+
+        FigureRowView RowOf(OrganisationId id)
+        {
+            var organisation = context.Organisation(id);
+            var parent = context.Organisations.ParentAt(id, context.Today);
+            var place = parent is { } committee ? context.Organisation(committee).Name : "";
+            return new(Person: null, organisation.Label, organisation, place, On: null)
+            {
+                Said = NoteOn(id),
+                Address = $"/organisations/{id}",
             };
         }
 
@@ -127,10 +147,7 @@ public sealed class UnitQueries(
             var isOfMeetings = query.Figure is UnitFigure.Met or UnitFigure.NotMet or UnitFigure.Paused;
             var since = isOfMeetings ? metrics.Meetings.NotMetSince(row) : null;
             var head = context.LeadersOf(row).FirstOrDefault();
-            // cells of one name differ by their committee
-            var parent = context.Organisations.ParentAt(row, context.Today);
             return SituationWords.Joined(
-                parent is { } committee && committee != unit ? context.Organisation(committee).Name : null,
                 head is null ? null : $"{head.Name}, {context.RoleInSentence(head.Role)}",
                 since is null
                     ? null
@@ -210,7 +227,7 @@ public sealed class UnitQueries(
 
 /// <param name="Month">"2026-05", for the cells that met</param>
 /// <param name="Missing">the cells that did not meet</param>
-public sealed record UnitListQuery(int Unit, string Figure, string? Month, bool Missing, string? Cursor)
+public sealed record UnitListQuery(int? Unit, string Figure, string? Month, bool Missing, string? Cursor)
 {
     /// <summary>"procedure/2026-Q1": the procedure and the period, for a duty that lapsed.</summary>
     public string? Duty { get; init; }

@@ -135,16 +135,5 @@ public sealed record UnitPageView(
 /// <param name="Ended">says that it was merged or dissolved</param>
 public sealed record UnitRowView(OrganisationReference Unit, string? Ended, IReadOnlyList<UnitFigureView> Figures);
 
-/// <summary>The organisations behind a figure of a unit.</summary>
-/// <param name="Missing">how many cells owed the meeting and have not held it; null in other lists</param>
-public sealed record UnitListView(
-    OrganisationReference Unit,
-    string Name,
-    int Count,
-    int? Missing,
-    Page<OrganisationReference> Rows
-)
-{
-    /// <summary>By organisation: who leads it, and since when it has not met.</summary>
-    public required IReadOnlyDictionary<int, string> Notes { get; init; }
-}
+/// <summary>A step with the number of its overdue tasks, and the address of their list.</summary>
+public sealed record OverdueStepView(string Name, int Count, string Address);

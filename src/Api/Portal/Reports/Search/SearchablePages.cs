@@ -19,6 +19,21 @@ internal static class SearchablePages
             )
         );
 
+    private static readonly (string Address, Text Name)[] ReportSections =
+    [
+        ("/figures", new("Số liệu, chỉ tiêu", "Figures and targets")),
+        ("/figures?tab=forms", new("Biểu thống kê, báo cáo số liệu", "Report forms")),
+        ("/figures?tab=meetings", new("Sinh hoạt chi bộ trong năm", "Cell meetings of the year")),
+        ("/ratings", new("Kết quả xếp loại", "Ratings")),
+        ("/ratings?due=true", new("Xuất sắc nhiều năm liền", "Excellent in consecutive years")),
+        ("/statistics", new("Báo cáo hồ sơ, báo cáo đã lưu", "Case reports and saved views")),
+    ];
+
+    public static IEnumerable<SearchablePage> OfReports(Language language) =>
+        from section in ReportSections
+        let hit = new SearchHit(section.Name.In(language), section.Address)
+        select new SearchablePage(HitKind.Guide, hit, $"{section.Name.Vi} {section.Name.En}");
+
     public static IEnumerable<SearchablePage> OfRegister(Language language) =>
         from link in RegisterSituation.All.Select(known => known.Link)
         let situation = link.Situation

@@ -33,8 +33,7 @@ internal static partial class PageActs
         ["/work-items/{}"] = turn => Task.FromResult<object>(turn.KeyOf(turn.Item())),
         ["/members/{}"] = async turn => await RegisterActs.AnyPersonAsync(turn),
         ["/administration/users/{}"] = async turn => await RegisterActs.AnyPersonAsync(turn),
-        ["/organisations/{}"] = turn => Task.FromResult<object>(turn.AnyCell),
-        ["/units/{}"] = turn => Task.FromResult<object>(turn.AnyCommittee),
+        ["/organisations/{}"] = turn => Task.FromResult<object>(turn.Dice.Pick([turn.AnyCell, turn.AnyCommittee])!),
         ["/procedures/{}"] = turn => Task.FromResult<object>(turn.Dice.Pick(OpeningActs.Definitions(turn))!.Id),
     };
 

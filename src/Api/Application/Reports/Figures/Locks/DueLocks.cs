@@ -46,7 +46,7 @@ public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
             context.Say(period.Name),
             day,
             context.Today > day,
-            $"/figures/forms?unit={unit.Value}&period={FormPeriods.IdOf(period)}",
+            $"/figures?tab=forms&unit={unit.Value}&period={FormPeriods.IdOf(period)}",
             await locks.BelowAsync(unit, period, cancel)
         );
     }

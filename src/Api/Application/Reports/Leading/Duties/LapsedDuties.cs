@@ -88,7 +88,7 @@ internal sealed class LapsedDuties(
             UnitFigure.Lapsed,
             new($"Bỏ lỡ “{duty.Vi}” {period.Vi}", $"“{duty.En}” missed for {period.En}"),
             new(organisations.Length),
-            Addresses.With($"/units/{unit}/lists/{UnitFigure.Lapsed}", ("duty", KeyOf(ofPeriod[0])))
+            Addresses.With($"/figures/list/{UnitFigure.Lapsed}", ("unit", $"{unit}"), ("duty", KeyOf(ofPeriod[0])))
         );
         return new(figure, organisations, ofPeriod.Min(lapse => lapse.On));
     }

@@ -154,5 +154,5 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         );
     }
 
-    private static string RankingUrl(OrganisationId unit) => $"/units/{unit}/below?by={Figure.Admitted}";
+    private static string RankingUrl(OrganisationId unit) => $"/?unit={unit}&by={Figure.Admitted}#units";
 }

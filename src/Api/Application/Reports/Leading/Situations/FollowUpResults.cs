@@ -70,7 +70,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
             result.Latest.Name,
             context.Organisation(place),
             result.Latest.Urging.Day,
-            Describe(result, figures.Count > 0 ? $"/units/{place}" : new OverdueFilter(place).Address),
+            Describe(result, figures.Count > 0 ? $"/?unit={place}" : new OverdueFilter(place).Address),
             result.Latest.IsLate ? answer : null
         )
         {
@@ -170,5 +170,5 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         return new(words, address) { IsMissed = result.State == State.Missed };
     }
 
-    private static string AddressOf(OrganisationId unit) => $"/units/{unit}/urgings";
+    private static string AddressOf(OrganisationId unit) => $"/?unit={unit}#follow-ups";
 }

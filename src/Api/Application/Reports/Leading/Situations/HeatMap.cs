@@ -48,16 +48,12 @@ internal sealed partial class HeatMap
 
     public IEnumerable<OrganisationId> UnitsByWeakness() => WeakestFirst(units).Select(unit => unit.Id);
 
-    /// <summary>The weakest units.</summary>
-    public HeatTableView Weakest() =>
-        TableOf(WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch)).Take(MaxRows));
+    /// <summary>The weakest units, or all of them if they are few.</summary>
+    public HeatTableView Weakest() => TableOf(WeakestFirst(units).Take(MaxRows));
 
     public HeatTableView Table(HeatFilter filter)
     {
-        var ofRow = filter.TileRow is { } row
-            ? units.Where((_, index) => index / SituationView.TilesInRow + 1 == row)
-            : units;
-        var shown = WeakestFirst(ofRow.Where(unit => unit.Signal == (filter.Only ?? unit.Signal)));
+        var shown = WeakestFirst(units.Where(unit => unit.Signal == (filter.Only ?? unit.Signal)));
         var column = indicators.Select(indicator => indicator.Column.Id).ToList().IndexOf(filter.By ?? "");
         return TableOf(
             column < 0 ? shown : shown.OrderByDescending(unit => (unit.Cells[column].Signal, unit.Cells[column].Gap))
@@ -93,7 +89,7 @@ internal sealed partial class HeatMap
             ),
             Context.Say("một đơn vị có thể kém nhiều mặt", "a unit can be behind in more than one area"),
             Context.Say($"Xem {poor} đơn vị", "View units"),
-            $"/units/{top.Unit}/below?only={Signal.Poor.Id()}"
+            $"/?unit={top.Unit}&only={Signal.Poor.Id()}#units"
         );
     }
 

@@ -20,11 +20,12 @@ public sealed class SituationQueries(
     ViewContexts views
 )
 {
-    public async Task<HeatTableView?> TableAsync(Viewer viewer, int id, HeatFilter filter, Language language)
+    /// <summary>How the unit and its weakest subordinate units are doing.</summary>
+    public async Task<HeatTableView?> TableAsync(Viewer viewer, int id, Language language)
     {
         var context = views.Context(viewer, language);
         return FigureQueries.UnitOf(viewer, id, context) is { } unit
-            ? (await CachedAsync(unit, context)).Heat.Table(filter)
+            ? (await CachedAsync(unit, context)).Heat.Weakest()
             : null;
     }
 

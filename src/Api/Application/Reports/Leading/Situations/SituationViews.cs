@@ -59,8 +59,7 @@ public sealed record TileView(int Unit, string Name, string Label, Signal Signal
 /// <summary>Narrows and orders the table of all units.</summary>
 /// <param name="By">a column whose weakest units come first</param>
 /// <param name="Only">the units with this signal</param>
-/// <param name="TileRow">the units of this row of tiles, counted from 1</param>
-public sealed record HeatFilter(string? By = null, Signal? Only = null, int? TileRow = null);
+public sealed record HeatFilter(string? By = null, Signal? Only = null);
 
 /// <summary>The recipient of a follow-up about a unit.</summary>
 /// <param name="Day">of the latest follow-up</param>

@@ -67,7 +67,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
     {
         var view = top.View(figure);
         var note = view.Note is null ? "" : $" ({view.Note})";
-        return new(view.Id, $"{view.Name}: {view.Number}{note}", view.Address ?? $"/units/{top.Unit}");
+        return new(view.Id, $"{view.Name}: {view.Number}{note}", view.Address ?? $"/?unit={top.Unit}");
     }
 
     private async Task<IEnumerable<FigureChoice>> OfBoardAsync(FigureFollowUpQuery query, ViewContext context)
