@@ -65,13 +65,10 @@ public sealed class MeetingFigures(
     ViewContexts views
 )
 {
-    /// <param name="within">null: as high as the viewer sees</param>
-    public Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId? within, Language language)
+    public Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId top, Language language)
     {
         var context = views.Context(viewer, language);
         var root = context.Organisations.Root;
-        var top = within
-            ?? (viewer.Paths.Length == 1 ? viewer.Posts.MinBy(post => post.Path.Length)!.Organisation : root);
         return top == root && viewer.Sees(OrganisationDirectory.Everywhere)
             ? sums.GetAsync((year, language), () => CountAsync(views.ProvinceReader()))
             : CountAsync(viewer);

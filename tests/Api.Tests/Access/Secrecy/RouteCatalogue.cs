@@ -350,7 +350,6 @@ internal sealed partial class RouteCatalogue
                         names == TargetIds.Known ? 1 : scene.SecretToken
                     ),
                     ("list", "figure") => "members",
-                    ("lists", "figure") => "paused",
                     ("records", "record") => names == TargetIds.Known ? "regulation" : "plan",
                     ("extend", "of") => Number(names == TargetIds.Known ? scene.Deadline : scene.SecretDeadline),
                     ("interrupt", "of") => "heard",

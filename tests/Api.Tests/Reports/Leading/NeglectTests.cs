@@ -150,7 +150,7 @@ public sealed class NeglectTests : IAsyncLifetime
     private async Task ShouldShowTheSameOnThePageAsync(RenderedMail brief)
     {
         var page = await Visitor.AtAsync(host, Secretary, "/");
-        page.Texts("main > .news > li > p").Length.ShouldBe(3);
+        page.Texts(".part-head + .news > li > p").Length.ShouldBe(3);
         page.Texts(".news b").ShouldAllBe(lead => brief.Text.Contains(lead.TrimEnd('.')));
         page.Texts(".news b")[0].ShouldContain("hạn pháp định");
         page.Texts(".news b")
@@ -158,7 +158,7 @@ public sealed class NeglectTests : IAsyncLifetime
             .ShouldAllBe(lead => Regex.IsMatch(lead, @"^(Đảng|Chi) bộ .+: .*\d"), "a unit and a number");
         page.Texts(".overall polyline").Length.ShouldBe(3, "meetings, admissions and late work have a curve");
 
-        var counted = page.Page.QuerySelectorAll(".news a[href*='/lists/']");
+        var counted = page.Page.QuerySelectorAll(".news a[href^='/figures/list/']:not([href*='period='])");
         counted.Length.ShouldBeGreaterThan(1);
         var checker = new NumberChecker(await Visitor.SignInAsync(host, Secretary));
         foreach (var button in counted)

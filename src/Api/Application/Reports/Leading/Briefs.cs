@@ -10,7 +10,7 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Application.Reports.Leading;
 
-/// <summary>The brief with the dashboard's charts, for its page and its exports.</summary>
+/// <summary>The brief with the dashboard's charts, for its Word and PDF files.</summary>
 public sealed record IllustratedBrief(Brief Brief, SituationView Situation);
 
 /// <summary>The weekly brief for leaders of committees. It never mentions restricted tasks.</summary>

@@ -33,7 +33,8 @@ internal static partial class PageActs
         ["/work-items/{}"] = turn => Task.FromResult<object>(turn.KeyOf(turn.Item())),
         ["/members/{}"] = async turn => await RegisterActs.AnyPersonAsync(turn),
         ["/administration/users/{}"] = async turn => await RegisterActs.AnyPersonAsync(turn),
-        ["/organisations/{}"] = turn => Task.FromResult<object>(turn.Dice.Pick([turn.AnyCell, turn.AnyCommittee])!),
+        ["/organisations/{}"] = turn => Task.FromResult<object>(turn.Dice.OneOf(turn.AnyCell, turn.AnyCommittee)),
+        ["/units/{}"] = turn => Task.FromResult<object>(turn.AnyCommittee),
         ["/procedures/{}"] = turn => Task.FromResult<object>(turn.Dice.Pick(OpeningActs.Definitions(turn))!.Id),
     };
 
@@ -46,6 +47,9 @@ internal static partial class PageActs
     public static string? EntranceOf(ServedRoute page, ServedRoute[] routes)
     {
         var parts = WithoutParameterNames(page.Pattern).Split('/');
+        // the dashboard links to a unit's records
+        if (parts is [_, "units", _, "records", _])
+            return "/";
         return Enumerable
             .Range(2, parts.Length - 1)
             .Reverse()
