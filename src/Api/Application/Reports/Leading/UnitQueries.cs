@@ -135,7 +135,7 @@ public sealed class UnitQueries(
             var organisation = context.Organisation(id);
             var parent = context.Organisations.ParentAt(id, context.Today);
             var place = parent is { } committee ? context.Organisation(committee).Name : "";
-            return new(Person: null, organisation.Label, organisation, place, On: null)
+            return new(Person: null, organisation.Name, organisation, place, On: null)
             {
                 Said = NoteOn(id),
                 Address = $"/organisations/{id}",
