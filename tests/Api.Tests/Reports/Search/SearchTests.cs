@@ -45,6 +45,7 @@ public abstract class SearchTests(AHost host)
     [InlineData("lý lịch rõ ràng thôn Cây Gạo", "text", "Chi bộ thôn Cây Gạo")]
     [InlineData("lý lịch rõ ràng phân xưởng 1", "text", "Chi bộ Phân xưởng 1")]
     [InlineData("chịu trách nhiệm thi hành", "text", "chịu trách nhiệm thi hành")]
+    [InlineData("đổi mật khẩu", "page", "Đổi mật khẩu")]
     [InlineData("không có mạng", "guide", "Sắp đến kỳ họp tháng")]
     public async Task The_best_result_comes_first_and_opens(string typed, string kind, string words)
     {

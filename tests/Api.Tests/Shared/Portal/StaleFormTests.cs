@@ -38,20 +38,14 @@ public sealed partial class StaleFormTests(LivedInHost host)
         ["DossierLinePage"] = ["bithu.thon1", "/cases/{admission}?tab=papers", "a[href*='/dossier/']"],
         ["EarlierRecordsPage"] = [Officer, "/members/2/earlier-records"],
         ["EditSeatForm"] = [Officer, "/organisations/3/bodies", "a[href*='/bodies?body=']"],
-        ["FigureNumbersPage"] = [Officer, "/figures/numbers"],
-        ["FormTable"] = [Officer, "/figures/forms?typing=true"],
+        ["ManualFigures"] = [Officer, "/figures"],
+        ["FormTable"] = [Officer, "/figures?tab=forms&typing=true"],
 
         ["PaperBooksPage"] = [Administrator, "/administration/paper-books?organisation=2"],
         ["ProvincePage"] = [Administrator, "/administration/province"],
         ["SigningSwitchForm"] = [Administrator, "/organisations/2?open=signing"],
         ["RegisterActForm"] = [Officer, "/members/2/edit/correct"],
-        ["SavedViewPage"] =
-        [
-            "bithu.tinh",
-            "/statistics",
-            "a[href^='/statistics/views/']:not([href*='/new'])",
-            "a[href$='/settings']",
-        ],
+        ["SavedViewForm"] = ["bithu.tinh", "/statistics", "a[href^='/statistics?saved=']"],
     };
 
     public static TheoryData<string> Editors => [.. Visits.Keys];

@@ -175,6 +175,7 @@ public sealed class SearchQueries(
                         .OrderByDescending(hit => reading.IsIn(hit.Title)),
                 ]
             ),
+            search.Group(HitKind.Page, [.. PagesOf(HitKind.Page, reading, search)]),
             await cases.FindAsync(
                 cases.During(search.Text.When, filters),
                 search.ShownOf(HitKind.Case),

@@ -13,6 +13,7 @@ public enum HitKind
     Case,
     Guide,
     Text,
+    Page,
 }
 
 /// <param name="Lines">details that distinguish it from others with the same name</param>

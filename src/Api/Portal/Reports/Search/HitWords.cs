@@ -19,6 +19,7 @@ internal static class HitWords
             HitKind.Organisation => (new("Tổ chức", "Organisations"), "network"),
             HitKind.Case => (new("Hồ sơ", "Cases"), "folder-open"),
             HitKind.Text => (new("Trong nội dung", "Text matches"), "clipboard-pen"),
+            HitKind.Page => (new("Trang, thao tác", "Pages and actions"), "arrow-right"),
             HitKind.Guide => (new("Hướng dẫn", "Guide"), "book-open"),
         };
 }

@@ -1,14 +1,78 @@
+using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Reports.Search;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Cases.Starting;
 using Procedures.Api.Portal.Operation;
 using Procedures.Api.Portal.Operation.Guide;
+using Procedures.Api.Portal.Shared.Callers;
 
 namespace Procedures.Api.Portal.Reports.Search;
 
-/// <summary>What the portal itself adds to the search: the guide, and the situations that need no case.</summary>
+/// <summary>What the portal itself adds to the search: its pages and actions, the guide, and the situations that need no case.</summary>
 internal static class SearchablePages
 {
     private static readonly string[] GuideTexts = [.. Guides.Parts.Select(part => Folded.Of(part.Words))];
+
+    private static readonly Entry[] OfEverybody =
+    [
+        new("/account/password", new("Đổi mật khẩu", "Change my password")),
+        new(ProofPages.SecondFactor, new("Xác thực hai bước", "Two-step verification")),
+        new(ProofPages.Confirmation, new("Mở nội dung hạn chế", "Unlock restricted content")),
+        new("/account?open=absence", new("Ghi vắng mặt, người làm thay", "Add an absence and a substitute")),
+        new("/account?open=contact", new("Đổi thư điện tử, số di động", "Change my email address or phone")),
+        new("/account?open=mail", new("Đổi cách nhận thư nhắc việc", "Change my reminder emails")),
+        new("/account?open=feed", new("Lịch trên điện thoại", "Calendar on my phone")),
+        new("/account?open=recovery", new("Phòng khi quên mật khẩu", "Password recovery")),
+        new("/account?open=sessions", new("Nơi đang đăng nhập", "Where I am signed in")),
+        new("/account?open=lost", new("Tôi bị mất máy", "I lost a device")),
+        new("/work?box=mine", new("Văn bản chờ duyệt, lời đôn đốc", "Papers to approve, follow-ups received")),
+        new("/work?box=done#notices", new("Lời nhắc và thông báo", "Reminders and notices")),
+    ];
+
+    private static readonly Entry[] OfOfficials =
+    [
+        new("/work?suggestions=all#suggestions", new("Việc nên làm", "Suggestions")),
+        new("/cases?due=late", new("Việc quá hạn, đôn đốc", "Overdue tasks and follow-ups")),
+        new("/cases?due=any", new("Thời hạn của các hồ sơ", "Deadlines of cases")),
+        new("/campaigns", new("Đợt công tác", "Campaigns")),
+        new("/figures", new("Số liệu, chỉ tiêu", "Figures and targets")),
+        new("/figures?tab=forms", new("Biểu thống kê, báo cáo số liệu", "Report forms")),
+        new("/figures?tab=meetings", new("Sinh hoạt chi bộ trong năm", "Cell meetings of the year")),
+        new("/ratings", new("Kết quả xếp loại", "Ratings")),
+        new("/ratings?due=true", new("Xuất sắc nhiều năm liền", "Excellent in consecutive years")),
+        new("/statistics", new("Báo cáo hồ sơ, báo cáo đã lưu", "Case reports and saved views")),
+    ];
+
+    private static readonly Entry[] OfClerks =
+    [
+        new("/papers", new("Sổ văn bản đi, giữ số, khóa sổ", "Paper register, reserve a number, close a book")),
+        new("/papers/issue", new("Ban hành văn bản", "Issue papers")),
+    ];
+
+    private static readonly Entry[] OfApprovers =
+    [
+        new("/approvals/confirm-account", new("Xác nhận tài khoản", "Confirm an account")),
+        new("/approvals/access-log", new("Nhật ký giám sát", "Oversight logs")),
+    ];
+
+    /// <summary>The pages and actions that the viewer can use.</summary>
+    public static IEnumerable<SearchablePage> For(Viewer viewer, Language language)
+    {
+        Entry[] entries =
+        [
+            .. OfEverybody,
+            .. viewer.Posts.IsEmpty ? [] : OfOfficials,
+            .. viewer.ManagesPapers() ? OfClerks : [],
+            .. viewer.IsApprover ? OfApprovers : [],
+            .. viewer.Administrator
+                ? Administration.Links.Select(link => new Entry(link.Address, link.Title, link.About))
+                : [],
+        ];
+        return from entry in entries
+            let about = entry.About?.In(language)
+            let hit = new SearchHit(entry.Name.In(language), entry.Address, about)
+            select new SearchablePage(HitKind.Page, hit, $"{entry.Name.Vi} {entry.Name.En} {about}");
+    }
 
     public static IEnumerable<SearchablePage> OfGuide(Language language) =>
         Guides.Parts.Zip(GuideTexts, (part, text) =>
@@ -20,27 +84,6 @@ internal static class SearchablePages
             )
         );
 
-    public static IEnumerable<SearchablePage> OfAdministration(Language language) =>
-        from link in Administration.Links
-        let hit = new SearchHit(link.Title.In(language), link.Address, link.About.In(language))
-        select new SearchablePage(HitKind.Guide, hit, $"{link.Title.Vi} {link.Title.En} {link.About.In(language)}");
-
-    private static readonly (Text Name, string Address)[] SectionsOfWork =
-    [
-        (new("Việc quá hạn, đôn đốc", "Overdue tasks and follow-ups"), "/cases?due=late"),
-        (new("Thời hạn của các hồ sơ", "Deadlines of cases"), "/cases?due=any"),
-        (new("Đợt công tác", "Campaigns"), "/campaigns"),
-        (new("Việc nên làm", "Suggestions"), "/work?suggestions=all#suggestions"),
-        (new("Văn bản chờ duyệt, lời đôn đốc", "Papers to approve, follow-ups received"), "/work?box=mine"),
-        (new("Đề nghị duyệt quyền", "Requests for approval"), "/work?box=waiting"),
-        (new("Lời nhắc và thông báo", "Reminders and notices"), "/work?box=done#notices"),
-    ];
-
-    public static IEnumerable<SearchablePage> OfWork(Language language) =>
-        from section in SectionsOfWork
-        let hit = new SearchHit(section.Name.In(language), section.Address)
-        select new SearchablePage(HitKind.Guide, hit, $"{section.Name.Vi} {section.Name.En}");
-
     public static IEnumerable<SearchablePage> OfRegister(Language language) =>
         from link in RegisterSituation.All.Select(known => known.Link)
         let situation = link.Situation
@@ -49,4 +92,6 @@ internal static class SearchablePages
             IsAct = true,
         }
         select new SearchablePage(HitKind.Procedure, hit, $"{situation.Name.Vi} {situation.Name.En} {situation.Words}");
+
+    private sealed record Entry(string Address, Text Name, Text? About = null);
 }
