@@ -86,7 +86,6 @@ public sealed class AdministrationPageTests(AHost host) : IClassFixture<AHost>
         await page.OpenAsync($"{Rule}/change?restore=true");
         page.Type("from", "06/01/2026");
         await PreviewAndConfirmAsync(page);
-        await host.ApproveAsync(await host.NewestRequestAsync());
 
         await page.OpenAsync(Rule);
         var periods = page.All("tbody tr").Select(Screen.Words);
