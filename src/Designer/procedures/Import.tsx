@@ -66,8 +66,8 @@ export function Import({
             )}
           {result.awaitsApproval &&
             t(
-              ' Các mẫu và quy định kèm theo đang chờ người thứ hai duyệt; đồng chí theo dõi ở mục Duyệt quyền.',
-              ' Its templates and rules need a second person’s approval. You can track them under Approvals.',
+              ' Các mẫu và quy định kèm theo đang chờ người thứ hai duyệt; đồng chí theo dõi ở Việc của tôi → Đang chờ.',
+              ' Its templates and rules need a second person’s approval. You can track them under My tasks → Waiting.',
             )}
         </p>
         <ConversionSummary importing={importing} kinds={kinds} hidesIdleSteps={dropsIdleSteps} />

@@ -23,7 +23,7 @@ export function ProcedureRow({ procedure, download, retire, reactivate, remove }
       </td>
       <td data-label={t('Trạng thái', 'Status')}>
         {procedure.published !== undefined && (
-          <span className="tag">
+          <span className="tag unbroken">
             {t(`Đã công bố, bản ${procedure.published}`, `Published, version ${procedure.published}`)}
           </span>
         )}{' '}

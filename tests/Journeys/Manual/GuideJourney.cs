@@ -128,6 +128,7 @@ public sealed partial class GuideJourney(Browser browser)
     private async Task CheckGuideAsync(IPage page, string post)
     {
         await page.GotoAsync("/work");
+        await page.Locator(".who > summary").ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Hướng dẫn" }).First.ClickAsync();
         await Assertions.Expect(page.Locator("main .tabs [aria-current=page]")).ToHaveTextAsync(post);
         var visitedText = _visitedText.ToString();

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
-using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Access;
 
@@ -9,7 +8,6 @@ namespace Procedures.Api.Application.Access;
 public sealed class AccessMails(
     IMailTransport transport,
     MailLinks addresses,
-    FictionNote fiction,
     IOptions<SmtpOptions> smtp,
     TimeProvider time,
     IServiceProvider services,
@@ -59,7 +57,7 @@ public sealed class AccessMails(
     private async Task<RecipientResult> SendAsync(Mailbox to, MailContent content, CancellationToken cancel)
     {
         RecipientResult? answer = null;
-        await foreach (var result in transport.SendAsync([await MessageAsync(to, fiction.AddTo(content))], cancel))
+        await foreach (var result in transport.SendAsync([await MessageAsync(to, content)], cancel))
             answer = result.Recipients[0];
         return answer!;
     }
@@ -68,7 +66,7 @@ public sealed class AccessMails(
     {
         await using var scope = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
-        var html = await renderer.HtmlAsync(content);
+        var (text, html) = await renderer.BodiesAsync(content);
         return new()
         {
             MessageId = addresses.MessageId($"access.{Guid.NewGuid():N}"),
@@ -76,7 +74,7 @@ public sealed class AccessMails(
             From = transport.IsConfigured ? smtp.Value.Sender : to,
             To = [to],
             Subject = content.Subject,
-            TextBody = content.ToPlainText(),
+            TextBody = text,
             HtmlBody = html,
         };
     }

@@ -66,8 +66,13 @@ public sealed class MyCellQueries(
         return new MyCellView(context.OrganisationWithParents(cell), coming, held, [.. rows])
         {
             ExpectsMeeting = coming is not null || context.InUse.Feeds(FigureFeed.RegularMeetings, cell, context.Today),
+            UsualNextDay = coming?.On >= viewer.Today ? null : UsualNextDay(meetings, viewer.Today),
         };
     }
+
+    /// <summary>A month after the day that was planned for the latest regular meeting. Null if that has passed too.</summary>
+    private static DateOnly? UsualNextDay(CaseState[] meetings, DateOnly today) =>
+        meetings.Max(meeting => meeting.Occasion?.Planned)?.AddMonths(1) is { } day && day >= today ? day : null;
 
     /// <summary>Other people may see a home page on the screen, so it shows no restricted case, even to a viewer with access to it.</summary>
     private Task<CaseState[]> CasesOfPastYearAsync(

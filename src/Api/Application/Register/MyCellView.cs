@@ -13,6 +13,9 @@ public sealed record MyCellView(
 {
     /// <summary>Whether the cell has a meeting to enter, or will get one.</summary>
     public bool ExpectsMeeting { get; init; }
+
+    /// <summary>About when the next meeting will be, while it has no case yet.</summary>
+    public DateOnly? UsualNextDay { get; init; }
 }
 
 /// <param name="Address">the meeting's form if the viewer is assigned its task, otherwise its case</param>

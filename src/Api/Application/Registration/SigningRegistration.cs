@@ -29,5 +29,6 @@ internal static class SigningRegistration
             .AddSingleton<SigningRoots>()
             .AddSingleton<NumberedPapers>()
             .AddSingleton<PaperStatusQueries>()
+            .AddSingleton<SigningOriginals>()
             .AddSingleton<SignedFiles>();
 }

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.OfficeFiles.Word;
 
 namespace Procedures.Api.Application.Shared;
@@ -21,6 +20,5 @@ public sealed class FictionNote(DemoMode? demo = null)
         return paper with { Footer = string.IsNullOrEmpty(paper.Footer) ? Words.Vi : $"{paper.Footer} – {Words.Vi}" };
     }
 
-    public MailContent AddTo(MailContent mail) =>
-        isShown ? mail with { Footer = $"{mail.Footer} {Words.In(mail.Language)}" } : mail;
+    public string AddTo(string footer, Language language) => isShown ? $"{footer} {Words.In(language)}" : footer;
 }

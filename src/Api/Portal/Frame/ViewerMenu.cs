@@ -72,6 +72,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
             Work,
             StartsCasesOften(context) ? NewCase : null,
             Cases,
+            viewer.HasAdministratorPost ? Administration : null,
             hasDashboard ? null : papers,
             isAboveCells && context.Uses(LaunchesCampaign) ? Campaigns : null,
             hasDashboard ? myCell : null,
@@ -79,16 +80,9 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
             Members,
             hasDashboard ? papers : null,
             isAboveCells ? Reports : null,
-            SettingsOf(viewer),
+            !viewer.HasAdministratorPost && viewer.MayEditRules() ? Rules : null,
         ];
         return entries.OfType<MenuEntry>();
-    }
-
-    private static MenuEntry? SettingsOf(Viewer viewer)
-    {
-        if (viewer.HasAdministratorPost)
-            return Administration;
-        return viewer.MayEditRules() ? Rules : null;
     }
 
     private static bool LaunchesCampaign(Definition definition) =>

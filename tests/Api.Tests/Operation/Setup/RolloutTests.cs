@@ -53,14 +53,14 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
     [Fact]
     public async Task A_unit_that_uses_nothing_has_no_menu_entry_and_no_suggestion_for_it()
     {
-        string[] entries = ["/cases/start", "/campaigns", "/figures?tab=meetings", "/ratings"];
+        string[] entries = ["/cases/start", "/campaigns"];
         var officer = host.UserWith(Roles.OrganisationOfficer, DemoProvince.MainCommittee.Value);
-        var before = await PageAsync(officer, "/work");
+        var before = await PageAsync(officer, "/cases");
         entries.ShouldAllBe(entry => before.Html.Contains($"href=\"{entry}\"", StringComparison.Ordinal));
 
         await SwitchAsync("off", Commune, AllGroups);
 
-        var after = await PageAsync(officer, "/work");
+        var after = await PageAsync(officer, "/cases");
         entries.Where(entry => after.Html.Contains($"href=\"{entry}\"", StringComparison.Ordinal)).ShouldBeEmpty();
         (await (await host.AsAsync(officer)).GetAsync("/api/suggestions").JsonAsync()).Items().ShouldBeEmpty();
         await after.OpenAsync("/figures?tab=meetings");

@@ -8,7 +8,7 @@ internal static class LeftOut
     [
         (
             "It writes nothing: it searches, previews or exports.",
-            "/search /statistics/filter /statistics/columns /api/*/search /api/lists /lists /api/figures/forms/excel /figures/forms/file /rules/template/word /rules/template/pdf /api/calendars/preview /api/cases/*/verify /status /language"
+            "/search /api/*/search /api/lists /lists /api/figures/forms/excel /figures/forms/file /rules/template/word /rules/template/pdf /api/calendars/preview /api/cases/*/verify /status /language"
         ),
         (
             "It concerns only signing in, or what one person is mailed.",

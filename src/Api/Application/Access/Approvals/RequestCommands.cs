@@ -29,8 +29,8 @@ public sealed class RequestCommands(
     );
     private static readonly Refusal HasApprover = new(
         "has-approver",
-        "Vẫn có người duyệt được đề nghị này trên trang Duyệt quyền.",
-        "An approver can still answer this request on the Approvals page."
+        "Vẫn có người duyệt được đề nghị này trong Việc của tôi.",
+        "An approver can still answer this request in My tasks."
     );
     private static readonly Refusal RequesterLostPermission = new(
         "changed-meanwhile",

@@ -29,16 +29,16 @@ public sealed class TwoPersonRule(
 
     public static readonly Refusal AwaitsApproval = new(
         "awaits-approval",
-        "Việc này chưa có hiệu lực: đã gửi bí thư hoặc chủ nhiệm ủy ban kiểm tra duyệt. Đồng chí theo dõi ở mục Duyệt quyền.",
+        "Việc này chưa có hiệu lực: đã gửi bí thư hoặc chủ nhiệm ủy ban kiểm tra duyệt. Đồng chí theo dõi ở Việc của tôi → Đang chờ.",
         "This change has not taken effect yet. It has been sent to the secretary or the head of inspection "
-            + "for approval. You can track it under Approvals."
+            + "for approval. You can track it under My tasks → Waiting."
     );
 
     public static readonly Refusal AwaitsOperator = new(
         AwaitsApproval.Code,
-        "Việc này chưa có hiệu lực, và hiện không ai duyệt được. Đề nghị báo người vận hành máy chủ duyệt thay; số đề nghị có ở mục Duyệt quyền.",
+        "Việc này chưa có hiệu lực, và hiện không ai duyệt được. Đề nghị báo người vận hành máy chủ duyệt thay; số đề nghị có ở Việc của tôi → Đang chờ.",
         "This change has not taken effect yet, and no approver is available. Contact the server operator "
-            + "with the request number shown under Approvals."
+            + "with the request number shown under My tasks → Waiting."
     );
 
     internal static readonly Refusal OutOfDate = new(

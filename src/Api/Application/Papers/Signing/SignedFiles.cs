@@ -10,10 +10,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Signing;
 
-/// <summary>Hands out a paper's PDF for signing, checks what comes back, and keeps it. The program itself never signs.</summary>
+/// <summary>Checks a signed PDF against the original that was handed out, and keeps it. The program itself never signs.</summary>
 public sealed class SignedFiles(
     NumberedPapers numbered,
-    PaperPdfs pdfs,
     SignedFileStore files,
     SigningRoots roots,
     SigningRemarks remarks,
@@ -30,22 +29,6 @@ public sealed class SignedFiles(
         "Văn bản này không nhận bản ký số: đã hết hiệu lực, hoặc ký số chưa được bật.",
         "You cannot add a signed file: this paper is no longer in force, or signing is not set up."
     );
-
-    /// <summary>
-    /// Two renderings of a paper differ in their bytes, so the first one is stored and handed out from then on.
-    /// Null: the paper takes no signatures.
-    /// </summary>
-    public async Task<PaperPdf?> OriginalAsync(Viewer viewer, CaseId id, string paper)
-    {
-        if (
-            !roots.AreConfigured
-            || await numbered.FindAsync(viewer, id, paper) is not { TakesSignatures: true, FilesKey: { } key } found
-        )
-            return null;
-        var content = await files.ContentAsync(key, SignedFileStore.Original)
-            ?? await files.AddOriginalAsync(key, id, pdfs.Of([found.Printed], found.Printed.FileName));
-        return new(found.Printed.FileName, content);
-    }
 
     /// <summary>Null: the paper has no such signed file for the viewer.</summary>
     public async Task<PaperPdf?> SignedAsync(Viewer viewer, CaseId id, string paper, string file) =>

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Procedures.Api.Application.Reminders.Mail.Templates;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Reminders.Mail;
 
@@ -8,6 +9,14 @@ namespace Procedures.Api.Application.Reminders.Mail;
 internal sealed class MailRenderer(IServiceProvider services, ILoggerFactory loggers) : IAsyncDisposable
 {
     private readonly HtmlRenderer renderer = new(services, loggers);
+
+    /// <summary>Returns the two bodies of an email that is sent or shown.</summary>
+    public async Task<(string Text, string Html)> BodiesAsync(MailContent content)
+    {
+        var footer = services.GetRequiredService<FictionNote>().AddTo(content.Footer, content.Language);
+        var marked = content with { Footer = footer };
+        return (marked.ToPlainText(), await HtmlAsync(marked));
+    }
 
     public Task<string> HtmlAsync(MailContent content) =>
         renderer.Dispatcher.InvokeAsync(async () =>

@@ -2,7 +2,6 @@ using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Meetings;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reminders.Mail;
@@ -17,7 +16,6 @@ public sealed class OutboxMessages(
     MorningStore mornings,
     MailWriter writer,
     MailLinks addresses,
-    FictionNote fiction,
     IOptions<SmtpOptions> options,
     IServiceProvider services,
     ILoggerFactory loggers
@@ -75,8 +73,8 @@ public sealed class OutboxMessages(
         var mayBeOutdated = mail.Kind is MailKinds.Morning or MailKinds.Password || mail.HasWaitedForAddress;
         if (content is null)
             return (null, mayBeOutdated ? null : "Hồ sơ của thư này không còn.");
-        content = fiction.AddTo(content);
         var recipient = new Mailbox(mail.Address!, mail.Name);
+        var (text, html) = await renderer.BodiesAsync(content);
         var message = new MailMessage
         {
             MessageId = addresses.MessageIdOf(mail),
@@ -85,8 +83,8 @@ public sealed class OutboxMessages(
             From = smtp.Sender,
             To = [recipient],
             Subject = content.Subject,
-            TextBody = content.ToPlainText(),
-            HtmlBody = await renderer.HtmlAsync(content),
+            TextBody = text,
+            HtmlBody = html,
             Calendar = content.Calendar is { } meeting ? MeetingCalendar.Of(meeting, smtp.Sender, recipient) : null,
         };
         return (message, null);

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Reminders.Mail;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Reminders.Mail;
 
@@ -29,7 +28,6 @@ public sealed class OutboxPreview(
     MailSourceStore mailSources,
     DigestStore digests,
     MailWriter writer,
-    FictionNote fiction,
     IMailTransport transport,
     IServiceProvider services,
     ILoggerFactory loggers
@@ -55,17 +53,17 @@ public sealed class OutboxPreview(
         var summaries = await digests.SummariesAsync(MailWriter.CasesOf([mail]), cancel);
         if (writer.Write(mail, sources[id], summaries, language) is not { } content)
             return null;
-        content = fiction.AddTo(content);
         await using var rendering = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(rendering.ServiceProvider, loggers);
+        var (text, html) = await renderer.BodiesAsync(content);
         return new RenderedMail(
             mail.Id,
             mail.Address ?? "",
             mail.Name,
             mail.QueuedAt,
             content.Subject,
-            content.ToPlainText(),
-            await renderer.HtmlAsync(content)
+            text,
+            html
         )
         {
             Language = language,

@@ -59,7 +59,7 @@ internal static class PaperFileEndpoints
         bool? toSign,
         Caller caller,
         PaperQueries papers,
-        SignedFiles signing
+        SigningOriginals signing
     )
     {
         if (

@@ -2,9 +2,9 @@ using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Reports.Search;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Cases.Starting;
-using Procedures.Api.Portal.Operation;
 using Procedures.Api.Portal.Operation.Guide;
 using Procedures.Api.Portal.Shared.Callers;
+using Procedures.Api.Portal.Shared.Lists;
 
 namespace Procedures.Api.Portal.Reports.Search;
 

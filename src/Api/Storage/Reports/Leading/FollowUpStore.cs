@@ -13,7 +13,17 @@ public static class FollowUpReplyKinds
 /// <summary>A figure of a unit, as it was when a leader followed it up.</summary>
 /// <param name="Words">in Vietnamese: "Đảng bộ xã A: 12/19 chi bộ chưa họp từ tháng 10/2026"</param>
 /// <param name="Address">the page that shows it as it is today</param>
-public sealed record FollowedUpFigure(int Unit, string Words, string Address);
+public sealed record FollowedUpFigure(int Unit, string Words, string Address)
+{
+    /// <summary>Follow-ups that were sent up to format 26 may name these pages, which no longer exist.</summary>
+    private static readonly string[] FormerPages = ["/units/", "/late", "/figures/forms"];
+
+    /// <summary>The unit's dashboard shows what a former page showed.</summary>
+    public FollowedUpFigure WithCurrentAddress() =>
+        FormerPages.Any(page => Address.StartsWith(page, StringComparison.Ordinal))
+            ? this with { Address = $"/?unit={Unit}" }
+            : this;
+}
 
 /// <summary>A leader's follow-up. The API and the tables call it an urging.</summary>
 /// <param name="Person">who was followed up</param>
@@ -117,7 +127,9 @@ public sealed class FollowUpStore(IDatabase database)
         {
             Answer = row.TextOrNull(5),
             PromisedDay = row.DayOrNull(6),
-            Figures = row.TextOrNull(7) is { } json ? JsonSerializer.Deserialize<FollowedUpFigure[]>(json)! : [],
+            Figures = row.TextOrNull(7) is { } json
+                ? [.. JsonSerializer.Deserialize<FollowedUpFigure[]>(json)!.Select(figure => figure.WithCurrentAddress())]
+                : [],
         };
 
     private static string? FiguresJson(FollowUp followUp) =>

@@ -1,4 +1,4 @@
-namespace Procedures.Api.Portal.Operation;
+namespace Procedures.Api.Portal.Shared.Lists;
 
 /// <param name="About">what an administrator does there; the search reads it too</param>
 internal sealed record AdministrationLink(string Address, Text Title, Text About);
