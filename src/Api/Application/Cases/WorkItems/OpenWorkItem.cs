@@ -214,9 +214,14 @@ internal sealed class OpenWorkItem(
             Help = defined is { Prefill: PathTerm { Path: "register.nextNumber" } } && field.Given is null
                 ? context.Say("Ghi số đã có trên văn bản.", "Enter the number that the paper already has.")
                 : field.Help,
-            LikelyDays = [.. offer.LikelyDays.GetValueOrDefault(field.Id, []).Select(DayOption)],
+            LikelyDays = [.. LikelyDaysOf(field.Id).Select(DayOption)],
         };
     }
+
+    private IEnumerable<DateOnly> LikelyDaysOf(string field) =>
+        step.IsMeeting && field == MeetingFields.MeetingDate && Value.At(offer.Prefill, field).Day is { } planned
+            ? new[] { context.Today, context.Today.AddDays(-1), planned }.Distinct()
+            : offer.LikelyDays.GetValueOrDefault(field, []);
 
     private OptionView DayOption(DateOnly day) =>
         new(

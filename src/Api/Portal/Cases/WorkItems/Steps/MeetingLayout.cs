@@ -14,7 +14,10 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 
     public IEnumerable<FieldView> Added => Plain.Where(IsAdded);
 
-    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead).Except(OfVotes).Select(WithDayAsked);
+    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead).Except(OfVotes);
+
+    /// <summary>As <see cref="Head"/>, for the screen.</summary>
+    public IEnumerable<FieldView> HeadToFill => Head.Select(WithDayAsked);
 
     /// <summary>The fields that a meeting needs only when it takes the votes of other cases.</summary>
     public IReadOnlyList<FieldView> OfVotes =>
@@ -80,11 +83,16 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         || field is { Given: not null, Type: FieldType.YesNo or FieldType.Number or FieldType.Choice }
             && field != Quick;
 
-    /// <summary>Without an invitation, the meeting's date is only the usual day of the month.</summary>
-    private FieldView WithDayAsked(FieldView field) =>
-        field.Id == MeetingFields.MeetingDate && item.Sheet is { Finished.Count: 0 }
-            ? field with { IsGuess = true }
-            : field;
+    /// <summary>Without an invitation, the initial date is only the usual day of the month. So it is offered, and not filled in.</summary>
+    private FieldView WithDayAsked(FieldView field)
+    {
+        if (field.Id != MeetingFields.MeetingDate)
+            return field;
+        if (item.Sheet is not { Finished.Count: 0 })
+            return field with { LikelyDays = [] };
+        var isUntouched = item.Draft is null && !errors.Any;
+        return field with { IsGuess = true, Value = isUntouched ? null : field.Value };
+    }
 
     /// <summary>Rows that are there already and only have to be ticked off.</summary>
     private bool IsTicked(FieldView field) =>
