@@ -122,7 +122,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
         await browser.Client.GetAsync(route).ProblemAsync(403, "second-factor-to-set-up");
         var asked = (await browser.Client.GetAsync(page)).Headers.Location!.OriginalString;
         asked.ShouldBe($"{Phone.Page}?to={Uri.EscapeDataString(page)}");
-        (await browser.GetAsync("/work?box=mine")).ShouldContain($"href=\"{page}\"");
+        (await browser.GetAsync("/account")).ShouldContain($"href=\"{page}\"");
     }
 
     [Fact]

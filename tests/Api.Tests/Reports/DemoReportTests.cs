@@ -18,7 +18,7 @@ public sealed class DemoReportTests(LivedInHost host)
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/statistics?procedure=admission");
 
         var sentence = page.Texts(".bottleneck").Single();
-        sentence.ShouldStartWith("Hồ sơ chờ nhiều nhất ở “Kết quả thẩm tra”: 7 việc đang chờ");
+        sentence.ShouldStartWith("Thời gian chờ dồn nhiều nhất ở “Kết quả thẩm tra”: 7 việc đang chờ");
         sentence.ShouldEndWith("Trong đó 5 việc ở Đảng bộ xã Sơn Hà.");
         page.Texts(".time-bars tbody th")[0].ShouldBe("Kết quả thẩm tra");
         page.Texts(".returns small")[0].ShouldBe("3 × Lý lịch chưa ghi rõ nơi công tác trước năm 2020.");
@@ -57,6 +57,6 @@ public sealed class DemoReportTests(LivedInHost host)
 
         await page.FollowAsync("Xem thời hạn");
 
-        page.Texts("tbody tr").ShouldHaveSingleItem().ShouldContain("Phạm Văn Việt");
+        page.Texts(".late-work > li").ShouldHaveSingleItem().ShouldContain("Phạm Văn Việt");
     }
 }

@@ -26,7 +26,8 @@ internal static class BindingDeadlines
             },
         };
         var view = DeadlineViews.Of(deadline, @case, definition, context);
-        return view with { Words = view.Words + context.Say(LimitWords.Suffix(limit)) };
+        var suffix = context.Say(LimitWords.Suffix(limit));
+        return view with { Words = view.Words + suffix, Suffix = suffix };
     }
 
     /// <summary>Returns the short form for a row of a list.</summary>
@@ -40,6 +41,7 @@ internal static class BindingDeadlines
         if (limit is null)
             return null;
         var view = DeadlineViews.OfRow(limit.Due, limit.Statutory, limit.Of, organisation, definition, context)!;
+        var suffix = context.Say(LimitWords.Suffix(limit));
         return view with
         {
             Name =
@@ -47,7 +49,8 @@ internal static class BindingDeadlines
                     ? context.Say(definition.Spans.First(span => span.Id == limit.Of).Name)
                     : view.Name,
             Explanation = context.Say(LimitWords.Name(limit, definition)),
-            Words = view.Words + context.Say(LimitWords.Suffix(limit)),
+            Words = view.Words + suffix,
+            Suffix = suffix,
         };
     }
 

@@ -23,7 +23,10 @@ public static class StatisticsWords
         column.Id == ReportColumns.Unit ? language.Say("Đơn vị", "Unit") : column.Label;
 
     public static string Lead(Bottleneck slowest, Language language) =>
-        language.Say($"Hồ sơ chờ nhiều nhất ở “{slowest.StepName}”", $"Cases wait most at “{slowest.StepName}”");
+        language.Say(
+            $"Thời gian chờ dồn nhiều nhất ở “{slowest.StepName}”",
+            $"Cases wait most at “{slowest.StepName}”"
+        );
 
     public static string Detail(Bottleneck slowest, Language language)
     {

@@ -22,7 +22,14 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
     private static readonly MenuEntry Campaigns = new("/campaigns", "flag", "Đợt công tác", "Campaigns");
     private static readonly MenuEntry Members = new("/members", "users", "Đảng viên", "Members");
     private static readonly MenuEntry Papers = new("/papers", "stamp", "Sổ văn bản", "Paper register");
-    private static readonly MenuEntry Reports = new("/figures", "chart-column", "Báo cáo", "Reports", "/statistics", "/ratings");
+    private static readonly MenuEntry Reports = new(
+        "/figures",
+        "chart-column",
+        "Báo cáo",
+        "Reports",
+        "/statistics",
+        "/ratings"
+    );
     private static readonly MenuEntry Rules = new("/rules", "scale", "Quy định", "Rules", "/regulations");
     private static readonly MenuEntry Administration = new(
         "/administration/begin",

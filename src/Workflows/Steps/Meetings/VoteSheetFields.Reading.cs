@@ -42,7 +42,11 @@ public static partial class VoteSheetFields
     internal static void FillImpliedDissent(JsonObject sheet)
     {
         var typed = JsonSerializer.SerializeToElement(sheet);
-        if (Value.At(typed, Against).IsEmpty && Number(typed, For) is { } inFavour && inFavour == Number(typed, Present))
+        if (
+            Value.At(typed, Against).IsEmpty
+            && Number(typed, For) is { } inFavour
+            && inFavour == Number(typed, Present)
+        )
             sheet[Against] = 0;
     }
 

@@ -8,6 +8,9 @@ namespace Procedures.Api.Tests.Cases.Starting;
 [Trait("group", "slow")]
 public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
 {
+    /// <summary>A change of the register is offered in the same place, and opens no case.</summary>
+    private const string OfferOfCase = "main a[href^='/cases/start/']:not([href^='/cases/start/register'])";
+
     private readonly HashSet<(string Procedure, string? Subject)> usedSubjects = [];
     private readonly List<string> faults = [];
     private int visits;
@@ -22,7 +25,7 @@ public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
         {
             var visitor = await Visitor.SignInAsync(host, user);
             await visitor.OpenAsync("/cases/start");
-            foreach (var offer in visitor.Values("main a[href^='/cases/start/']", "href"))
+            foreach (var offer in visitor.Values(OfferOfCase, "href"))
                 if (!await FollowAsync(visitor, offer))
                     faults.Add($"{user} {offer}: {visitor.Text[..Math.Min(400, visitor.Text.Length)]}");
         }

@@ -230,7 +230,7 @@ public abstract class MorningMailTests
                 "Số liệu lúc 07:45 23/02/2026",
                 "Chi bộ thôn Bình Minh",
                 $"quá 1 ngày làm việc. {TimersHost.Secretary.Name} đang giữ",
-                $"Xem và đôn đốc: https://quytrinh.example/late?organisation={DemoProvince.MainCommittee}&statutory=true",
+                $"Xem và đôn đốc: https://quytrinh.example/cases?due=late&organisation={DemoProvince.MainCommittee}&statutory=true",
             }
         )
             toLeader.Text.ShouldContain(expected);
@@ -263,7 +263,7 @@ public abstract class MorningMailTests
         mail.Text.ShouldContain(
             $"Chi bộ thôn Bình Minh: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc"
         );
-        mail.Text.ShouldContain($"Xem: https://quytrinh.example/late?organisation={DemoProvince.MainCell}");
+        mail.Text.ShouldContain($"Xem: https://quytrinh.example/cases?due=late&organisation={DemoProvince.MainCell}");
     }
 
     [Fact]
@@ -422,7 +422,7 @@ public abstract class MorningMailTests
         var mail = (await server.MailsAsync(run.Mails)).Single(mail => mail.To[0].Name == TimersHost.Officer.Name);
         mail.Subject.ShouldContain("12 thông báo");
         mail.Text.ShouldContain(": 12\nNgười 01; Người 02; ");
-        mail.Text.ShouldContain("Người 12\nXem tất cả: https://quytrinh.example/notices\n");
+        mail.Text.ShouldContain("Người 12\nXem tất cả: https://quytrinh.example/work?box=done#notices\n");
         var onPage = await host.Get<NoticeQueries>()
             .RecentAsync(host.ViewerOf(TimersHost.Officer), Language.Vietnamese);
         onPage

@@ -37,11 +37,12 @@ public sealed class OverviewTests(AHost host) : IClassFixture<AHost>
     /// <summary>How many deadlines the page has to which an address of the overview leads.</summary>
     private static async Task<int> CountAsync(HttpClient officer, string address)
     {
+        var filter = address.Split("/cases?due=late&")[1];
         var count = 0;
         var next = (string?)"";
         while (next is not null)
         {
-            var page = await officer.GetAsync($"/api{address}&cursor={Uri.EscapeDataString(next)}").JsonAsync();
+            var page = await officer.GetAsync($"/api/late?{filter}&cursor={Uri.EscapeDataString(next)}").JsonAsync();
             count += page.Items().Length;
             next = page.TryGetProperty("next", out var cursor) ? cursor.GetString() : null;
         }

@@ -67,7 +67,9 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         page.Type("f.collected", "18");
         await page.ActAsync("send");
 
-        page.TextOf(".summary")!.ShouldMatch("phát ra ?19.*thu về ?18.*hợp lệ ?18", page.Errors);
+        page.Errors.ShouldBeNull();
+        var confirmation = await OpenAsync(second, "cell-vote");
+        confirmation.TextOf(".to-confirm .summary")!.ShouldMatch("phát ra ?19.*thu về ?18.*hợp lệ ?18");
     }
 
     [Fact]
@@ -170,10 +172,9 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         await page.ActAsync("example");
         page.TypeAll("[data-grade][value='0']", "");
 
-        await page.ActAsync("send");
+        await page.ActAsync("preview");
 
         page.Errors.ShouldBeNull();
-        await page.OpenAsync(page.Address.Replace("/check", "/preview", StringComparison.Ordinal));
         Screen.Words(page.Main).ShouldMatch("(?i)Phiếu biểu quyết.*cảnh cáo.*khiển trách.*không kỷ luật.*Đánh dấu X");
     }
 

@@ -211,9 +211,10 @@ internal sealed class OpenWorkItem(
                 offer.Expected.Contains(field.Id) || defined is { Key: true } or { Id: VoteSheetFields.AlsoPresent },
             // nothing tells yet whether a new case began on paper
             IsGuess = defined?.GuessesAnswer() == true || field.Id == StepDay.FieldId && step.Opens,
-            Help = defined is { Prefill: PathTerm { Path: "register.nextNumber" } } && field.Given is null
-                ? context.Say("Ghi số đã có trên văn bản.", "Enter the number that the paper already has.")
-                : field.Help,
+            Help =
+                defined is { Prefill: PathTerm { Path: "register.nextNumber" } } && field.Given is null
+                    ? context.Say("Ghi số đã có trên văn bản.", "Enter the number that the paper already has.")
+                    : field.Help,
             LikelyDays = [.. LikelyDaysOf(field.Id).Select(DayOption)],
         };
     }

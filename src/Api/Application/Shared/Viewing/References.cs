@@ -79,6 +79,10 @@ public sealed record DeadlineView(
     string Words
 )
 {
+    /// <summary>The end of <see cref="Words"/> if a statutory span binds in place of the step's own deadline.</summary>
+    [JsonIgnore]
+    public string Suffix { get; init; } = "";
+
     /// <summary>The rule that gives its length, as "id@version".</summary>
     [JsonIgnore]
     public string? Rule { get; init; }

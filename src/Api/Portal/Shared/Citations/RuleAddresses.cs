@@ -9,5 +9,6 @@ internal static class RuleAddresses
 
     public static string OfCasesWithRule(string rule) => Addresses.With("/rules/affected-cases", ("rule", rule));
 
-    public static string OfCasesWithRegulation(string id) => Addresses.With("/rules/affected-cases", ("regulation", id));
+    public static string OfCasesWithRegulation(string id) =>
+        Addresses.With("/rules/affected-cases", ("regulation", id));
 }

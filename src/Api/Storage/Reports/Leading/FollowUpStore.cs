@@ -21,7 +21,10 @@ public sealed record FollowedUpFigure(int Unit, string Words, string Address)
     /// <summary>The unit's dashboard shows what a former page showed.</summary>
     public FollowedUpFigure WithCurrentAddress() =>
         FormerPages.Any(page => Address.StartsWith(page, StringComparison.Ordinal))
-            ? this with { Address = $"/?unit={Unit}" }
+            ? this with
+            {
+                Address = $"/?unit={Unit}",
+            }
             : this;
 }
 
@@ -128,7 +131,12 @@ public sealed class FollowUpStore(IDatabase database)
             Answer = row.TextOrNull(5),
             PromisedDay = row.DayOrNull(6),
             Figures = row.TextOrNull(7) is { } json
-                ? [.. JsonSerializer.Deserialize<FollowedUpFigure[]>(json)!.Select(figure => figure.WithCurrentAddress())]
+                ?
+                [
+                    .. JsonSerializer
+                        .Deserialize<FollowedUpFigure[]>(json)!
+                        .Select(figure => figure.WithCurrentAddress()),
+                ]
                 : [],
         };
 

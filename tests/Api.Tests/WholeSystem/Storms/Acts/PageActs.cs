@@ -50,6 +50,9 @@ internal static partial class PageActs
         // the dashboard links to a unit's records
         if (parts is [_, "units", _, "records", _])
             return "/";
+        // My tasks lists the requests and the drafts to approve
+        if (parts is [_, "approvals", "{}"] or [_, "signing", ..])
+            return "/work";
         return Enumerable
             .Range(2, parts.Length - 1)
             .Reverse()

@@ -328,6 +328,10 @@ public abstract class StepPageBase : PortalPage
                 line => line.Code,
                 line => new TypedLine("checked", line.PaperDate is { } date ? date.Print() : null, line.KeptAt)
             );
+        // a meeting's usual day is a better example than today, which may be in another month
+        var usualDay = View.Form.Fields.FirstOrDefault(field => field.Id == MeetingFields.MeetingDate)?.Given;
+        if (usualDay is { } day && string.IsNullOrEmpty(FormJson.TextAt(typed.Data, MeetingFields.MeetingDate)))
+            typed = typed with { Data = FormEdits.Put(typed.Data, MeetingFields.MeetingDate, FormJson.ToText(day)) };
         var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? typed.Data;
         await SaveDraftAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
     }
