@@ -36,7 +36,7 @@ internal sealed class Official(IPage page, string url)
         await page.GetByLabel("Mật khẩu").FillAsync("demo");
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
         // wait for the URL, because a fast page can fire its load event before the test listens
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/(work|my-cell)?$"));
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex(@"/(work|organisations/\d+)?$"));
         _user = user;
         return this;
     }

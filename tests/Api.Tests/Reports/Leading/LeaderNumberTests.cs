@@ -139,7 +139,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
             var late = (await host.GetAsync(user, "/api/late")).GetProperty("count");
             await checker.CheckAsync("/api/late", $"{late}", $"/cases?due=late&organisation={unit}");
             var deadlines = await host.GetAsync(user, $"/api/deadlines?state=late&organisation={unit}&size=200");
-            deadlines.Items().Count().ShouldBe(late.GetInt32());
+            deadlines.Items().Length.ShouldBe(late.GetInt32());
             await CheckFilesAsync(user, checker);
             numbers.AddRange(checker.Checked);
         }
