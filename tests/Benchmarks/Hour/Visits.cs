@@ -40,11 +40,7 @@ internal static partial class Visits
     public static async Task SendMeetingAsync(Tab tab)
     {
         var address = await FindInInboxAsync(tab, MeetingLink());
-        var page = await tab.OpenAsync("meeting: open", address);
-        var form = PageForm.With("rows.roll", page);
-        // a meeting that nobody convened asks for its date
-        if (OfferedDay().Match(page) is { Success: true } today)
-            form["f.meetingDate"] = today.Groups[1].Value;
+        var form = PageForm.With("rows.roll", await tab.OpenAsync("meeting: open", address));
         for (var row = 0; form.ContainsKey($"f.roll[{row}].member"); row++)
             form[$"f.roll[{row}].state"] = "present";
         form["f.length"] = "90";
@@ -86,9 +82,6 @@ internal static partial class Visits
             tab.Tally.Completed.Enqueue(item);
         await tab.OpenAsync($"{name}: result", next);
     }
-
-    [GeneratedRegex("value=\"day:meetingDate:([^\"]+)\"")]
-    private static partial Regex OfferedDay();
 
     [GeneratedRegex("""href="(/work/sheets/cell-papers[^"]+)""")]
     private static partial Regex SheetLink();

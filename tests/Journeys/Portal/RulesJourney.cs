@@ -13,8 +13,8 @@ public sealed class RulesJourney(Browser browser, DemoApp app)
         var official = await Official.CreateAsync(browser, await app.UrlAsync(), 1280);
         var page = (await official.SignInAsync(Accounts.Administrator)).Page;
         var menu = page.GetByRole(AriaRole.Navigation, new() { Name = "Chính" });
-        await menu.Locator("summary", new() { HasText = "Quản trị" }).ClickAsync();
-        await menu.GetByRole(AriaRole.Link, new() { Name = "Quy định" }).ClickAsync();
+        await menu.GetByRole(AriaRole.Link, new() { Name = "Quản trị" }).ClickAsync();
+        await page.Locator("main a.whole[href='/rules']").ClickAsync();
         await page.GetByLabel("Tìm theo nội dung, số văn bản").FillAsync("ket nap it nhat 2/3");
         await official.PressAsync("Lọc");
         await page.GetByRole(

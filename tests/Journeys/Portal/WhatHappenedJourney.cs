@@ -23,7 +23,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         await user.PressAsync("Mất thẻ");
         await user.AnswerAsync("Nguyễn Hữu Bảo");
         await user.CheckPageAsync();
-        await user.PressAsync("Lập hồ sơ");
+        await user.PressAsync("Lập hồ sơ", user.Content());
         await user.PressAsync(user.Page.GetByLabel("Mất trong trường hợp nào"));
         await user.Page.Keyboard.TypeAsync("Nước lũ cuốn trôi");
         await user.SendAsync();
@@ -40,7 +40,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
 
         await user.PressAsync("Chuyển đi nơi khác");
         await user.AnswerAsync("Lê Ngọc Dung");
-        await user.PressAsync("Lập hồ sơ");
+        await user.PressAsync("Lập hồ sơ", user.Content());
         await user.AnswerAsync("^Đổi nơi cư trú");
         await PickAsync(user, "toCell", "Chi bộ thôn Suối Đá");
         await user.FillAsync("Đã đóng đảng phí đến hết tháng", "12/2025");
@@ -65,7 +65,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         await user.GoToAsync("Lập hồ sơ");
         await user.PressAsync("Một chi bộ thôi hoạt động");
         await user.AnswerAsync("^Chi bộ thôn Cây Gạo ");
-        await user.PressAsync("Lập hồ sơ");
+        await user.PressAsync("Lập hồ sơ", user.Content());
         var id = await user.Page.StartedCaseAsync();
         await PlanAsync(user);
         await AgreeAsync(official, "bithu.thon6");

@@ -201,15 +201,8 @@ public sealed class CaseQueries(
             IsRating(row.Procedure.Id) ? $"{row.Procedure.Id} {row.Organisation.Id} {row.OpenedOn:yyyy-MM}" : null;
     }
 
-    /// <summary>As <see cref="DeadlinesAsync"/>, with one row for each step of a cell's rating.</summary>
-    public async Task<Page<DueRow>> DueAsync(Viewer viewer, DeadlineQuery query, Language language)
-    {
-        var page = await DeadlinesAsync(viewer, query, language);
-        var rows = page.Items.Select(row => DueRow.Of(row, IsRating(row.Case.Procedure)));
-        return new(DueRow.Fold(rows, language), page.Next);
-    }
-
-    private bool IsRating(string procedure) =>
+    /// <summary>Whether a procedure is the rating of a cell's members.</summary>
+    public bool IsRating(string procedure) =>
         views.Definitions.Latest(procedure) is { } definition && CellRatings.Covers(definition);
 
     public async Task<Page<DeadlineRowView>> DeadlinesAsync(Viewer viewer, DeadlineQuery query, Language language)

@@ -26,7 +26,11 @@ internal sealed class DemoExamples : IExampleWords
     {
         if (JsonSerializer.SerializeToNode(form) is not JsonObject values)
             return form;
+        // two records of one day must name the same venue, and the API's examples are not reworded
+        var venue = values[VoteSheetFields.Place]?.DeepClone();
         Reword(values, fields, state, rowIndex: 0);
+        if (venue is not null)
+            values[VoteSheetFields.Place] = venue;
         return JsonSerializer.SerializeToElement(values);
     }
 

@@ -220,8 +220,8 @@ internal sealed class OpenWorkItem(
     }
 
     private IEnumerable<DateOnly> LikelyDaysOf(string field) =>
-        step.IsMeeting && field == MeetingFields.MeetingDate && Value.At(offer.Prefill, field).Day is { } planned
-            ? new[] { context.Today, context.Today.AddDays(-1), planned }.Distinct()
+        step.IsMeeting && field == MeetingFields.MeetingDate
+            ? [context.Today, context.Today.AddDays(-1)]
             : offer.LikelyDays.GetValueOrDefault(field, []);
 
     private OptionView DayOption(DateOnly day) =>

@@ -13,10 +13,15 @@ internal sealed class MailRenderer(IServiceProvider services, ILoggerFactory log
     /// <summary>Returns the two bodies of an email that is sent or shown.</summary>
     public async Task<(string Text, string Html)> BodiesAsync(MailContent content)
     {
-        var footer = services.GetRequiredService<FictionNote>().AddTo(content.Footer, content.Language);
-        var marked = content with { Footer = footer };
+        var marked = WithFictionNote(content);
         return (marked.ToPlainText(), await HtmlAsync(marked));
     }
+
+    public MailContent WithFictionNote(MailContent content) =>
+        content with
+        {
+            Footer = services.GetRequiredService<FictionNote>().AddTo(content.Footer, content.Language),
+        };
 
     public Task<string> HtmlAsync(MailContent content) =>
         renderer.Dispatcher.InvokeAsync(async () =>

@@ -59,7 +59,7 @@ public sealed class OutboxPreview(
         return new RenderedMail(mail.Id, mail.Address ?? "", mail.Name, mail.QueuedAt, content.Subject, text, html)
         {
             Language = language,
-            Content = content,
+            Content = renderer.WithFictionNote(content),
         };
     }
 }

@@ -41,4 +41,8 @@ public abstract class KindSheet : PortalComponent
             { Items: not null } => typeof(Agenda.ResultForm),
             _ => ComponentsByKind.GetValueOrDefault(item.Step.Kind, typeof(PlainSheet)),
         };
+
+    /// <summary>Whether the step's sheet shows the result while the counts are typed.</summary>
+    public static bool ShowsResult(WorkItemView item) =>
+        new[] { typeof(VoteSheet), typeof(GradedVoteSheet), typeof(ElectionSheet) }.Contains(For(item));
 }

@@ -83,15 +83,12 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         || field is { Given: not null, Type: FieldType.YesNo or FieldType.Number or FieldType.Choice }
             && field != Quick;
 
-    /// <summary>Without an invitation, the initial date is only the usual day of the month. So it is offered, and not filled in.</summary>
+    /// <summary>Without an invitation, the initial date is only the usual day of the month. So other days are offered beside it.</summary>
     private FieldView WithDayAsked(FieldView field)
     {
         if (field.Id != MeetingFields.MeetingDate)
             return field;
-        if (item.Sheet is not { Finished.Count: 0 })
-            return field with { LikelyDays = [] };
-        var isUntouched = item.Draft is null && !errors.Any;
-        return field with { IsGuess = true, Value = isUntouched ? null : field.Value };
+        return item.Sheet is { Finished.Count: 0 } ? field with { IsGuess = true } : field with { LikelyDays = [] };
     }
 
     /// <summary>Rows that are there already and only have to be ticked off.</summary>

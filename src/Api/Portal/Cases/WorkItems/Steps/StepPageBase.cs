@@ -89,8 +89,9 @@ public abstract class StepPageBase : PortalPage
     /// <summary>With a roll, the outcomes come first, so that nobody fills in the roll of a meeting that did not take place.</summary>
     private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Of(sheet) is not null;
 
-    /// <summary>The form is a count, and shows its result. A sitting's results are seen only on the check page.</summary>
-    private protected bool IsCountInView => View is { IsCount: true, Sitting: null, Lines.Count: 0 };
+    /// <summary>The form is a count, and shows its result. The results of a sitting or a poll are seen only on the check page.</summary>
+    private protected bool IsCountInView =>
+        View is { IsCount: true, Sitting: null, Lines.Count: 0 } && KindSheet.ShowsResult(View);
 
     private protected string TitleOnDevice => $"{View!.Step.Name} · {View.Case.Subject.Name}";
 
@@ -328,10 +329,6 @@ public abstract class StepPageBase : PortalPage
                 line => line.Code,
                 line => new TypedLine("checked", line.PaperDate is { } date ? date.Print() : null, line.KeptAt)
             );
-        // a meeting's usual day is a better example than today, which may be in another month
-        var usualDay = View.Form.Fields.FirstOrDefault(field => field.Id == MeetingFields.MeetingDate)?.Given;
-        if (usualDay is { } day && string.IsNullOrEmpty(FormJson.TextAt(typed.Data, MeetingFields.MeetingDate)))
-            typed = typed with { Data = FormEdits.Put(typed.Data, MeetingFields.MeetingDate, FormJson.ToText(day)) };
         var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? typed.Data;
         await SaveDraftAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
     }

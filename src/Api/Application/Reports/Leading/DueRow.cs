@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Reports.Leading;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared.Viewing;
 
-namespace Procedures.Api.Application.Cases;
+namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>A row in a list of cases by deadline. It stands for one deadline, or for a step of a cell's rating.</summary>
 /// <param name="Holders">who has the task, with their posts</param>
@@ -29,7 +29,14 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
     public static IReadOnlyList<DueRow> Of(LateListView overdue, Language language) =>
         Fold(overdue.Items.Select(Of), language);
 
-    internal static DueRow Of(DeadlineRowView row, bool isOfRating) =>
+    /// <param name="isRating">whether a procedure is the rating of a cell's members</param>
+    public static IReadOnlyList<DueRow> Of(
+        IEnumerable<DeadlineRowView> deadlines,
+        Func<string, bool> isRating,
+        Language language
+    ) => Fold(deadlines.Select(row => Of(row, isRating(row.Case.Procedure))), language);
+
+    private static DueRow Of(DeadlineRowView row, bool isOfRating) =>
         new(
             row.Case.Id,
             row.Case.Number,
@@ -52,7 +59,7 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
         };
 
     /// <summary>A rating takes the place of its first row, which is the most urgent one.</summary>
-    internal static DueRow[] Fold(IEnumerable<DueRow> rows, Language language) =>
+    private static DueRow[] Fold(IEnumerable<DueRow> rows, Language language) =>
         [
             .. rows.Index()
                 .GroupBy(entry => entry.Item.Rating ?? (object)entry.Index, entry => entry.Item)
