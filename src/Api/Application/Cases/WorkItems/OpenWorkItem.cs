@@ -219,7 +219,7 @@ internal sealed class OpenWorkItem(
         };
     }
 
-    private IEnumerable<DateOnly> LikelyDaysOf(string field) =>
+    private ImmutableArray<DateOnly> LikelyDaysOf(string field) =>
         step.IsMeeting && field == MeetingFields.MeetingDate
             ? [context.Today, context.Today.AddDays(-1)]
             : offer.LikelyDays.GetValueOrDefault(field, []);
