@@ -98,6 +98,8 @@ public sealed record Definition
     /// <summary>Those of <see cref="Nodes"/> that people do, in the same order.</summary>
     public ImmutableArray<HumanStep> HumanSteps { get; private init; }
 
+    public bool LaunchesCampaign() => Nodes.Values.Any(node => node.Campaign is not null);
+
     /// <summary>The nodes as the file has them.</summary>
     internal NodeSources Sources { get; init; }
 

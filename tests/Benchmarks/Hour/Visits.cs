@@ -40,7 +40,10 @@ internal static partial class Visits
     public static async Task SendMeetingAsync(Tab tab)
     {
         var address = await FindInInboxAsync(tab, MeetingLink());
-        var form = PageForm.With("rows.roll", await tab.OpenAsync("meeting: open", address));
+        var page = await tab.OpenAsync("meeting: open", address);
+        var form = PageForm.With("rows.roll", page);
+        if (form.GetValueOrDefault("f.meetingDate") is null or "")
+            form["f.meetingDate"] = OfferedDay().Matches(page)[^1].Groups[1].Value;
         for (var row = 0; form.ContainsKey($"f.roll[{row}].member"); row++)
             form[$"f.roll[{row}].state"] = "present";
         form["f.length"] = "90";
@@ -88,4 +91,7 @@ internal static partial class Visits
 
     [GeneratedRegex("""href="(/work-items/[^"]+)"[^>]*>Sinh hoạt chi bộ""")]
     private static partial Regex MeetingLink();
+
+    [GeneratedRegex("value=\"day:meetingDate:([^\"]+)\"")]
+    private static partial Regex OfferedDay();
 }

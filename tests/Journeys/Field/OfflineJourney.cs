@@ -229,6 +229,8 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await page.GetByRole(AriaRole.Radio, new() { Name = "90 phút" }).CheckAsync();
         await page.Locator("[data-all]").ClickAsync();
         await page.Locator("a[href='#agenda']").ClickAsync();
+        if (await page.Locator("[name='f.meetingDate']").InputValueAsync() == "")
+            await page.GetByRole(AriaRole.Button, new() { Name = "Hôm nay" }).ClickAsync();
         await page.GetByLabel("Tất cả tán thành").CheckAsync();
         await page.Locator("[name='f.conclusion']").FillAsync(conclusion);
         await page.Locator("[name='upload.meetingPhotos']").SetInputFilesAsync(Phone.Photo(conclusion));

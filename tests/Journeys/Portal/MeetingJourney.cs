@@ -12,7 +12,7 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
     private int taps;
 
     [Fact]
-    public async Task A_meeting_with_full_attendance_is_recorded_in_nine_taps()
+    public async Task A_meeting_with_full_attendance_is_recorded_in_ten_taps()
     {
         var page = await OpenMeetingAsync(await app.UrlAsync(), "bithu.o21");
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
@@ -25,7 +25,21 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await ShouldBeAccessibleAndFitAsync(page);
         await SendAsync(page, "Có mặt");
         log.WriteLine($"{taps} taps when all came");
-        taps.ShouldBeLessThanOrEqualTo(9);
+        taps.ShouldBeLessThanOrEqualTo(10);
+    }
+
+    [Fact]
+    public async Task The_usual_day_is_offered_for_a_meeting_without_an_invitation_and_is_not_filled_in()
+    {
+        await using var demo = await DemoApp.StartAsync();
+        var page = await OpenMeetingAsync(demo.Url, Accounts.CellSecretary);
+        await page.Locator("a[href='#agenda']").ClickAsync();
+        var date = page.Locator("[name='f.meetingDate']");
+        await Assertions.Expect(date).ToBeEmptyAsync();
+
+        await page.Locator("[data-day]:visible").Last.ClickAsync();
+
+        await Assertions.Expect(date).ToHaveValueAsync("03/01/2026");
     }
 
     [Fact]
@@ -70,7 +84,7 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await TapAsync(page.Locator("a[href='#agenda']"));
         await SendAsync(page, $"Có mặt {memberCount - 2}/{memberCount}");
         log.WriteLine($"{taps} taps with two absent");
-        taps.ShouldBeLessThanOrEqualTo(13);
+        taps.ShouldBeLessThanOrEqualTo(14);
     }
 
     /// <summary>142 seconds: 3 for each tap, 60 to speak the conclusion, 40 to read.</summary>
@@ -117,6 +131,8 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
 
     private async Task SendAsync(IPage page, string expectedText)
     {
+        if (await page.Locator("[name='f.meetingDate']").InputValueAsync() == "")
+            await TapAsync(page.Locator("[data-day]:visible").Last);
         await TapAsync(page.GetByLabel("Tất cả tán thành"));
         await page.RunAndWaitForLoadAsync(() => TapAsync(page.Locator("main button[value=send]:visible").First));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();

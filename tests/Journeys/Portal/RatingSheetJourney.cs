@@ -39,12 +39,17 @@ public sealed class RatingSheetJourney(Browser browser)
         await page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(Input(1, "points")).ToBeFocusedAsync();
         await ShouldSurviveLostResponseAsync();
+        // on the reloaded page too, the grade follows a correction of the points
+        await Input(4, "points").FillAsync("75");
+        await Assertions.Expect(Input(4, "grade")).ToHaveValueAsync("good");
         await ShouldShowDraftSavedWhileLoadingAsync();
         await ShouldKeepOfflineEditAsync(page);
+        await HideStorageFromNextPageAsync(page);
         await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.GetByText("Đã ghi 5 hồ sơ.")).ToBeVisibleAsync();
 
         await OpenAsync("small-sitting");
+        await Assertions.Expect(page.Locator(".unsent")).ToBeEmptyAsync();
         await FillHeaderAsync("present", "issued", "collected");
         await VoteAsync(0, "12", "4", "1");
         await Assertions.Expect(Row(0).Locator("[data-result]")).ToHaveTextAsync("Xuất sắc");
@@ -160,9 +165,12 @@ public sealed class RatingSheetJourney(Browser browser)
             // the message does not prove that this edit is stored: it may be there already, from the earlier draft
             await sheetPage.WaitUntilStoredAsync("91");
             await Assertions.Expect(sheetPage.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
+            // the new page must take the edit from the device, however soon the connection is back
+            await sheetPage.RouteAsync("**/draft*", route => route.AbortAsync());
             await sheetPage.Context.SetOfflineAsync(false);
             await sheetPage.ReloadAsync();
             await Assertions.Expect(Input(4, "points")).ToHaveValueAsync("91");
+            await sheetPage.UnrouteAllAsync();
         }
 
         // a second tab gets its page before a draft is saved, and shows it afterwards
@@ -213,5 +221,14 @@ public sealed class RatingSheetJourney(Browser browser)
             await Assertions.Expect(Input(4, "points")).ToHaveValueAsync("92");
             await Assertions.Expect(page.GetByText("Máy này còn nội dung")).ToBeHiddenAsync();
         }
+    }
+
+    /// <summary>As if the user left the next page before its script had read the outbox.</summary>
+    private static async Task HideStorageFromNextPageAsync(IPage page)
+    {
+        await page.AddInitScriptAsync(
+            "if (sessionStorage.hide) { delete sessionStorage.hide; Object.defineProperty(window, 'indexedDB', { value: undefined }); }"
+        );
+        await page.EvaluateAsync("sessionStorage.hide = 'true'");
     }
 }

@@ -242,6 +242,13 @@ export class DraftForm {
     this.allowClicksAfterDelay();
   }
 
+  /** The author sees the answer now, so no later page need tell of it, even if the next one is left at once. */
+  private async showAnswer(address: string): Promise<void> {
+    this.isLeaving = true;
+    await update<FormItem>(this.id, (item) => (item.state === 'arrived' ? { ...item, isDelayed: false } : item));
+    this.leave(address);
+  }
+
   private leave(address: string): void {
     this.isLeaving = true;
     navigate(address);
@@ -259,7 +266,7 @@ export class DraftForm {
     if (this.isLeaving) return;
     if (item && clicked && item.state !== 'waiting') {
       this.clicked = undefined;
-      if (item.next) return this.leave(item.next);
+      if (item.next) return void this.showAnswer(item.next);
       // the server answers this form with a page, which only the browser's own sending can show
       if (!item.reason && clicked !== 'earlier') return void this.handToBrowser(clicked);
       if (!item.reason) return this.leave(location.pathname);

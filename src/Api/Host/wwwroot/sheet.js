@@ -45,7 +45,7 @@ function countBallot(place, form) {
 }
 
 /** Points: their sum, the best grade that is open, and the choice beside them, which may not go beyond it. */
-function addPoints(place, form) {
+function addPoints(place, form, hasNewPoints) {
   const words = JSON.parse(place.dataset.scores), out = place.querySelector("[data-found]");
   const points = [...place.querySelectorAll("[data-points]")].map(box => box.type === "checkbox" ? (box.checked ? Number(box.dataset.points) : 0) : box.dataset.points ? Number(box.dataset.points) : numberIn(box));
   const choice = words.grade && form.elements[words.grade];
@@ -53,7 +53,9 @@ function addPoints(place, form) {
   const sum = points.includes(null) ? null : points.reduce((all, one) => all + one, 0);
   const reason = band => (place.dataset.stale ? null : band.barred) ?? (sum !== null && sum < band.from ? fill(words.few, { sum: written(sum) }) : null);
   const at = words.bands.findIndex(band => !reason(band));
-  // in a table the grade follows the points until somebody chooses it
+  // in a table the grade follows the points until somebody chooses it; on a new page, a grade that matched them follows their correction
+  if (hasNewPoints && choice?.options && choice.value && place.dataset.matched.split(" ").includes(choice.value)) choice.dataset.follows = "true";
+  place.dataset.matched ??= sum === null ? "" : `${words.bands[at]?.id} ${words.bands.find(band => sum >= band.from)?.id}`;
   if (choice?.options && sum !== null && at >= 0 && (choice.value === "" || choice.dataset.follows)) {
     choice.value = words.bands[at].id;
     choice.dataset.follows = "true";
@@ -92,8 +94,8 @@ function holdToQuota(list, form) {
 }
 
 for (const form of [...document.querySelectorAll("main form")].filter(form => form.querySelector("[data-ballot], [data-scores], [data-quota]"))) {
-  const follow = place => {
-    for (const one of place.querySelectorAll("[data-scores]")) addPoints(one, form);
+  const follow = (place, typedIn) => {
+    for (const one of place.querySelectorAll("[data-scores]")) addPoints(one, form, one === typedIn);
     for (const one of place.matches("[data-ballot]") ? [place] : place.querySelectorAll("[data-ballot]")) countBallot(one, form);
     for (const list of form.querySelectorAll("[data-quota]")) holdToQuota(list, form);
   };
@@ -101,10 +103,11 @@ for (const form of [...document.querySelectorAll("main form")].filter(form => fo
   form.addEventListener("input", event => {
     const points = event.target.closest("[data-scores]"), row = (points ?? event.target).closest("tr, [data-ballot]");
     delete event.target.dataset.follows;
+    for (const one of row?.querySelectorAll("[data-scores]") ?? []) if (JSON.parse(one.dataset.scores).grade === event.target.name) one.dataset.matched = "";
     for (const place of row?.matches(".below") ? [row.previousElementSibling, row] : [row ?? form]) {
       // what bars a grade may follow from what stands beside the points: then only the server knows it
       if (!points) for (const one of place.querySelectorAll("[data-scores]")) if (JSON.parse(one.dataset.scores).grade !== event.target.name) one.dataset.stale = "true";
-      follow(place);
+      follow(place, points);
     }
   });
   follow(form);

@@ -3,7 +3,6 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Portal.Frame;
@@ -81,7 +80,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
             Cases,
             viewer.HasAdministratorPost ? Administration : null,
             hasDashboard ? null : papers,
-            isAboveCells && context.Uses(LaunchesCampaign) ? Campaigns : null,
+            isAboveCells && context.Uses(procedure => procedure.LaunchesCampaign()) ? Campaigns : null,
             hasDashboard ? myCell : null,
             isAboveCells ? new($"/organisations/{committee}", "network", "Đơn vị", "My unit") : null,
             Members,
@@ -91,9 +90,6 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
         ];
         return entries.OfType<MenuEntry>();
     }
-
-    private static bool LaunchesCampaign(Definition definition) =>
-        definition.Nodes.Values.Any(node => node.Campaign is not null);
 
     private static bool StartsCasesOften(ViewContext context) =>
         context.Viewer.HoldsAny([Roles.CellSecretary, Roles.OrganisationOfficer, Roles.ProvincialOrganisationOfficer])

@@ -39,11 +39,23 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
         {
             PaperField.NativePlace => true,
             Place or MeetingFields.Time => Definition.Papers.Any(paper => paper.Of.Contains(Step.Id)),
-            _ => false,
+            _ => Definition.Papers.Any(paper => paper.NumberField == field.Id && paper.Of.Contains(Step.Id)),
         };
 
-    private ImmutableSortedDictionary<string, ImmutableArray<DateOnly>> DaysOfFields(IValues values) =>
-        Step.Fields.Where(IsNearToday).ToImmutableSortedDictionary(field => field.Id, field => DaysOf(field, values));
+    private ImmutableSortedDictionary<string, ImmutableArray<DateOnly>> DaysOfFields(IValues values)
+    {
+        var ofFields = Step.Fields.Where(IsNearToday).Select(field => (field.Id, Days: DaysOf(field, values)));
+        // a row has room for one button
+        var ofColumns =
+            from list in Step.Fields
+            from column in list.Fields
+            where column is { Type: FieldType.Date, Required: true, ReadOnly: false, Future: false }
+            where column.NotBefore.SelectMany(bound => bound.References).Any(IsOfCase)
+            select (Id: $"{list.Id}.{column.Id}", Days: ImmutableArray.Create(Today));
+        return ofFields.Concat(ofColumns).ToImmutableSortedDictionary(field => field.Id, field => field.Days);
+
+        static bool IsOfCase(Reference bound) => !bound.Name.StartsWith("subject.", StringComparison.Ordinal);
+    }
 
     /// <summary>A birthday or the date of an old paper has no likely day.</summary>
     private bool IsNearToday(Field field) =>
@@ -67,7 +79,9 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
         var regularDay = values.At("organisation.meetingDay").Whole;
         var nextMonth = Enumerable.Range(1, 31).Select(Today.AddDays);
         var regular = nextMonth.Where(day => day.Day == regularDay).Take(1);
-        return regular.Append(Next(DayOfWeek.Saturday, Today)).Append(Next(DayOfWeek.Sunday, Today)).Order();
+        var later = regular.Append(Next(DayOfWeek.Saturday, Today)).Append(Next(DayOfWeek.Sunday, Today)).Order();
+        // an invitation needs notice, but a case may be put on the agenda of today's meeting
+        return field.Id == MeetingDate ? later.Prepend(Today) : later;
     }
 
     private static DateOnly Next(DayOfWeek weekday, DateOnly after) =>

@@ -16,15 +16,46 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         page.All(".lacking").ShouldBeEmpty();
         page.TextOf(".dossier-lines summary")!.ShouldMatch(@"^\d+ giấy đã kiểm$");
         var days = page.All("[data-day]").ToArray();
-        days.Length.ShouldBe(3);
+        days.Length.ShouldBe(4);
         page.Type("f.place", "Nhà văn hóa");
-        await page.PressAsync(days[0]);
+        await page.PressAsync(days[1]);
 
-        page.ValueOf("f.meetingDate").ShouldBe(days[0].GetAttribute("data-day"));
+        page.ValueOf("f.meetingDate").ShouldBe(days[1].GetAttribute("data-day"));
         page.ValueOf("f.place").ShouldBe("Nhà văn hóa");
         await page.ActAsync("send");
         // the meeting is still to come, so its vote does not open
         page.Address.ShouldStartWith("/cases/", customMessage: page.Errors);
+    }
+
+    [Fact]
+    public async Task The_main_button_checks_the_only_paper_of_a_step_and_a_draft_does_not()
+    {
+        var page = await OpenAsync(await BeginAsync("admission"), "application");
+        await page.PressAsync(page.Find("[data-day]")!);
+        await page.ActAsync("draft");
+        page.TextOf(".of-button .text").ShouldBe("Bấm “Nhận” là đã kiểm Đơn xin vào Đảng");
+
+        await page.ActAsync("send");
+
+        page.Address.ShouldContain("done=completed", customMessage: page.Errors);
+    }
+
+    [Fact]
+    public async Task The_number_that_a_paper_prints_is_not_folded_away()
+    {
+        var page = await OpenAsync(await BeginAsync("admission"), "submit-to-body");
+
+        page.Find("[name='f.submissionNo']")!.Closest("details").ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task A_required_date_in_a_row_is_entered_with_the_button_for_today()
+    {
+        var page = await OpenAsync(await BeginAsync("admission"), "verification-results");
+
+        await page.PressAsync(page.Find("[data-day]")!);
+
+        page.ValueOf("f.answers[0].repliedOn").ShouldBe(office.Today.Print());
     }
 
     [Fact]
@@ -253,7 +284,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         await page.OpenAsync(filtered);
         await page.OpenAsync(step);
         page.Find(".trail a")!.GetAttribute("href").ShouldBe(filtered);
-        await page.PressAsync(page.Find("[data-day]")!);
+        await page.PressAsync(page.All("[data-day]").Last());
         page.Type("f.place", "Nhà văn hóa");
 
         await page.ActAsync("send");

@@ -216,13 +216,28 @@ internal sealed class OpenWorkItem(
                     ? context.Say("Ghi số đã có trên văn bản.", "Enter the number that the paper already has.")
                     : field.Help,
             LikelyDays = [.. LikelyDaysOf(field.Id).Select(DayOption)],
+            Fields = field.Fields?.Select(column => WithLikelyDays(column, field)).ToArray(),
         };
     }
 
-    private ImmutableArray<DateOnly> LikelyDaysOf(string field) =>
-        step.IsMeeting && field == MeetingFields.MeetingDate
-            ? [context.Today, context.Today.AddDays(-1)]
-            : offer.LikelyDays.GetValueOrDefault(field, []);
+    private FieldView WithLikelyDays(FieldView column, FieldView list) =>
+        column with
+        {
+            LikelyDays = [.. LikelyDaysOf($"{list.Id}.{column.Id}").Select(DayOption)],
+        };
+
+    private IEnumerable<DateOnly> LikelyDaysOf(string field)
+    {
+        if (!step.IsMeeting || field != MeetingFields.MeetingDate)
+            return offer.LikelyDays.GetValueOrDefault(field, []);
+        DateOnly[] days =
+        [
+            context.Today,
+            context.Today.AddDays(-1),
+            Value.At(offer.Prefill, field).Day ?? context.Today,
+        ];
+        return days.Distinct();
+    }
 
     private OptionView DayOption(DateOnly day) =>
         new(

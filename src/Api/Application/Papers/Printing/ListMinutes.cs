@@ -87,11 +87,16 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
         field == MinutesMergeFields.SecondPersonName ? VoteSheetFields.SecondPerson : field;
 
     /// <summary>Somebody with two duties signs once.</summary>
+    /// <param name="confirmers">the meeting's own first, and then those of the rows</param>
     private static List<MergeFields> Signers(string[] tellers, IEnumerable<string?> confirmers, string?[] signBelow) =>
         [
             .. tellers
                 .Select(name => (Duty: "NGƯỜI KIỂM PHIẾU", Name: (string?)name))
-                .Concat(confirmers.Select(name => (Duty: "NGƯỜI XÁC NHẬN", Name: name)))
+                .Concat(
+                    confirmers.Select(
+                        (name, at) => (Duty: at == 0 ? "NGƯỜI XÁC NHẬN" : "NGƯỜI XÁC NHẬN THAY", Name: name)
+                    )
+                )
                 .Where(signer => signer.Name is not null && !signBelow.Contains(signer.Name))
                 .DistinctBy(signer => signer.Name)
                 .Select(signer => new MergeFields { ["duty"] = signer.Duty, ["name"] = signer.Name }),

@@ -89,7 +89,7 @@ public sealed class DutyStatusReader(
         return from procedure in current.Definitions.Published
             from opening in procedure.Start.Openings
             where opening is { OfOrganisations: true, Suggest: not null, Every.Unit: Recurrence.Year }
-            where !procedure.Class.IsNeedToKnow() && procedure.Nodes.Values.Any(node => node.Campaign is not null)
+            where !procedure.Class.IsNeedToKnow() && procedure.LaunchesCampaign()
             where Openings.CanHold(opening.Scope, procedure, current.Facts(), unit, clock.Now)
             select (procedure, opening);
     }

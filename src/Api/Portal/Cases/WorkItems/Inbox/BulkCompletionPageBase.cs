@@ -110,16 +110,20 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>The part with which the sitting continues when all rows are written.</summary>
     private protected SheetPartView? Next { get; private set; }
     private protected string Back => From is null ? LastInbox.AddressOf(Http) : Addresses.Local(From);
-    private protected int OpenCount => Sheet!.Rows.Count(row => row.IsOpen);
+    private protected int OpenCount => CountCases(Sheet!.Rows.Where(row => row.IsOpen));
 
     /// <summary>Whether any row has a result or an error to show.</summary>
     private protected bool HasResults =>
         Sheet!.Rows.Any(row => State(row).Length > 0) || Refused is { MarksLines: true };
-    private protected int RecordedCount => Sent ?? Sheet!.Rows.Count(row => row.DoneBy == Viewer.Person);
+    private protected int RecordedCount => Sent ?? CountCases(Sheet!.Rows.Where(row => row.DoneBy == Viewer.Person));
     private protected IReadOnlyList<FieldView> RowColumns => Sheet!.Trouble is null ? Sheet.Own : [];
     private protected bool AsksPapers =>
         Sheet!.Trouble is null
         && Sheet.Rows.Any(row => row.IsOpen && row.Papers.Any(paper => Sheet.Sheet is null || paper.Required));
+
+    /// <summary>Every page counts cases, and a case may have several rows.</summary>
+    private protected static int CountCases(IEnumerable<BulkCompletionRowView> rows) =>
+        rows.DistinctBy(row => row.Key.Case).Count();
 
     protected override async Task LoadAsync()
     {
@@ -454,7 +458,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             ? Address(Sheet.Rows.Select(row => row.Key), unrecorded.Length > 0 ? string.Join('.', unrecorded) : null)
             : Addresses.With(
                 Here,
-                ("sent", (rows.Length - unrecorded.Length).ToString(CultureInfo.InvariantCulture)),
+                ("sent", $"{CountCases(rows.ExceptBy(unrecorded, row => row.Index).Select(row => row.Item))}"),
                 ("left", unrecorded.Length > 0 ? All : null),
                 ("from", From)
             );

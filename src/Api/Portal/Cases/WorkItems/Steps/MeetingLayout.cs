@@ -83,12 +83,15 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         || field is { Given: not null, Type: FieldType.YesNo or FieldType.Number or FieldType.Choice }
             && field != Quick;
 
-    /// <summary>Without an invitation, the initial date is only the usual day of the month. So other days are offered beside it.</summary>
+    /// <summary>Without an invitation, nobody has named the day. The usual day of the month is then offered, and not filled in.</summary>
     private FieldView WithDayAsked(FieldView field)
     {
         if (field.Id != MeetingFields.MeetingDate)
             return field;
-        return item.Sheet is { Finished.Count: 0 } ? field with { IsGuess = true } : field with { LikelyDays = [] };
+        if (item.Sheet is not { Finished.Count: 0 })
+            return field with { LikelyDays = [] };
+        var isUsualDay = item.Draft is null && field.ValueWords != field.LikelyDays[0].Id;
+        return field with { IsGuess = true, Value = isUsualDay ? null : field.Value };
     }
 
     /// <summary>Rows that are there already and only have to be ticked off.</summary>

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Cases.WorkItems;
 using Procedures.Api.Portal.Cases.WorkItems.Agenda;
 using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Running;
 
 namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 
@@ -23,6 +24,9 @@ internal sealed record PostedStep(
     /// <summary>The name of a field that only the preview and the check page post.</summary>
     public const string PassagesOnly = "passagesOnly";
 
+    /// <summary>The name of the field with the code of a paper that the main button marks as checked.</summary>
+    public const string CheckedBySending = "checks";
+
     public IReadOnlyDictionary<string, string>? Passages { get; init; }
 
     public static PostedStep Read(WorkItemView item, IFormCollection form)
@@ -35,7 +39,7 @@ internal sealed record PostedStep(
         var comment = string.Join('\n', comments.OfType<string>());
         return new(
             PostedItems.AddTo(data, item.Sitting, form),
-            Lines(item, form),
+            WithPaperOfButton(Lines(item, form), item, form),
             outcome,
             outcome is null ? null : TextOf(form, $"returnTo.{outcome}"),
             comment.Length > 0 ? comment : null,
@@ -126,6 +130,18 @@ internal sealed record PostedStep(
                 || entry.Typed.KeptAt != (entry.Line.KeptAt is { Length: > 0 } location ? location : null)
             )
             .ToDictionary(entry => entry.Line.Code, entry => entry.Typed);
+
+    private static Dictionary<string, TypedLine> WithPaperOfButton(
+        Dictionary<string, TypedLine> lines,
+        WorkItemView item,
+        IFormCollection form
+    )
+    {
+        var paper = item.Dossier.FirstOrDefault(line => line.Code == TextOf(form, CheckedBySending));
+        if (paper is not null && TextOf(form, "act") == "send" && TextOf(form, "outcome") is null)
+            lines[paper.Code] = new(DossierState.Checked, paper.PaperDate?.Print(), paper.KeptAt);
+        return lines;
+    }
 
     private static string? TextOf(IFormCollection form, string name) =>
         form[name].ToString().Trim() is { Length: > 0 } word ? word : null;

@@ -1,6 +1,8 @@
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Cases.WorkItems;
+using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Running;
 
 namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 
@@ -23,6 +25,16 @@ public sealed class StepForm
     public OutcomeView? MainOutcome { get; }
 
     public IReadOnlyList<OutcomeView> Others { get; }
+
+    /// <summary>The only paper that the main outcome still needs. Its button says that it was checked, so it needs no tick.</summary>
+    public DossierLineView? PaperOfMainButton =>
+        Item
+            .Dossier.Where(line => line.State != DossierState.Checked && Item.PapersToCheck.Contains(line.Code))
+            .ToArray()
+            is [{ State: not ("expired" or "lapsed") } only]
+        && MainOutcome?.DossierNeeded.Contains(only.Code) == true
+            ? only
+            : null;
 
     /// <summary>What the button of an outcome would send now.</summary>
     /// <param name="outcome">null: the outcome of the draft, or else the usual one</param>
