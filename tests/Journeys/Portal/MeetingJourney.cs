@@ -32,7 +32,7 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
     public async Task The_usual_day_is_offered_for_a_meeting_without_an_invitation_and_is_not_filled_in()
     {
         await using var demo = await DemoApp.StartAsync();
-        var page = await OpenMeetingAsync(demo.Url, Accounts.CellSecretary);
+        var page = await OpenMeetingAsync(demo.Url, "bithu.o21");
         await page.Locator("a[href='#agenda']").ClickAsync();
         var date = page.Locator("[name='f.meetingDate']");
         await Assertions.Expect(date).ToBeEmptyAsync();

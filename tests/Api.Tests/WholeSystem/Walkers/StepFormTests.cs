@@ -258,7 +258,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     {
         var page = await OpenAsync(await BeginAsync("admission"), "application");
         var step = page.Address;
-        await page.PressAsync(page.Find(".lacking .camera")!);
+        await page.PressAsync(page.Find(".of-button .camera")!);
         await page.UploadAsync(page.Find("form button.main")!, "%PDF-1.4\n%%EOF"u8.ToArray());
         await page.OpenAsync(step);
 
@@ -267,7 +267,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         page.Errors.ShouldNotBeNull();
         PhotosInView().ShouldBe(1);
         await page.ActAsync("example");
-        page.All(".lacking").ShouldBeEmpty();
+        page.All(".of-button").ShouldBeEmpty();
         PhotosInView().ShouldBe(1);
 
         int PhotosInView() => page.All("a[href^='/files/']").Count(link => link.Closest("details:not([open])") is null);
