@@ -58,6 +58,9 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
     public string? PostWords { get; init; }
     public string? Email { get; init; }
 
+    /// <summary>The texts of the line's other columns, by the id of a <see cref="MemberDetail"/>. Empty cells are left out.</summary>
+    public ImmutableDictionary<string, string> Details { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     /// <summary>The line's faults. A fault in name, birthDate, joinDate or cell is an error. Any other fault only leaves its value out.</summary>
     public ImmutableArray<LineFault> Faults { get; init; } = [];
 
