@@ -29,7 +29,26 @@ public sealed record SheetPlan(
     public bool MarksWomen { get; set; }
     public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(merge => merge.Row);
 
-    public string Text(in Cell cell) => cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, Encoding));
+    /// <summary>The columns that are stored as details of a member, each with the id of its detail.</summary>
+    public ImmutableArray<(int Column, string Id)> Details { get; set; } = [];
+
+    /// <summary>The name in a row, in the characters of its font.</summary>
+    public string TypedName(TableFileRow row)
+    {
+        return Raw(Field.Name) ?? $"{Raw(Field.FamilyName)} {Raw(Field.GivenName)}";
+
+        string? Raw(Field field) => Header[field] is >= 0 and var column ? row[column].Raw : null;
+    }
+
+    /// <param name="font">null: the sheet's</param>
+    public string Text(in Cell cell, FontEncoding? font = null) =>
+        cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, font ?? Encoding));
+
+    /// <summary>As <see cref="Text"/>, but a date is written out.</summary>
+    public string Printed(in Cell cell, FontEncoding? font = null) =>
+        cell.Kind == CellKind.Day && DateParser.OfNumber(cell.Number, cell.Shown) is { } day
+            ? day.ToString()
+            : Text(cell, font);
 }
 
 /// <summary>The first pass over the rows below a header. It collects the facts that only a whole column reveals.</summary>

@@ -93,7 +93,8 @@ internal static class ColumnTitles
         (Field.Remark, "Ghi chú"),
         (
             Field.Name,
-            "Họ và tên|Họ tên|Họ và tên khai sinh|Họ tên khai sinh|Họ và tên đảng viên|Họ tên đảng viên|Họ, chữ đệm và tên|Họ, chữ đệm và tên khai sinh|Họ đệm và tên|Tên đảng viên"
+            "Họ và tên|Họ tên|Họ và tên khai sinh|Họ tên khai sinh|Họ và tên đảng viên|Họ tên đảng viên|Họ, chữ đệm và tên|Họ, chữ đệm và tên khai sinh|Họ đệm và tên|Tên đảng viên|"
+                + "Họ và tên đang dùng|Họ tên đang dùng|Họ và tên thường dùng|Họ tên thường dùng"
         ),
         (Field.FamilyName, "Họ đệm|Họ và chữ đệm|Họ, chữ đệm|Họ và đệm|Họ và tên đệm|Họ"),
         (Field.GivenName, "Tên"),
@@ -119,7 +120,7 @@ internal static class ColumnTitles
                 + "Ngày kết nạp Chính thức|Vào Đảng Chính thức|Chính thức"
         ),
         (Field.DecisionDate, "Ngày quyết định kết nạp|Ngày QĐ kết nạp|Ngày quyết định|Ngày QĐ"),
-        (Field.State, "Trạng thái|Tình trạng|Loại đảng viên|Trạng thái đảng viên|Tình trạng sinh hoạt|Diện đảng viên"),
+        (Field.State, "Trạng thái|Tình trạng|Loại đảng viên|Trạng thái đảng viên|Tình trạng sinh hoạt|Diện đảng viên|Tình trạng đảng viên|Trạng thái sinh hoạt"),
         (
             Field.PersonalId,
             "Số định danh cá nhân|Số định danh|Mã định danh cá nhân|Số CCCD|CCCD|Số căn cước|Số căn cước công dân|Căn cước công dân|Căn cước|CMND/CCCD|Số CMND/CCCD|CCCD/CMND|Số CCCD/CMND|Số định danh cá nhân/CCCD|"

@@ -20,8 +20,8 @@ public sealed class Findings
 {
     public int Lines { get; set; }
     public int Skipped { get; set; }
-    public Occurrences OldFont { get; } = new();
-    public FontEncoding Encoding { get; set; }
+    private Occurrences OldFont { get; } = new();
+    private FontEncoding Encoding { get; set; }
     public Occurrences Capitals { get; } = new();
     public Occurrences PartialBirth { get; } = new();
     public Occurrences PartialJoin { get; } = new();
@@ -39,10 +39,20 @@ public sealed class Findings
 
     /// <summary>Each row whose personal number does not fit its person. A note names the first of them.</summary>
     public List<string> NumberWrongRows { get; } = [];
-    public TitleQuestions Titles { get; } = new();
+    public FrequentQuestions Titles { get; } = new();
+    public FrequentQuestions Statuses { get; } = new();
+    public FrequentQuestions Fonts { get; } = new();
+    public MissingCells MissingCells { get; } = new();
     public int NumberChecked { get; set; }
     public int Probationers { get; set; }
     public Dictionary<string, (string Name, ImmutableArray<OrganisationId> Cells, int People)> Ambiguous { get; } = [];
+
+    public void AddOldFont(FontEncoding font, string example)
+    {
+        if (OldFont.Times == 0)
+            Encoding = font;
+        OldFont.Add(example);
+    }
 
     public void AddAmbiguous(string key, string name, ImmutableArray<OrganisationId> cells) =>
         Ambiguous[key] = (

@@ -37,7 +37,7 @@ internal static class OldFonts
         .ToFrozenDictionary(pair => (pair[0], pair[1]), pair => pair[2]);
 
     public static string Decode(string text, FontEncoding letters) =>
-        letters == FontEncoding.Unicode || !IsOld(text) ? text
+        letters == FontEncoding.Unicode || !MayBeOld(text) ? text
         : letters == FontEncoding.Tcvn3 ? OfTcvn3(text)
         : OfVni(text);
 
@@ -61,21 +61,20 @@ internal static class OldFonts
     }
 
     /// <summary>
-    /// Checks whether a text is in an old font. A text with letters that no old font has is Unicode, whatever the other cells use.
+    /// Checks whether a text may be in an old font. A text with letters that no old font has is Unicode, whatever the other cells use.
     /// </summary>
-    private static bool IsOld(string text)
+    public static bool MayBeOld(string text) =>
+        text.AsSpan().ContainsAnyInRange('\u00A0', 'ÿ') && !HasUnicodeLetter(text);
+
+    public static bool HasUnicodeLetter(string text)
     {
-        var old = false;
         foreach (var letter in text)
-        {
             if (
                 letter is >= 'Ā' and < '\u2000'
                 && letter is not ('Œ' or 'œ' or 'Š' or 'š' or 'Ž' or 'ž' or 'Ÿ' or 'ƒ' or 'ˆ' or '˜')
             )
-                return false;
-            old |= letter is >= '\u00A0' and <= 'ÿ';
-        }
-        return old;
+                return true;
+        return false;
     }
 
     private static string OfTcvn3(string text) => string.Create(text.Length, text, static (decoded, typed) =>

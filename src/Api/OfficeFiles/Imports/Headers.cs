@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <param name="Row">the first row of the header, as Excel numbers it</param>
 /// <param name="LastRow">the last row of the header, because titles may take two rows</param>
 /// <param name="Columns">by field</param>
-/// <param name="Unused">the titles of columns that are not imported</param>
+/// <param name="Meanings">by position, for the columns whose title or whose answer gives them one</param>
 /// <param name="Encoding">the font encoding of the titles</param>
 /// <param name="Known">how many titles were recognised</param>
 /// <param name="Titles">the titles of all columns</param>
@@ -14,13 +14,15 @@ public sealed record Header(
     int Row,
     int LastRow,
     ImmutableSortedDictionary<Field, int> Columns,
-    ImmutableArray<string> Unused,
+    ImmutableDictionary<int, string> Meanings,
     FontEncoding Encoding,
     int Known,
     ImmutableArray<string> Titles
 )
 {
     public int this[Field field] => Columns.GetValueOrDefault(field, -1);
+
+    public bool HasName => this[Field.Name] >= 0 || this[Field.FamilyName] >= 0 && this[Field.GivenName] >= 0;
 }
 
 internal static class Headers
@@ -30,13 +32,13 @@ internal static class Headers
         MaxHeaderRows = 3;
 
     /// <summary>
-    /// Finds the header: the row near the top with the most known titles. It needs at least three, including the name.
+    /// Finds the header: the row near the top with the most known titles. It needs at least three. One that names the names wins.
     /// A half-empty row is joined with the rows below it: "Ngày vào Đảng" over "Chính thức".
     /// Titles are tried as they are and decoded from the old fonts. The reading with the most known titles wins.
     /// </summary>
-    /// <param name="chosen">the row that the user has chosen</param>
-    public static Header? Find(IReadOnlyList<TableFileRow> rows, ListKind kind, int? chosen = null)
+    public static Header? Find(IReadOnlyList<TableFileRow> rows, ListKind kind, ReadContext context)
     {
+        var chosen = context.HeaderRow;
         Header? best = null;
         for (var first = 0; first < rows.Count; first++)
         {
@@ -50,8 +52,8 @@ internal static class Headers
             )
                 foreach (var encoding in (FontEncoding[])[FontEncoding.Unicode, FontEncoding.Tcvn3, FontEncoding.Vni])
                     if (
-                        Of(rows, first, last, kind, encoding) is { } found
-                        && (best is null || found.Known > best.Known)
+                        Of(rows, first, last, kind, encoding, context.Answers) is var found
+                        && (best is null || (found.HasName, found.Known).CompareTo((best.HasName, best.Known)) > 0)
                         && (chosen is not null || found.Known >= NeededTitles)
                     )
                         best = found;
@@ -59,49 +61,49 @@ internal static class Headers
         return best;
     }
 
-    private static Header? Of(
+    private static Header Of(
         IReadOnlyList<TableFileRow> rows,
         int first,
         int last,
         ListKind kind,
-        FontEncoding encoding
+        FontEncoding encoding,
+        IReadOnlyDictionary<string, string> answers
     )
     {
-        var columns = new Dictionary<Field, (int Column, int Rank)>();
-        var titles = new SortedDictionary<int, string>();
+        var byPosition = JoinTitles(rows, first, last, encoding).ToDictionary();
+        ImmutableArray<string> titles =
+        [
+            .. Enumerable
+                .Range(0, byPosition.Keys.DefaultIfEmpty(-1).Max() + 1)
+                .Select(column => byPosition.GetValueOrDefault(column, "")),
+        ];
         var known = 0;
-        foreach (var (column, title) in JoinTitles(rows, first, last, encoding))
+        var claims = new List<(int Position, string Meaning, int Rank)>();
+        foreach (var column in ColumnMeanings.Name(titles, rows.Max(row => row.Width)))
         {
-            titles[column] = title;
-            var (field, rank) = ColumnTitles.Of(title, kind);
-            if (field == Field.Unknown)
-                continue;
-            known++;
-            if (field != Field.Remark && (!columns.TryGetValue(field, out var existing) || rank < existing.Rank))
-                columns[field] = (column, rank);
+            var title = titles.ElementAtOrDefault(column.Position) ?? "";
+            var proposed = ColumnMeanings.Propose(title, kind);
+            var answer = answers.GetValueOrDefault(column.Id);
+            var isAnswered = answer is not null && ColumnMeanings.ChoicesFor(kind).Any(choice => choice.Id == answer);
+            var isRemark = ColumnTitles.Of(title, kind).Field == Field.Remark;
+            if (proposed is not null || isRemark || isAnswered && title.Length > 0)
+                known++;
+            if (isAnswered)
+                claims.Add((column.Position, answer!, Rank: -1));
+            else if (proposed is var (meaning, rank))
+                claims.Add((column.Position, meaning, rank));
         }
-        if (
-            !columns.ContainsKey(Field.Name)
-            && !(columns.ContainsKey(Field.FamilyName) && columns.ContainsKey(Field.GivenName))
-        )
-            return null;
-        var used = columns.Values.Select(pair => pair.Column).ToHashSet();
-        var unused = titles
-            .Where(pair => !used.Contains(pair.Key) && ColumnTitles.Of(pair.Value, kind).Field != Field.Order)
-            .Select(pair => pair.Value);
-        return new Header(
-            rows[first].Number,
-            rows[last].Number,
-            columns.ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value.Column),
-            [.. unused],
-            encoding,
-            known,
-            [
-                .. Enumerable
-                    .Range(0, titles.Count == 0 ? 0 : titles.Keys.Last() + 1)
-                    .Select(column => titles.GetValueOrDefault(column, "")),
-            ]
-        );
+        // if two columns mean the same, the other one is left without a meaning
+        var meanings = claims
+            .OrderBy(claim => claim.Rank)
+            .DistinctBy(claim => claim.Meaning is ColumnMeanings.Own or ColumnMeanings.Ignore ? $"{claim.Position}" : claim.Meaning)
+            .ToImmutableDictionary(claim => claim.Position, claim => claim.Meaning);
+        var fields =
+            from column in meanings
+            let field = ColumnMeanings.FieldOf(column.Value, kind)
+            where field != Field.Unknown
+            select KeyValuePair.Create(field, column.Key);
+        return new(rows[first].Number, rows[last].Number, fields.ToImmutableSortedDictionary(), meanings, encoding, known, titles);
     }
 
     /// <summary>

@@ -12,6 +12,9 @@ internal sealed class HeadingTracker(OrganisationNames names, OrganisationId sco
     /// <summary>The cells that match the heading above the row. Empty if there is no heading or it is unknown.</summary>
     public ImmutableArray<OrganisationId> Cells { get; private set; } = [];
 
+    /// <summary>The committee that the last heading or the title names. Null if the register does not know it.</summary>
+    public OrganisationId? Committee => unknownCommittee || names.IsCell(committee) ? null : committee;
+
     /// <summary>The original text of the heading above the row.</summary>
     public string? Words { get; private set; }
 

@@ -61,7 +61,7 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
     /// <summary>The texts of the line's other columns, by the id of a <see cref="MemberDetail"/>. Empty cells are left out.</summary>
     public ImmutableDictionary<string, string> Details { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The line's faults. A fault in name, birthDate, joinDate or cell is an error. Any other fault only leaves its value out.</summary>
+    /// <summary>The line's faults. A fault in name, birthDate, joinDate, cell or status is an error. Any other fault only leaves its value out.</summary>
     public ImmutableArray<LineFault> Faults { get; init; } = [];
 
     /// <summary>Why the line does not count: row-twice, gone, example.</summary>
@@ -72,7 +72,7 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
 /// <param name="Refusal">why nothing of it can be used; then there are no lines</param>
 /// <param name="Scope">"Danh sách của …": the organisation that the title names</param>
 /// <param name="AsOf">"Số liệu tính đến ngày …"</param>
-/// <param name="Unused">titles of columns that are not stored</param>
+/// <param name="Columns">the columns that have values</param>
 /// <param name="Skipped">the rows that are not data: sums, column numbers, group headings, signatures</param>
 /// <param name="FirstRows">if no header was found, the first rows of the file, from which the user chooses it</param>
 public sealed record ReadHead(
@@ -83,10 +83,18 @@ public sealed record ReadHead(
     DateOnly? AsOf,
     ImmutableArray<ReadNote> Notes,
     ImmutableArray<ReadQuestion> Questions,
-    ImmutableArray<string> Unused,
+    ImmutableArray<ReadColumn> Columns,
     int Skipped,
     ImmutableArray<ImmutableArray<string>> FirstRows
-);
+)
+{
+    /// <summary>The cells that the import will create. Lines already refer to them.</summary>
+    public ImmutableArray<Organisation> NewCells { get; init; } = [];
+
+    /// <summary>The titles of the columns that have values and are not stored.</summary>
+    public ImmutableArray<string> Unused =>
+        [.. Columns.Where(column => column.Meaning == ColumnMeanings.Ignore).Select(column => column.Title)];
+}
 
 /// <summary>What is known when a file is read.</summary>
 /// <param name="Scope">the importer's own organisation: cells are looked for in it and below</param>

@@ -14,6 +14,7 @@ internal sealed class ListFile : IListFile
     private readonly OrganisationNames names;
     private readonly DateOnly asOf;
     private readonly bool marksFullMembers;
+    private readonly MissingCells missingCells;
     private readonly ImmutableArray<OrganisationLine> organisations = [];
 
     private ListFile(
@@ -21,18 +22,15 @@ internal sealed class ListFile : IListFile
         ListKind kind,
         ReadContext context,
         ImmutableArray<ReadSheet> sheets,
-        List<(SheetPlan Plan, ColumnSurvey Survey)> scans,
-        OrganisationNames names,
-        DateOnly? asOf
+        List<SheetScan> scans,
+        OrganisationNames names
     )
     {
+        var asOf = scans.Select(scan => scan.AsOf).FirstOrDefault(day => day is not null);
         (this.file, this.context, this.names, this.asOf) = (file, context, names, asOf ?? context.Today);
-        plans = [.. scans.Select(scanned => scanned.Plan)];
-        marksFullMembers = scans.Any(scanned => scanned.Survey.MarksFullMembers);
-        var findings = new Findings
-        {
-            Encoding = plans.Select(plan => plan.Encoding).FirstOrDefault(encoding => encoding != FontEncoding.Unicode),
-        };
+        plans = [.. scans.Select(scan => scan.Plan!)];
+        marksFullMembers = scans.Any(scan => scan.Survey!.MarksFullMembers);
+        var findings = new Findings();
         var questions = ImmutableArray<ReadQuestion>.Empty;
         if (kind == ListKind.Organisations)
             organisations = new OrganisationReader(file, context, names, this.asOf, findings).Read(plans);
@@ -42,10 +40,11 @@ internal sealed class ListFile : IListFile
             if (findings.NumberWrong.Times is >= 3 and var mismatches && mismatches * 5 > findings.NumberChecked)
                 throw new UnreadableException(ReadRefusals.ColumnSortedSeparately(mismatches, findings.NumberChecked));
             questions = Questions.Of(
-                [.. scans.Select(scanned => scanned.Survey)],
+                [.. scans.Select(scan => scan.Survey!)],
                 plans,
                 findings,
                 names,
+                context.Answers,
                 marksFullMembers
             );
         }
@@ -61,13 +60,14 @@ internal sealed class ListFile : IListFile
             asOf,
             findings.Notes(),
             questions,
-            [.. plans.SelectMany(plan => plan.Header.Unused).Distinct()],
+            ColumnsOf(scans),
             findings.Skipped,
             []
         );
+        missingCells = findings.MissingCells;
     }
 
-    public ReadHead Head { get; }
+    public ReadHead Head { get; private set; }
 
     public IEnumerable<OrganisationLine> Organisations() => organisations;
 
@@ -78,17 +78,21 @@ internal sealed class ListFile : IListFile
         foreach (var plan in plans)
         foreach (var row in file.Rows(plan.Sheet))
             if (row.Number > plan.Header.LastRow && wanted(new LinePlace(plan.Name, row.Number)))
-                yield return new ListRow(
-                    new LinePlace(plan.Name, row.Number),
-                    plan.Header.Titles,
-                    [.. plan.Header.Titles.Select((_, column) => Value(plan, row[column]))]
-                );
+                yield return AsTyped(plan, row);
     }
 
-    private static SheetValue Value(SheetPlan plan, in Cell cell) =>
+    /// <summary>A row whose font is unclear keeps its characters.</summary>
+    private static ListRow AsTyped(SheetPlan plan, TableFileRow row)
+    {
+        var font = RowFont.Find(row, plan) is [var only] ? only : FontEncoding.Unicode;
+        var titles = plan.Header.Titles;
+        return new(new(plan.Name, row.Number), titles, [.. titles.Select((_, column) => Value(row[column], font))]);
+    }
+
+    private static SheetValue Value(in Cell cell, FontEncoding font) =>
         cell.Kind == CellKind.Day && DateParser.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day
             ? (SheetValue)(KnownDay?)day
-            : OldFonts.Decode(cell.Text, plan.Encoding);
+            : OldFonts.Decode(cell.Text, font);
 
     private IEnumerable<MemberLine> Members(Findings findings)
     {
@@ -96,7 +100,23 @@ internal sealed class ListFile : IListFile
         return plans.SelectMany(reader.Read);
     }
 
+    /// <summary>If the person wants the missing cells created, the file is read again as if they existed.</summary>
     public static IListFile Read(TableFile file, ListKind kind, ReadContext context)
+    {
+        var first = Scan(file, kind, context);
+        if (first is not ListFile list || list.missingCells.Question(context, list.names) is not { } question)
+            return first;
+        var cells = list.missingCells.Wanted(context, list.names);
+        if (!cells.IsEmpty)
+            list = (ListFile)Scan(file, kind, context with { Directory = context.Directory.Replacing(cells, []) });
+        list.Head = list.Head with { Questions = [question, .. list.Head.Questions], NewCells = cells };
+        return list;
+    }
+
+    private static ImmutableArray<ReadColumn> ColumnsOf(IEnumerable<SheetScan> scans) =>
+        [.. scans.SelectMany(scan => scan.Columns).DistinctBy(column => column.Id)];
+
+    private static IListFile Scan(TableFile file, ListKind kind, ReadContext context)
     {
         var names = new OrganisationNames(
             context.Directory,
@@ -104,8 +124,8 @@ internal sealed class ListFile : IListFile
             kind == ListKind.Members ? context.Scope : context.Directory.Root
         );
         var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
-        var scans = new List<(SheetPlan Plan, ColumnSurvey Survey)>();
-        var asOf = (DateOnly?)null;
+        var scans = new List<SheetScan>();
+        var withoutNames = new List<SheetScan>();
         var otherKind = false;
         var firstRows = ImmutableArray<ImmutableArray<string>>.Empty;
         for (var sheet = 0; sheet < file.Sheets.Count; sheet++)
@@ -113,27 +133,28 @@ internal sealed class ListFile : IListFile
             var scan = new SheetScan(file, sheet, kind, context, names);
             if (scan.IsSecret)
                 throw new UnreadableException(SecrecyMarks.Refusal);
-            var used = scan.Plan is not null && (!file.Sheets[sheet].Hidden || file.Sheets.All(name => name.Hidden));
+            var isShown = !file.Sheets[sheet].Hidden || file.Sheets.All(name => name.Hidden);
+            var used = isShown && scan.Plan is { Header.HasName: true };
             sheets.Add(
                 new ReadSheet(file.Sheets[sheet].Name, used ? scan.Plan!.Header.Row : null, file.Sheets[sheet].Hidden)
             );
             otherKind |= scan.IsOtherKind;
             if (firstRows.IsEmpty && !file.Sheets[sheet].Hidden)
                 firstRows = scan.FirstRows;
-            if (!used)
-                continue;
-            asOf ??= scan.AsOf;
-            scans.Add((scan.Plan!, scan.Survey!));
+            if (isShown && scan.Plan is not null)
+                (used ? scans : withoutNames).Add(scan);
         }
-        ColumnSurvey.AgreeOnOrder([.. scans.Select(sheet => sheet.Survey)]);
+        ColumnSurvey.AgreeOnOrder([.. scans.Select(scan => scan.Survey!)]);
         if (scans.Count > 0)
-            return new ListFile(file, kind, context, sheets.ToImmutable(), scans, names, asOf);
+            return new ListFile(file, kind, context, sheets.ToImmutable(), scans, names);
         if (otherKind)
             return new RefusedFile(
                 kind,
                 kind == ListKind.Members ? ReadRefusals.AreOrganisations : ReadRefusals.AreMembers,
                 sheets.ToImmutable()
             );
+        if (ColumnsOf(withoutNames) is { IsEmpty: false } columns)
+            return new RefusedFile(kind, ReadRefusals.NoNameColumn, sheets.ToImmutable(), firstRows, columns);
         return firstRows.IsEmpty
             ? new RefusedFile(kind, ReadRefusals.NoTable, sheets.ToImmutable())
             : new RefusedFile(

@@ -40,7 +40,8 @@ internal sealed class RefusedFile(
     ListKind kind,
     Refusal refusal,
     ImmutableArray<ReadSheet> sheets = default,
-    ImmutableArray<ImmutableArray<string>> firstRows = default
+    ImmutableArray<ImmutableArray<string>> firstRows = default,
+    ImmutableArray<ReadColumn> columns = default
 ) : IListFile
 {
     public ReadHead Head { get; } =
@@ -52,7 +53,7 @@ internal sealed class RefusedFile(
             null,
             [],
             [],
-            [],
+            columns.IsDefault ? [] : columns,
             0,
             firstRows.IsDefault ? [] : firstRows
         );

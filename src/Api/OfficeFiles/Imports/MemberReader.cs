@@ -127,6 +127,8 @@ internal static class MemberLineHash
                 ]
         )
             Add(ref hash, text);
+        foreach (var text in line.Details.Values)
+            Add(ref hash, text);
         foreach (var cell in line.Cells)
             hash = (hash ^ (uint)cell.Value) * 1099511628211UL;
         return hash;

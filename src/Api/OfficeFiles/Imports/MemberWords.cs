@@ -57,18 +57,19 @@ internal static class MemberWords
     /// Parses the state, the marks and whether the person has left. All are empty for neutral words such as "Đang sinh hoạt".
     /// Returns null if the text is not understood.
     /// </summary>
-    public static (string? State, ImmutableArray<string> Marks, bool Gone)? State(string text)
+    public static ListedStatus? State(string text)
     {
         var key = CellText.Key(text);
-        bool Has(string words) => key.Contains(words, StringComparison.Ordinal);
-        if (Has("tu tran") || Has("da mat") || Has("qua doi") || Has("da chet"))
-            return (MemberStates.Deceased, [], true);
+        var spaced = $" {key} ";
+        bool Has(string words) => spaced.Contains($" {words} ", StringComparison.Ordinal);
+        if (Has("tu tran") || Has("da mat") || Has("qua doi") || Has("da chet") || key is "chet" or "mat")
+            return new(MemberStates.Deceased, [], true);
         if (Has("khai tru"))
-            return (MemberStates.Expelled, [], true);
+            return new(MemberStates.Expelled, [], true);
         if (Has("xoa ten"))
-            return (Has("du bi") ? MemberStates.StruckOffProbationary : MemberStates.StruckOff, [], true);
+            return new(Has("du bi") ? MemberStates.StruckOffProbationary : MemberStates.StruckOff, [], true);
         if (Has("ra khoi dang") || Has("ra dang") || Has("xin ra"))
-            return (MemberStates.Left, [], true);
+            return new(MemberStates.Left, [], true);
         var pending = Has("cho chuyen") || Has("dang chuyen") || Has("lam thu tuc chuyen");
         if (
             !pending
@@ -81,13 +82,13 @@ internal static class MemberWords
                 || key is "da chuyen" or "chuyen sinh hoat"
             )
         )
-            return (null, [], true);
+            return new(null, [], true);
         string?[] marks =
         [
             Has("mien sinh hoat")
             || Has("mien cong tac")
             || Has("duoc mien")
-            || key.StartsWith("mien", StringComparison.Ordinal)
+            || key is "mien" or "mien sh" or "mien ct"
                 ? "exempt"
                 : null,
             Has("dinh chi") || Has("khong tinh theo quy dinh") ? "suspended" : null,
@@ -104,9 +105,9 @@ internal static class MemberWords
         return
             state is not null
             || !foundMarks.IsEmpty
-            || Has("sinh hoat")
+            || key is "sinh hoat" or "dang sinh hoat" or "dang sinh hoat binh thuong" or "sinh hoat binh thuong"
             || key is "binh thuong" or "hoat dong" or "dang vien" or ""
-            ? (state, foundMarks, false)
+            ? new(state, foundMarks, false)
             : null;
     }
 
@@ -134,6 +135,9 @@ internal static class MemberWords
                 return (Roles.CellDeputy, PostLevel.Cell);
             if (postName is "pho bi thu" or "pbt" && isStanding)
                 return (Roles.StandingDeputySecretary, above);
+            var other = PostsByOtherName.FirstOrDefault(post => key.StartsWith(post.Key, StringComparison.Ordinal));
+            if (other.Role is not null && level != PostLevel.Province)
+                return (other.Role, PostLevel.Committee);
             if ((PostNamed(key, roles) ?? PostNamed(key[..place], roles)) is { } known)
             {
                 if (known.At is [OrganisationTypes.Province])
@@ -172,6 +176,16 @@ internal static class MemberWords
                 or "dv"
                 or "dang vien chinh thuc"
                 or "dang vien du bi";
+
+    /// <summary>A commune's organisation board is its Party building board, and its office issues the papers.</summary>
+    private static readonly (string Key, string Role)[] PostsByOtherName =
+    [
+        ("truong ban xay dung dang", Roles.OrganisationHead),
+        ("pho truong ban xay dung dang", Roles.OrganisationOfficer),
+        ("pho ban xay dung dang", Roles.OrganisationOfficer),
+        ("chuyen vien ban xay dung dang", Roles.OrganisationOfficer),
+        ("chanh van phong dang uy", Roles.Clerk),
+    ];
 
     private static readonly string[] Provinces = ["tinh uy", "thanh uy", "dang bo tinh", "dang bo thanh pho"];
 

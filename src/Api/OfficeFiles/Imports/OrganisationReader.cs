@@ -1,3 +1,4 @@
+using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
@@ -26,17 +27,17 @@ internal sealed class OrganisationReader(
         OrganisationLine Line
     );
 
+    public static string ProvisionalCode(int number) => string.Create(CultureInfo.InvariantCulture, $"T{number:0000}");
+
+    public static int LastProvisionalNumber(OrganisationDirectory directory) =>
+        directory.All.Max(organisation =>
+            organisation.Code is ['T', .. var digits] && int.TryParse(digits, out var number) ? number : 0
+        );
+
     public ImmutableArray<OrganisationLine> Read(IEnumerable<SheetPlan> plans)
     {
         var rows = plans.SelectMany(ReadRows).ToList();
-        var nextNumber =
-            1
-            + context
-                .Directory.All.Select(organisation =>
-                    organisation.Code is ['T', .. var n] && int.TryParse(n, out var number) ? number : 0
-                )
-                .DefaultIfEmpty(0)
-                .Max();
+        var lastNumber = LastProvisionalNumber(context.Directory);
         for (var i = 0; i < rows.Count; i++)
             if (rows[i].Code is null)
             {
@@ -44,7 +45,7 @@ internal sealed class OrganisationReader(
                 {
                     Line = rows[i].Line with
                     {
-                        Code = string.Create(CultureInfo.InvariantCulture, $"T{nextNumber++:0000}"),
+                        Code = ProvisionalCode(++lastNumber),
                         Provisional = true,
                     },
                 };

@@ -9,10 +9,12 @@ internal static class OrganisationRowReader
     public static OrganisationLine Read(SheetPlan plan, TableFileRow row, DateOnly today, Findings findings)
     {
         var faults = ImmutableArray.CreateBuilder<LineFault>();
+        var fonts = RowFont.Find(row, plan);
+        var font = fonts is [var only] ? only : plan.Encoding;
         Cell CellOf(Field field) => plan.Header[field] is >= 0 and var column ? row[column] : default;
         string? Text(Field field) =>
             CellOf(field).Kind is CellKind.Empty or CellKind.Error ? null
-            : plan.Text(CellOf(field)) is { Length: > 0 } text ? text
+            : plan.Text(CellOf(field), font) is { Length: > 0 } text ? text
             : null;
         void AddFault(string code, string field, string vi, string en) =>
             faults.Add(new LineFault(code, field, new Text(vi, en)));
@@ -28,9 +30,11 @@ internal static class OrganisationRowReader
         }
 
         var written = Text(Field.Name) ?? "";
-        var name = OrganisationWords.FromCapitals(written, plan.Encoding);
-        if (plan.Encoding != FontEncoding.Unicode)
-            findings.OldFont.Add(name);
+        var name = OrganisationWords.FromCapitals(written, font);
+        if (font != FontEncoding.Unicode)
+            findings.AddOldFont(font, name);
+        if (fonts.Length != 1)
+            AddFault("unclear-font", "name", "Không rõ phông chữ. Đề nghị gõ lại tên.", "The font is unclear. Type the name again.");
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
         var code = Text(Field.Code) is { } typedCode

@@ -30,6 +30,9 @@ public sealed partial record PartyTitle(string Words)
             .Where(words => !MemberWords.IsNoPost(words))
             .Select(words => new PartyTitle(words));
 
+    /// <summary>A deputy secretary of a committee also sits on its standing committee, if it has one.</summary>
+    public bool IsDeputySecretary => SeatTitle().Match(Key).Groups["deputy"].Success;
+
     /// <summary>The body in which the title gives a seat. Null if it names none.</summary>
     public (string Body, PostLevel Level)? Seat()
     {

@@ -25,7 +25,9 @@ internal sealed class PersonRowReader(
         : plan.TitleCells;
     private readonly ImmutableArray<LineFault>.Builder faults = ImmutableArray.CreateBuilder<LineFault>();
     private readonly TitleReader titles = new(context.Directory, context.Today, context.Answers);
+    private readonly StatusReader statuses = new(context.Answers, findings.Statuses);
     private TableFileRow row = new();
+    private FontEncoding font;
 
     public MemberLine Read(TableFileRow read)
     {
@@ -34,6 +36,7 @@ internal sealed class PersonRowReader(
         foreach (var column in header.Columns.Values)
             if (row[column].Kind == CellKind.Error)
                 findings.FormulaErrors.Add($"{plan.Name}!{XlsxFile.ColumnLetters(column)}{row.Number}");
+        font = ChooseFont();
         var name = ReadName();
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu họ và tên.", "The name is missing.");
@@ -55,7 +58,8 @@ internal sealed class PersonRowReader(
         KnownDay? join = joined.Length > 0 ? joined[0] : null;
         if (join is { Part: not KnownPart.Day })
             findings.PartialJoin.Add(name);
-        var (state, marks, gone) = ReadState(join, official);
+        var details = ReadDetails();
+        var (state, marks, gone) = ReadState(join, official, details);
         var post = ReadPost(cells);
         var line = new MemberLine(new LinePlace(plan.Name, row.Number), name, birth, cells)
         {
@@ -80,6 +84,7 @@ internal sealed class PersonRowReader(
             CardNumber = Number(Field.CardNumber, "cardNumber", MemberNumbers.Card, findings.CardZeros),
             MemberNumber = Text(Field.MemberNumber),
             Email = ReadEmail(),
+            Details = details,
             Post = post?.Role,
             PostAt = post?.At,
             PostWords = Text(Field.Post),
@@ -91,12 +96,47 @@ internal sealed class PersonRowReader(
         return line with { Faults = faults.ToImmutable() };
     }
 
+    /// <summary>Records a fault if the name is Vietnamese in no font, or if nobody has chosen between several.</summary>
+    private FontEncoding ChooseFont()
+    {
+        var fonts = RowFont.Find(row, plan);
+        if (fonts.Length > 1)
+        {
+            var question = RowQuestions.WhichName(new(plan.Name, row.Number), plan.TypedName(row), fonts);
+            findings.Fonts.Add(question);
+            fonts = [.. fonts.Where(candidate => context.Answers.GetValueOrDefault(question.Id) == $"{candidate}")];
+        }
+        if (fonts is [var only])
+            return only;
+        AddFault(
+            "unclear-font",
+            "name",
+            "Không đọc chắc được tên, vì không rõ phông chữ. Đề nghị trả lời câu hỏi về dòng này, hoặc gõ lại tên.",
+            "The name cannot be read for certain, because its font is unclear. Answer the question about this row, or type the name again."
+        );
+        return plan.Encoding;
+    }
+
+    private ImmutableDictionary<string, string> ReadDetails()
+    {
+        var details = ImmutableDictionary<string, string>.Empty;
+        foreach (var (column, id) in plan.Details)
+        {
+            var cell = row[column];
+            if (cell.Kind == CellKind.Error || plan.Printed(cell, font) is not { Length: > 0 } text)
+                continue;
+            // Excel drops the first digit of a phone number
+            details = details.Add(id, id == "phone" && cell.Kind == CellKind.Number && text.Length == 9 ? $"0{text}" : text);
+        }
+        return details;
+    }
+
     private string ReadName()
     {
         var name = Text(Field.Name) ?? $"{Text(Field.FamilyName)} {Text(Field.GivenName)}".Trim();
-        if (plan.Encoding != FontEncoding.Unicode && name.Any(letter => letter > '~'))
-            findings.OldFont.Add(CellText.FromCapitals(name, plan.Encoding) ?? name);
-        if (CellText.FromCapitals(name, plan.Encoding) is not { } written)
+        if (font != FontEncoding.Unicode && name.Any(letter => letter > '~'))
+            findings.AddOldFont(font, CellText.FromCapitals(name, font) ?? name);
+        if (CellText.FromCapitals(name, font) is not { } written)
             return name.Any(char.IsUpper) ? name : PersonNames.Capitalised(name);
         findings.Capitals.Add(written);
         return written;
@@ -161,6 +201,9 @@ internal sealed class PersonRowReader(
             : cellsOfSheet;
         if (found.IsEmpty)
         {
+            var missing = cellName ?? group.Words ?? (OrganisationNames.IsName(plan.Name) ? plan.Name : null);
+            if (missing is not null && group.Committee is { } committee && names.IsWithin(committee, context.Scope))
+                findings.MissingCells.Add(committee, missing, code);
             var typed = string.Join(" ", new[] { code, words }.OfType<string>());
             if (typed.Length == 0)
                 AddFault("unknown-cell", "cell", "Không rõ thuộc chi bộ nào.", "The Party cell is missing.");
@@ -184,23 +227,20 @@ internal sealed class PersonRowReader(
         return (found, words);
     }
 
-    private (string? State, ImmutableArray<string> Marks, bool Gone) ReadState(KnownDay? joined, KnownDay? official)
+    private (string? State, ImmutableArray<string> Marks, bool Gone) ReadState(
+        KnownDay? joined,
+        KnownDay? official,
+        ImmutableDictionary<string, string> details
+    )
     {
-        var state = (string?)null;
-        var marks = ImmutableArray<string>.Empty;
-        var gone = false;
-        if (Text(Field.State) is { } text)
-        {
-            if (MemberWords.State(text) is { } known)
-                (state, marks, gone) = known;
-            else
-                AddFault(
-                    "unknown-state",
-                    "state",
-                    $"Không hiểu trạng thái “{text}”.",
-                    $"The status “{text}” was not recognised."
-                );
-        }
+        var ((state, marks, gone), unclear) = statuses.Read(Text(Field.State), details);
+        if (unclear is not null)
+            AddFault(
+                "unclear-status",
+                "status",
+                $"Chưa rõ “{unclear}” nghĩa là gì. Đề nghị trả lời câu hỏi ở đầu trang.",
+                $"It is not clear what “{unclear}” means. Answer the question at the top of the page."
+            );
         state ??= group.State ?? (official is not null && !gone ? MemberStates.Official : null);
         if (state is not null || gone || joined is not { } join)
             return (state, marks, gone);
@@ -347,7 +387,7 @@ internal sealed class PersonRowReader(
     {
         var cell = Cell(field);
         return cell.Kind is CellKind.Empty or CellKind.Error ? null
-            : plan.Text(cell) is { Length: > 0 } text and not "-" ? text
+            : plan.Text(cell, font) is { Length: > 0 } text and not "-" ? text
             : null;
     }
 

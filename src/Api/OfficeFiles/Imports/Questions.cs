@@ -25,6 +25,7 @@ public static class Questions
         IReadOnlyCollection<SheetPlan> plans,
         Findings findings,
         OrganisationNames names,
+        IReadOnlyDictionary<string, string> answers,
         bool marksFullMembers
     )
     {
@@ -92,7 +93,8 @@ public static class Questions
                     + $"and the other {Plural.Of(findings.Probationers, "person", "people")} as probationary?",
                 [new(ByTime, new Text("Đồng ý", "Yes")), new(Leave, new Text("Không, để trống", "No, leave blank"))]
             );
-        questions.AddRange(findings.Titles.MostFrequent);
+        foreach (var raised in (FrequentQuestions[])[findings.Fonts, findings.Statuses, findings.Titles])
+            questions.AddRange(raised.ToAsk(answers));
         return questions.ToImmutable();
 
         void Ask(string id, string vi, string en, ImmutableArray<ReadChoice> choices) =>

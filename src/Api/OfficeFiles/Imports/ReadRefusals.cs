@@ -67,6 +67,11 @@ public static class ReadRefusals
         "Không tìm thấy dòng tiêu đề có “Họ và tên”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.",
         "No header row with “Họ và tên” was found. Choose the header row, or download the sample file."
     );
+    public static readonly Refusal NoNameColumn = new(
+        "no-name-column",
+        "Cột nào ghi tên? Đề nghị chọn ở bảng dưới.",
+        "Which column has the names? Choose it in the table below."
+    );
     public static readonly Refusal NoOrganisationHeader = new(
         "no-header",
         "Không tìm thấy dòng tiêu đề có “Tên tổ chức đảng”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.",

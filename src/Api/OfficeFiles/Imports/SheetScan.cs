@@ -1,4 +1,5 @@
 using Procedures.Api.OfficeFiles.Secrecy;
+using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
@@ -13,6 +14,7 @@ internal sealed class SheetScan
     {
         var top = new List<TableFileRow>();
         var isHeaderRead = false;
+        ColumnExamples? examples = null;
         foreach (var row in file.Rows(sheet))
         {
             if (!isHeaderRead && top.Count < SampleRows)
@@ -25,44 +27,52 @@ internal sealed class SheetScan
             isHeaderRead = true;
             if (Plan is null)
                 break;
-            Survey!.Inspect(row);
-            if (Survey.Rows > ListFiles.MaxRows)
+            Inspect(row);
+            if (Survey!.Rows > ListFiles.MaxRows)
                 throw new UnreadableException(ReadRefusals.TooManyRows);
         }
         if (!isHeaderRead)
             ReadHeader();
         Survey?.End(file.Merges(sheet));
         IsSecret |= SecrecyMarks.AreInTitles([file.PageHeader(sheet)]);
+        if (examples is null)
+            return;
+        var columns = examples.Columns.ToArray();
+        Columns = [.. columns.Select(examples.Describe)];
+        Plan!.Details =
+        [
+            .. from column in columns
+            let id = column.Meaning == ColumnMeanings.Own ? MemberDetails.OwnPrefix + column.Title : column.Meaning
+            where column.Meaning == ColumnMeanings.Own || MemberDetails.Known.Any(detail => detail.Id == id)
+            select (column.Position, id),
+        ];
+
+        void Inspect(TableFileRow row)
+        {
+            Survey!.Inspect(row);
+            examples!.Add(row);
+        }
 
         void ReadHeader()
         {
             var first = top.TakeWhile((row, i) => i < Headers.SearchedRows).ToList();
-            var header = Headers.Find(first, kind, context.HeaderRow);
+            var header = Headers.Find(first, kind, context);
             var encoding = header?.Encoding ?? FontEncoding.Unicode;
             var titles = top.TakeWhile(row => row.Number < (header?.Row ?? int.MaxValue))
                 .Take(Headers.SearchedRows)
                 .SelectMany(row => Texts(row, encoding))
                 .ToList();
             IsSecret = SecrecyMarks.AreInTitles(titles);
-            FirstRows =
-            [
-                .. top.Take(ShownRows)
-                    .Select(row =>
-                        Enumerable
-                            .Range(0, row.Width)
-                            .Select(column => CellText.Clean(row[column].Text))
-                            .ToImmutableArray()
-                    ),
-            ];
-            if (header is null)
-            {
-                IsOtherKind =
-                    Headers.Find(first, kind == ListKind.Members ? ListKind.Organisations : ListKind.Members)
-                        is not null;
+            var other = kind == ListKind.Members ? ListKind.Organisations : ListKind.Members;
+            IsOtherKind =
+                header is not { HasName: true }
+                && Headers.Find(first, other, context with { HeaderRow = null }) is { HasName: true };
+            if (header is not { HasName: true })
+                FirstRows = Shown(top);
+            if (header is null || IsOtherKind)
                 return;
-            }
             var below = top.Where(row => row.Number > header.LastRow).ToList();
-            if (encoding == FontEncoding.Unicode)
+            if (encoding == FontEncoding.Unicode && header.HasName)
                 encoding = OldFonts.Of([
                     .. below
                         .Select(row =>
@@ -74,8 +84,9 @@ internal sealed class SheetScan
             AsOf = TitleRows.AsOf(titles, context.Today);
             Plan = new SheetPlan(sheet, file.Sheets[sheet].Name, header, encoding, scope, cells, words);
             Survey = new ColumnSurvey(Plan, context.Today);
+            examples = new ColumnExamples(Plan, kind);
             foreach (var row in below)
-                Survey.Inspect(row);
+                Inspect(row);
         }
     }
 
@@ -88,6 +99,21 @@ internal sealed class SheetScan
     /// <summary>True if the sheet has the header of the other kind of list.</summary>
     public bool IsOtherKind { get; private set; }
     public ImmutableArray<ImmutableArray<string>> FirstRows { get; private set; } = [];
+
+    /// <summary>The columns that have values.</summary>
+    public ImmutableArray<ReadColumn> Columns { get; } = [];
+
+    /// <summary>The first rows at their positions, so empty rows are among them.</summary>
+    private static ImmutableArray<ImmutableArray<string>> Shown(List<TableFileRow> top)
+    {
+        var rows = top.Take(ShownRows).Where(row => row.Number <= SampleRows).ToDictionary(row => row.Number);
+        return [.. Enumerable.Range(1, rows.Keys.DefaultIfEmpty().Max()).Select(Cells)];
+
+        ImmutableArray<string> Cells(int number) =>
+            rows.TryGetValue(number, out var row)
+                ? [.. Enumerable.Range(0, row.Width).Select(at => ColumnExamples.Shorten(CellText.Clean(row[at].Text)))]
+                : [];
+    }
 
     private static IEnumerable<string> Texts(TableFileRow row, FontEncoding encoding) =>
         Enumerable

@@ -3,23 +3,13 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Collects the questions about the titles of one file. An answer applies to everybody who has that title.</summary>
-public sealed class TitleQuestions
+/// <summary>The questions about titles. An answer applies to everybody who has that title.</summary>
+public static class TitleQuestions
 {
-    public const string Commune = "commune";
+    public const string Prefix = "title/",
+        Commune = "commune";
 
-    /// <summary>A column of jobs can have thousands of different titles. The lines of the rarer ones get a note.</summary>
-    private const int MaxAsked = 20;
-
-    private readonly Dictionary<string, (ReadQuestion Question, int People)> found = [];
-
-    internal IEnumerable<ReadQuestion> MostFrequent =>
-        found.Values.OrderByDescending(title => title.People).Take(MaxAsked).Select(title => title.Question);
-
-    internal void Add(ReadQuestion question) =>
-        found[question.Id] = (question, found.GetValueOrDefault(question.Id).People + 1);
-
-    internal static string IdOf(PartyTitle title) => $"title/{title.Key}";
+    internal static string IdOf(PartyTitle title) => Prefix + title.Key;
 
     internal static ReadQuestion WhichCommittee(PartyTitle title) =>
         new(

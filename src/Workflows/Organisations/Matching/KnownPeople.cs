@@ -21,7 +21,7 @@ public enum FoundBy
     /// <summary>By name, date of birth and cell.</summary>
     Name,
 
-    /// <summary>By name and date of birth, but in another cell or with other diacritics. A user must confirm the match.</summary>
+    /// <summary>By name and date of birth, but in another cell, with other diacritics or with a slip in the date. A user must confirm the match.</summary>
     Guess,
 
     /// <summary>Several fit equally well.</summary>
@@ -38,6 +38,9 @@ public readonly record struct FoundPerson(
 )
 {
     public static readonly FoundPerson Nobody = new(FoundBy.Nobody, default, 0, []);
+
+    /// <summary>An earlier line about somebody of the same cell with the same name and nearly the same date of birth; 0: none.</summary>
+    public int SimilarLine { get; init; }
 }
 
 /// <summary>
@@ -52,6 +55,7 @@ public sealed class KnownPeople(int expected = 0)
         Card = 2,
         Number = 3,
         Plain = 4;
+    private const int MaxSlipInYears = 10;
 
     private readonly Dictionary<long, int> heads = new(expected * 3);
     private readonly List<ChainLink> links = new(expected * 3);
@@ -110,17 +114,25 @@ public sealed class KnownPeople(int expected = 0)
 
         List<int> exact = [],
             near = [];
+        var similarLine = 0;
         foreach (var index in Chain(Plain, keys.Plain))
         {
             var entry = entries[index];
-            if (
-                entry.Born < 0
-                || !born.Agrees(new KnownDay(DateOnly.FromDayNumber(entry.Born), entry.Part))
-                || Differ(entry.Personal, keys.Personal)
-            )
+            if (entry.Born < 0 || Differ(entry.Personal, keys.Personal))
                 continue;
+            var known = new KnownDay(DateOnly.FromDayNumber(entry.Born), entry.Part);
             var sameName = entry.Name == keys.Name;
             var sameCell = cells.Contains(new OrganisationId(entry.Cell));
+            if (!born.Agrees(known))
+            {
+                if (!sameName || !sameCell || !IsSlip(born, known))
+                    continue;
+                if (entry.Line == 0)
+                    near.Add(index);
+                else
+                    similarLine = entry.Line;
+                continue;
+            }
             if (sameName && sameCell)
                 exact.Add(index);
             // two new people with the same name and date of birth in different cells are different people
@@ -133,7 +145,21 @@ public sealed class KnownPeople(int expected = 0)
             return UncertainMatch(FoundBy.Several, exact);
         return near.Count > 0
             ? UncertainMatch(near.Count == 1 ? FoundBy.Guess : FoundBy.Several, near)
-            : FoundPerson.Nobody;
+            : FoundPerson.Nobody with
+            {
+                SimilarLine = similarLine,
+            };
+    }
+
+    /// <summary>Whether day and month are swapped, or only one of day, month and year differs. Years must be close.</summary>
+    private static bool IsSlip(KnownDay typed, KnownDay known)
+    {
+        if (typed.Part != KnownPart.Day || known.Part != KnownPart.Day)
+            return false;
+        var (a, b) = (typed.First, known.First);
+        return a.Year == b.Year
+            ? a.Day == b.Day || a.Month == b.Month || (a.Day, a.Month) == (b.Month, b.Day)
+            : (a.Day, a.Month) == (b.Day, b.Month) && Math.Abs(a.Year - b.Year) <= MaxSlipInYears;
     }
 
     /// <summary>

@@ -17,6 +17,11 @@ public sealed record ReadQuestion(string Id, Text Words, ImmutableArray<ReadChoi
 
 public sealed record ReadChoice(string Id, Text Words);
 
+/// <summary>A column of a file, with a few of its values.</summary>
+/// <param name="Id">an answer with this id changes the meaning</param>
+/// <param name="Meaning">name, birthDate, phone, own, ignore, …</param>
+public sealed record ReadColumn(string Id, string Title, ImmutableArray<string> Examples, string Meaning);
+
 /// <summary>The position of a line in its file: "Đảng viên!24".</summary>
 public readonly record struct LinePlace(string Sheet, int Row)
 {

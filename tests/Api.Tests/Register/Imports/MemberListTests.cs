@@ -117,7 +117,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                     Suspended: Has(8),
                     TransferPending: Has(16)
                 );
-                var (parsedState, parsedMarks, hasLeft) = MemberWords.State(MemberExport.StateWords(member))!.Value;
+                var (parsedState, parsedMarks, hasLeft) = MemberWords.State(MemberExport.StateWords(member))!;
                 var listed = new ListedMember("Mẫu", null, [], State: parsedState, Marks: parsedMarks);
                 hasLeft.ShouldBeFalse();
                 listed

@@ -27,6 +27,8 @@ public sealed class TitleTests
     [InlineData("Bí thư Đảng ủy xã", "committee-secretary@commune")]
     [InlineData("Văn thư Tỉnh ủy", "clerk@province")]
     [InlineData("Trưởng Ban Tổ chức Tỉnh ủy", "provincial-organisation-head@province")]
+    [InlineData("Trưởng ban Xây dựng Đảng", "organisation-head@between?")]
+    [InlineData("Chánh Văn phòng Đảng ủy xã", "clerk@commune")]
     [InlineData("Phó bí thư", "cell-deputy@cell")]
     [InlineData("Đảng viên", "")]
     [InlineData("Đảng ủy viên xã, Bí thư chi bộ", "full-committee@commune cell-secretary@cell")]

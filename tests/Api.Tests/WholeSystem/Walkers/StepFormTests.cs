@@ -33,7 +33,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         var page = await OpenAsync(await BeginAsync("admission"), "application");
         await page.PressAsync(page.Find("[data-day]")!);
         await page.ActAsync("draft");
-        page.TextOf(".of-button .text").ShouldBe("Bấm “Nhận” là đã kiểm Đơn xin vào Đảng");
+        page.TextOf(".of-button")!.ShouldStartWith("Bấm “Nhận” là đã kiểm Đơn xin vào Đảng");
 
         await page.ActAsync("send");
 

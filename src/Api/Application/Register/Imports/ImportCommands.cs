@@ -55,6 +55,12 @@ public sealed class ImportCommands(
         "The preview has changed. Review it before confirming."
     );
 
+    private static readonly Refusal TreeChanged = new(
+        OutOfDate.Code,
+        "Cây tổ chức đã thay đổi sau khi xem trước, nên tệp đang được đọc lại. Đề nghị xem lại rồi ghi.",
+        "The organisations have changed since the preview, so the file is being read again. Review it, and then confirm."
+    );
+
     private MemberImports Members =>
         new(
             database,
@@ -84,7 +90,8 @@ public sealed class ImportCommands(
             case UploadResult.TooMuch:
                 return UploadAllowances.Spent;
             case UploadResult.Saved { File: { Size: > 0 } file }:
-                var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today);
+                var answers = (await imports.LastAnswersAsync(kind, reach)).Where(IsRemembered).ToDictionary();
+                var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today, answers);
                 service.Wake();
                 return number;
             case UploadResult.Saved { File: var empty }:
@@ -94,6 +101,12 @@ public sealed class ImportCommands(
                 return ReadRefusals.NoTable;
         }
     }
+
+    /// <summary>What the office's words mean holds for its next file too.</summary>
+    private static bool IsRemembered(KeyValuePair<string, string> answer) =>
+        ((string[])[ColumnMeanings.Prefix, RowQuestions.StatusPrefix, TitleQuestions.Prefix]).Any(prefix =>
+            answer.Key.StartsWith(prefix, StringComparison.Ordinal)
+        ) && !answer.Key.StartsWith(ColumnMeanings.UntitledPrefix, StringComparison.Ordinal);
 
     /// <summary>An import that the viewer may see; null for all others.</summary>
     public async Task<Import?> FindAsync(Viewer viewer, int number, CancellationToken cancel = default) =>
@@ -120,11 +133,12 @@ public sealed class ImportCommands(
             return StillReading;
         if (import.State is not (ImportStates.Read or ImportStates.Refused))
             return AlreadyEnded;
+        var columns = (import.Head?.Columns ?? []).ToDictionary(column => column.Id, column => column.Meaning);
         var newAnswers = answers
             .Where(pair =>
                 pair.Value.Length is > 0 and < 100
                 && pair.Key.Length < 300
-                && import.Answers.GetValueOrDefault(pair.Key) != pair.Value
+                && (columns.GetValueOrDefault(pair.Key) ?? import.Answers.GetValueOrDefault(pair.Key)) != pair.Value
             )
             .ToArray();
         if (newAnswers.Length == 0)
@@ -132,13 +146,18 @@ public sealed class ImportCommands(
         if (version is { } seen && seen != import.Version)
             return OutOfDate;
         var isAboutFile = newAnswers.Any(pair =>
-            pair.Key == "header-row" || (import.Head?.Questions ?? []).Any(question => question.Id == pair.Key)
+            pair.Key == "header-row" || columns.ContainsKey(pair.Key) || (import.Head?.Questions ?? []).Any(question => question.Id == pair.Key)
         );
-        if (!await imports.AnswerAsync(import, import.Answers.SetItems(newAnswers), again: isAboutFile))
+        // a meaning that moves to another column leaves the one that had it
+        var replaced = newAnswers
+            .Where(pair => columns.ContainsKey(pair.Key) && pair.Value is not (ColumnMeanings.Own or ColumnMeanings.Ignore))
+            .SelectMany(pair => columns.Where(column => column.Value == pair.Value), (_, column) => column.Key);
+        var all = import.Answers.RemoveRange(replaced).SetItems(newAnswers);
+        if (!await imports.AnswerAsync(import, all, again: isAboutFile))
             return OutOfDate;
         if (isAboutFile)
             service.Wake();
-        else if (import.Kind == ListKind.Members)
+        else if (import is { Kind: ListKind.Members, State: ImportStates.Read })
             await ApplyChoicesAsync(import, newAnswers);
         return null;
     }
@@ -163,6 +182,8 @@ public sealed class ImportCommands(
                 return OutOfDate;
             if (locked.Counts.ToWrite == 0)
                 return NothingToWrite;
+            if (!NewCellStore.StillFit(locked, directory, clock.Today))
+                return TreeChanged;
             var addresses = await AccountStore.AddressesAsync(transaction);
             var written =
                 locked.Kind == ListKind.Members
@@ -181,6 +202,8 @@ public sealed class ImportCommands(
             ]);
             return written.After is not null;
         });
+        if (needsRerouting.Refusal == TreeChanged && await imports.AnswerAsync(import, import.Answers, again: true))
+            service.Wake();
         if (needsRerouting.IsRefused)
             return needsRerouting.Refusal;
         if (import.File is { } file)
@@ -337,7 +360,7 @@ public sealed class ImportCommands(
     private async Task ApplyChoicesAsync(Import import, KeyValuePair<string, string>[] newAnswers)
     {
         await numbers.LoadAsync();
-        var matcher = new MemberLineMatcher(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
+        var matcher = new MemberLineMatcher(referenceData.Current, numbers, import.Head!.NewCells, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
         foreach (var (place, chosen) in newAnswers.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
             if (

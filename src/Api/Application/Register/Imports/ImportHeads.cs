@@ -16,5 +16,9 @@ internal static class ImportHeads
             head.Unused,
             head.Skipped,
             head.FirstRows
-        );
+        )
+        {
+            Columns = head.Columns,
+            NewCells = head.NewCells,
+        };
 }

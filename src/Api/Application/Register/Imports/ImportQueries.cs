@@ -1,7 +1,9 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register.Imports;
+using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Register.Imports;
@@ -15,6 +17,9 @@ public sealed record ImportQuestionView(
 );
 
 public sealed record ImportChoiceView(string Id, string Words);
+
+/// <summary>A column of the file that has values. An answer with its id and one of the import's <c>meanings</c> says what it is.</summary>
+public sealed record ImportColumnView(string Id, string Title, IReadOnlyList<string> Examples, string Meaning);
 
 /// <summary>How many members a cell has and would have.</summary>
 public sealed record ImportEffectView(string Cell, int Was, int Will);
@@ -52,6 +57,14 @@ public sealed record ImportView(
 {
     /// <summary>How the numbers of members in the list of organisations agree with the register; null where there is nothing to compare.</summary>
     public string? Sums { get; init; }
+
+    public IReadOnlyList<ImportColumnView> Columns { get; init; } = [];
+
+    /// <summary>What a column can be.</summary>
+    public IReadOnlyList<ImportChoiceView> Meanings { get; init; } = [];
+
+    /// <summary>The names of the cells that the import creates.</summary>
+    public IReadOnlyList<string> NewCells { get; init; } = [];
 }
 
 /// <summary>A value that differs in the file. Only users who may import see card numbers in full.</summary>
@@ -125,8 +138,9 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             ?? RowState.New;
         var (lines, next) = await ImportLineStore.OfAsync(database, number, rowState, after, size);
         var context = views.Context(viewer, language);
+        var directory = TreeOf(import, context);
         return new(
-            [.. lines.Select(line => View(line, import, context))],
+            [.. lines.Select(line => View(line, import, directory, context))],
             next is { } more ? Cursor.Write(more.ToString(CultureInfo.InvariantCulture)) : null
         );
     }
@@ -137,6 +151,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         if (await commands.FindAsync(viewer, number) is not { State: ImportStates.Read } import)
             return [];
         var context = views.Context(viewer, language);
+        var directory = TreeOf(import, context);
         var chosen = new List<ImportRowView>();
         foreach (
             var place in import
@@ -144,7 +159,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
                 .Order(StringComparer.Ordinal)
         )
             if (await ImportLineStore.FindAsync(database, number, place) is { State: not RowState.Conflict } line)
-                chosen.Add(View(line, import, context));
+                chosen.Add(View(line, import, directory, context));
         return chosen;
     }
 
@@ -176,8 +191,9 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
                 .Take(MaxCells)
         )
         {
-            var members = await imports.MembersOfAsync(cell);
-            effects.Add(new(context.OrganisationWithParents(cell), members, members + delta));
+            var created = NewCell(import, cell);
+            var members = created is null ? await imports.MembersOfAsync(cell) : 0;
+            effects.Add(new(created?.Name ?? context.OrganisationWithParents(cell), members, members + delta));
         }
         return (effects, difference.Count(pair => pair.Value != 0));
 
@@ -192,6 +208,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
     private static ImportView View(Import import, ViewContext context)
     {
         var head = import.Head;
+        var columns = import.State is ImportStates.Read or ImportStates.Refused ? OrEmpty(head?.Columns) : [];
         return new(
             import.Number,
             ImportStore.IdOf(import.Kind),
@@ -199,7 +216,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             import.ByName,
             import.At.InVietnam,
             import.State,
-            context.Organisation(import.Scope).Name,
+            NewCell(import, import.Scope)?.Name ?? context.Organisation(import.Scope).Name,
             import.AsOf,
             import.Version,
             import.Progress,
@@ -215,7 +232,17 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             [.. OrEmpty(head?.Sheets).Where(sheet => sheet.HeaderRow is null).Select(sheet => sheet.Name)],
             [.. OrEmpty(head?.FirstRows).Select(row => (IReadOnlyList<string>)row)],
             import.Outcome
-        );
+        )
+        {
+            Columns =
+            [
+                .. columns.Select(column => new ImportColumnView(column.Id, column.Title, column.Examples, column.Meaning)),
+            ],
+            Meanings = columns.IsEmpty
+                ? []
+                : [.. ColumnMeanings.ChoicesFor(import.Kind).Select(choice => ChoiceOf(choice.Id, choice.Words, context))],
+            NewCells = [.. OrEmpty(head?.NewCells).Select(cell => cell.Name)],
+        };
 
         ImportQuestionView Question(ReadQuestion question) =>
             new(
@@ -226,7 +253,25 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             );
     }
 
-    private static ImportRowView View(ImportLine line, Import import, ViewContext context)
+    /// <summary>A cell that exists only in the preview so far.</summary>
+    private static Organisation? NewCell(Import import, OrganisationId id) =>
+        import.State == ImportStates.Read ? import.Head?.NewCells.FirstOrDefault(cell => cell.Id == id) : null;
+
+    private static OrganisationDirectory TreeOf(Import import, ViewContext context) =>
+        import is { State: ImportStates.Read, Head.NewCells: { IsEmpty: false } cells }
+            ? context.Organisations.Replacing(cells, [])
+            : context.Organisations;
+
+    private static OrganisationReference? OrganisationOf(ImportLine line, Import import, ViewContext context)
+    {
+        if (line.Organisation is not { } at)
+            return null;
+        if (NewCell(import, at) is { } cell)
+            return new(at.Value, cell.Name, cell.Types[^1].Value);
+        return context.Organisations.Find(at) is null ? null : context.Organisation(at);
+    }
+
+    private static ImportRowView View(ImportLine line, Import import, OrganisationDirectory directory, ViewContext context)
     {
         var place = line.At.ToString();
         return new(
@@ -239,14 +284,14 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             line.Code,
             line.Line?.BirthDate?.ToString(),
             line.State is RowState.New ? null : line.Person?.Value,
-            line.Organisation is { } at && context.Organisations.Find(at) is not null ? context.Organisation(at) : null,
+            OrganisationOf(line, import, context),
             [
                 .. OrEmpty<FieldChange>(line.Remarks.Changes)
                     .Select(change => new ImportChangeView(
                         change.Field,
                         context.Say(ImportWords.Field(change.Field, import.Kind)),
-                        ImportWords.Value(change.Field, change.Old, context.Organisations, context.Language),
-                        ImportWords.Value(change.Field, change.New, context.Organisations, context.Language)
+                        ImportWords.Value(change.Field, change.Old, directory, context.Language),
+                        ImportWords.Value(change.Field, change.New, directory, context.Language)
                     )),
             ],
             line.Remarks.Reason is { } reason ? context.Say(reason) : null,

@@ -133,7 +133,7 @@ public sealed class ImportReader(
             database,
             People(),
             numbers,
-            new MemberLineMatcher(current, numbers, import.Reach, asOf, today),
+            new MemberLineMatcher(current, numbers, file.Head.NewCells, import.Reach, asOf, today),
             import
         );
         if (
@@ -146,7 +146,7 @@ public sealed class ImportReader(
     public RegisterPeople People() =>
         new(database, procedure => referenceData.Current.Definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
-    /// <summary>Of a refused file only the reason is kept. A file without a header row stays for some days, so that the row can be chosen.</summary>
+    /// <summary>Of a refused file only the reason is kept. A file stays for some days if its header row or its column of names can be chosen.</summary>
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
     {
         await imports.DropLinesAsync(import.Number, cancel);

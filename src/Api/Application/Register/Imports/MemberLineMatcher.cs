@@ -36,11 +36,13 @@ internal sealed record IdentifiedLine(
 }
 
 /// <summary>Turns a line of a member list into a staged line of the preview.</summary>
+/// <param name="newCells">the cells that the import will create</param>
 /// <param name="reach">the organisation whose people may be changed</param>
 /// <param name="asOf">the day of the list</param>
 internal sealed class MemberLineMatcher(
     ReferenceData referenceData,
     PersonNumbers numbers,
+    ImmutableArray<Organisation> newCells,
     OrganisationId reach,
     DateOnly asOf,
     DateOnly today
@@ -53,6 +55,7 @@ internal sealed class MemberLineMatcher(
         Comparison.BirthDate,
         Comparison.JoinDate,
         Comparison.Cell,
+        "status",
     ];
     private static readonly Text CellOutOfReach = new(
         "Chi bộ này không thuộc phạm vi của đồng chí.",
@@ -70,7 +73,9 @@ internal sealed class MemberLineMatcher(
         new(RowChoice.Keep, new("Bỏ dòng này", "Skip this row")),
     ];
 
-    private readonly OrganisationDirectory directory = referenceData.Directory;
+    private readonly OrganisationDirectory directory = newCells.IsEmpty
+        ? referenceData.Directory
+        : referenceData.Directory.Replacing(newCells, []);
     private readonly Dictionary<OrganisationId, string> paths = [];
     private readonly MemberRules rules = new(referenceData.Rules, referenceData.Province, today);
 
@@ -368,6 +373,11 @@ internal sealed class MemberLineMatcher(
                 $"{candidates.Length} people have this name and date of birth."
             );
         var record = register[person].Known.Record;
+        if (record.Born is { } born && listed.BirthDate?.Agrees(born) == false)
+            return new(
+                $"Có phải cùng một người, trong sổ sinh ngày {born}? Nếu phải, ngày sinh sẽ theo tệp.",
+                $"Is this the same person as the one born on {born} in the register? If so, the date will follow the file."
+            );
         return SameWords.Are(record.Name, listed.Name)
             ? new(
                 $"Có phải cùng một người, chuyển từ {directory.NameOf(record.Cell).LowerFirst()}?",

@@ -15,6 +15,7 @@ internal sealed class MemberPreview(
 )
 {
     private const int BatchSize = 500;
+    private const int MaxNamed = 50;
 
     // Missing members are reported only for a list that names nearly everybody.
     private const int MaxMissingPercent = 20;
@@ -27,6 +28,7 @@ internal sealed class MemberPreview(
     private readonly HashSet<long> newCards = [];
     private readonly HashSet<string> unclearCells = [];
     private readonly List<ReadQuestion> postQuestions = [];
+    private readonly List<string> similar = [];
     private readonly List<(int Earlier, StagedLine Later)> duplicates = [];
 
     /// <summary>Returns null if the import was abandoned, or another host has taken it over.</summary>
@@ -57,6 +59,7 @@ internal sealed class MemberPreview(
                 counts[state] = count;
         var head = ImportHeads.Of(file.Head) with
         {
+            Notes = similar.Count == 0 ? file.Head.Notes : [SimilarPeople(), .. file.Head.Notes],
             Posts = [.. postQuestions],
             // Do not ask about an ambiguous cell if its members were identified by their numbers.
             Questions =
@@ -91,6 +94,8 @@ internal sealed class MemberPreview(
             counts[state.Id()] = counts.GetValueOrDefault(state.Id()) + 1;
             if (state == RowState.Conflict && line.Listed.Cells.Length > 1 && line.Cell is { } cell)
                 unclearCells.Add(CellText.Key(cell));
+            if (line.Found.SimilarLine != 0 && state == RowState.New)
+                similar.Add($"{line.Listed.Name} ({line.At.Row})");
             if (line.Found.EarlierLine != 0 && state == RowState.Conflict)
                 duplicates.Add((line.Found.EarlierLine, staged[index]));
             if (
@@ -101,6 +106,18 @@ internal sealed class MemberPreview(
                 postQuestions.AddRange(matcher.PostQuestions(stored.Known.Record, staged[index].Record!));
         }
         await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
+    }
+
+    private ReadNote SimilarPeople()
+    {
+        var names = string.Join(", ", similar.Count > MaxNamed ? [.. similar.Take(MaxNamed), "…"] : similar);
+        return new(
+            "likely-duplicate",
+            new(
+                $"Có thể trùng người với một dòng ở trên, vì cùng tên, cùng chi bộ và ngày sinh gần giống (số dòng): {names}.",
+                $"These rows may repeat an earlier one, with the same name and cell and nearly the same date of birth: {names}."
+            )
+        );
     }
 
     /// <summary>A line whose card belongs to somebody else is imported without the card's number.</summary>

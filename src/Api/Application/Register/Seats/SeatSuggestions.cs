@@ -42,13 +42,16 @@ public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register
             context
         );
         var listedPosts = titles.ToLookup(title => title.Meaning.Post, title => title.Holder);
+        var deputies = titles
+            .Where(title => title.Meaning is { Seat: not null, Title.IsDeputySecretary: true })
+            .ToLookup(title => new Seat(title.Meaning.Seat!.Value.Organisation, Bodies.StandingCommittee), title => title.Holder);
         SuggestedBodyView[] bodies =
         [
             .. from title in titles
             from seat in SeatsOf(title.Meaning)
             group title.Holder by seat into body
             where IsOffered(body.Key)
-            let suggested = ViewOf(body.Key, LeadersOf(body.Key).Concat(body), context)
+            let suggested = ViewOf(body.Key, LeadersOf(body.Key).Concat(deputies[body.Key]).Concat(body), context)
             where suggested.Seats.Length > 0
             orderby body.Key.Organisation, directory.Bodies.All.IndexOf(body.Key.Body)
             select suggested,

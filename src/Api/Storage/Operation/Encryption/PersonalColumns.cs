@@ -72,6 +72,7 @@ internal static class PersonalColumns
         },
         State("member_rows", "state", OfRow),
         State("persons", "state", [("id", Int)]),
+        new("imports", "head", Str, [("number", Int)]),
         State("import_rows", "member_state", OfLine),
         new("import_rows", "line", Str, OfLine),
         new("import_rows", "told", Str, OfLine),

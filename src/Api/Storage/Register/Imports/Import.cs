@@ -1,3 +1,4 @@
+using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 
@@ -99,7 +100,21 @@ public sealed record ImportHead(
     ImmutableArray<string> Unused,
     int Skipped,
     ImmutableArray<ImmutableArray<string>> FirstRows
-);
+)
+{
+    public ImmutableArray<ReadColumn> Columns
+    {
+        get => field.IsDefault ? [] : field;
+        init;
+    }
+
+    /// <summary>The cells that confirming creates, or has created.</summary>
+    public ImmutableArray<Organisation> NewCells
+    {
+        get => field.IsDefault ? [] : field;
+        init;
+    }
+}
 
 /// <summary>The result of confirming an import, and of undoing it.</summary>
 /// <param name="Written">lines written into the register</param>

@@ -33,12 +33,15 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement Add = new(
         """
         insert into imports (number, kind, file_name, sha256, file, imported_by, imported_by_name, at, state, reach, scope, as_of, answers, counts, progress, version, seen)
-        values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:int, $7:text, $8:long, 'reading', $9:int, $9, $10:day, '{}', '{}', 0, 1, 0)
+        values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:int, $7:text, $8:long, 'reading', $9:int, $9, $10:day, $11:text, '{}', 0, 1, 0)
         """
     );
     private static readonly Statement One = new($"select {Columns} where number = $1:int");
     private static readonly Statement Latest = new(
         $"select {Columns} where kind = $1:text order by number desc limit 50"
+    );
+    private static readonly Statement LastAnswers = new(
+        "select answers from imports where kind = $1:text and reach = $2:int and state = 'confirmed' order by number desc limit 1"
     );
     private static readonly Statement Waiting = new(
         "select number from imports where state = 'reading' order by number"
@@ -60,7 +63,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     );
     private static readonly Statement SetCounts = new("update imports set counts = $2:text where number = $1:int");
     private static readonly Statement Abandon = new(
-        "update imports set state = 'left', file = null where number = $1:int and state in ('reading', 'read', 'refused')"
+        "update imports set state = 'left', file = null, head = null where number = $1:int and state in ('reading', 'read', 'refused')"
     );
     private static readonly Statement DropLines = new(
         "delete from import_rows where import = $1:int and number > $2:int and number <= $3:int"
@@ -87,14 +90,15 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         PersonId by,
         string byName,
         OrganisationId reach,
-        DateOnly today
+        DateOnly today,
+        IReadOnlyDictionary<string, string> answers
     ) =>
         await database.RunAsync(
             async transaction =>
             {
                 var number = await transaction.TakeNumbersAsync("imports", 0, 1);
                 await transaction.CommitAsync([
-                    Add.With(number, IdOf(kind), file.Name, file.Sha256, file.Id, by, byName, Now, reach, today),
+                    Add.With(number, IdOf(kind), file.Name, file.Sha256, file.Id, by, byName, Now, reach, today, ImportJson.Write(answers)),
                 ]);
                 return number;
             },
@@ -114,6 +118,12 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     /// <summary>Returns the last 50 imports, the newest first.</summary>
     public async Task<ImmutableArray<Import>> ListAsync(ListKind kind, CancellationToken cancel = default) =>
         [.. await database.ListAsync(Latest.With(IdOf(kind)), Read, cancel)];
+
+    /// <summary>The answers of the last import that this organisation has confirmed.</summary>
+    public async Task<Dictionary<string, string>> LastAnswersAsync(ListKind kind, OrganisationId reach) =>
+        await database.OneAsync(LastAnswers.With(IdOf(kind), reach), row =>
+            ImportJson.Read<Dictionary<string, string>>(row.Text(0))
+        ) ?? [];
 
     /// <summary>Claims the next import that this host may read. Returns null if there is none.</summary>
     public async Task<Import?> ClaimAsync(CancellationToken cancel)
@@ -155,7 +165,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
                 scope,
                 asOf,
                 ImportJson.Write(counts),
-                ImportJson.Write(head),
+                Concealed.Text(ImportJson.Write(head)),
                 seen,
                 counts.Lines
             ),
@@ -227,7 +237,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
             row.Day(10),
             ImportJson.Read<ImmutableDictionary<string, string>>(row.Text(11)),
             ImportJson.Read<ImportCounts>(row.Text(12)),
-            row.TextOrNull(13) is { } head ? ImportJson.Read<ImportHead>(head) : null,
+            row.DecryptedTextOrNull(13) is { } head ? ImportJson.Read<ImportHead>(head) : null,
             row.Int(14),
             row.Int(15),
             row.Long(16),

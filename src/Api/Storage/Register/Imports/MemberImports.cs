@@ -46,6 +46,8 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
     {
         var now = clock.Now;
         var cause = RegisterRows.CauseOf(act);
+        var withCells = await NewCellStore.CreateAsync(transaction, import, directory);
+        directory = withCells ?? directory;
         var conflicts = await MarkConflictsAsync(transaction, import, directory);
         conflicts += await ClaimNumbersAsync(transaction, import, now);
         var firstLists = await FirstListsAsync(transaction, import);
@@ -83,7 +85,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         await transaction.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
         var after =
             ended.Length == 0
-                ? null
+                ? withCells
                 : directory.With(
                     posts: directory.AllPosts.Select(post =>
                         ended.FirstOrDefault(endedPost => endedPost.Id == post.Id) ?? post
@@ -162,6 +164,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                 : directory.With(
                     posts: directory.AllPosts.Select(post => posts.Contains(post) ? post with { To = null } : post)
                 );
+        after = await NewCellStore.TakeBackAsync(transaction, import, after ?? directory) ?? after;
         return new(import.Outcome.AfterUndo(undoneCount, keptNames), after) { Bases = VoteBaseChange.Earliest(bases) };
     }
 

@@ -118,28 +118,19 @@ public static class OrganisationImportStore
         OrganisationDirectory directory
     )
     {
-        var used = new HashSet<OrganisationId>();
-        var rows = new List<(int Number, bool New, OrganisationId Id, Organisation? Was)>();
-        await transaction.ReadAsync(
-            new Query(Written.With(import.Number), row =>
-                rows.Add(
-                    (
-                        row.Int(0),
-                        row.Text(1) == "new",
-                        row.Organisation(2),
-                        row.DecryptedTextOrNull(3) is { } previous ? ImportJson.Read<Organisation>(previous) : null
-                    )
-                )
-            ),
-            new Query(InUse.With(import.ConfirmedAct), row => used.Add(row.Organisation(0)))
+        var used = await UsedSinceAsync(transaction, import, directory);
+        var rows = await transaction.ListAsync(Written.With(import.Number), row =>
+            (
+                Number: row.Int(0),
+                IsNew: row.Text(1) == "new",
+                Id: row.Organisation(2),
+                Previous: row.DecryptedTextOrNull(3) is { } previous ? ImportJson.Read<Organisation>(previous) : null
+            )
         );
         var after = directory.All.ToDictionary(organisation => organisation.Id);
         var calls = new List<Call>();
         var keptNames = new List<string>();
         var undoneCount = 0;
-        // the ancestors of an organisation that stays must stay too
-        foreach (var id in used.Where(id => directory.Find(id) is not null).ToArray())
-            used.UnionWith(directory.AncestorsAt(id, import.AsOf));
         foreach (var (number, isNew, id, previous) in rows)
         {
             var organisation = after[id];
@@ -149,23 +140,33 @@ public static class OrganisationImportStore
                 calls.Add(Keep.With(import.Number, number));
                 continue;
             }
-            // a dissolved organisation frees its code, so the list can be imported again
-            after[id] = isNew
-                ? organisation with
-                {
-                    Dissolved = organisation.Founded.AddDays(-1),
-                    Code = $"{organisation.Code} (đợt {import.Number})",
-                }
-                : previous! with
-                {
-                    FormerNames = organisation.FormerNames,
-                };
+            after[id] = isNew ? Removed(organisation, import) : previous! with { FormerNames = organisation.FormerNames };
             calls.AddRange(OrganisationRows.Of(after[id]));
             undoneCount++;
         }
         await transaction.WriteAsync(calls);
         return new(import.Outcome!.AfterUndo(undoneCount, keptNames), With(directory, after.Values));
     }
+
+    /// <summary>The organisations that an undo must keep, with their ancestors.</summary>
+    internal static async Task<HashSet<OrganisationId>> UsedSinceAsync(
+        ITransaction transaction,
+        Import import,
+        OrganisationDirectory directory
+    )
+    {
+        var used = await transaction.ListAsync(InUse.With(import.ConfirmedAct), row => row.Organisation(0));
+        var known = used.Where(id => directory.Find(id) is not null);
+        return [.. used, .. known.SelectMany(id => directory.AncestorsAt(id, import.AsOf))];
+    }
+
+    /// <summary>The organisation as if it had never existed. It frees its code, so the list can be imported again.</summary>
+    internal static Organisation Removed(Organisation organisation, Import import) =>
+        organisation with
+        {
+            Dissolved = organisation.Founded.AddDays(-1),
+            Code = $"{organisation.Code} (đợt {import.Number})",
+        };
 
     private static OrganisationDirectory With(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
         new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);

@@ -1,0 +1,116 @@
+using System.Text.RegularExpressions;
+using Procedures.Organisations;
+using Procedures.Organisations.Matching;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>The cells that a list of members names and the register lacks. The import offers to create them.</summary>
+public sealed partial class MissingCells
+{
+    private const string QuestionId = "new-cells",
+        Create = "create";
+    private const int MaxNamed = 30,
+        MaxNameLength = 200;
+
+    private readonly OrderedDictionary<(OrganisationId Committee, string Key), MissingCell> cells = [];
+
+    /// <param name="committee">the organisation that the title or a heading names, or else the importer's own</param>
+    internal void Add(OrganisationId committee, string words, string? code)
+    {
+        var name = NameOf(words);
+        var key = (committee, OrganisationNames.Key(name));
+        if (name.Length <= MaxNameLength && key.Item2.StartsWith("chi bo ", StringComparison.Ordinal))
+            cells[key] = cells.TryGetValue(key, out var known)
+                ? known with
+                {
+                    People = known.People + 1,
+                }
+                : new(committee, name, code, People: 1);
+    }
+
+    /// <summary>Null if no cell is missing. Where the list names no committee, the person chooses one.</summary>
+    internal ReadQuestion? Question(ReadContext context, OrganisationNames names)
+    {
+        if (cells.Count == 0)
+            return null;
+        var directory = context.Directory;
+        var named = cells.Values.Take(MaxNamed).Select(cell => $"{cell.Name} ({cell.People})");
+        var list = string.Join(", ", cells.Count > MaxNamed ? named.Append("…") : named);
+        ReadChoice[] ways = cells.Values.DistinctBy(cell => cell.Committee).ToArray() switch
+        {
+            var all when all.Any(cell => cell.Committee == directory.Root) =>
+            [
+                .. Committees(context, names).Select(committee => Under($"{committee}", names.Describe(committee))),
+            ],
+            [var only] => [Under(Create, directory.LabelOf(only.Committee))],
+            _ => [new(Create, new("Lập các chi bộ này", "Create these cells"))],
+        };
+        return new(
+            QuestionId,
+            new(
+                $"Sổ chưa có {cells.Count} chi bộ mà tệp ghi (số người): {list}. Lập luôn khi ghi?",
+                $"The register lacks {Plural.Of(cells.Count, "cell")} that the file names (with the number of people): {list}. Create them with the import?"
+            ),
+            [new("no", new("Không lập", "No")), .. ways]
+        );
+
+        static ReadChoice Under(string id, Text committee) =>
+            new(id, new($"Lập, thuộc {committee.Vi}", $"Create under {committee.En}"));
+    }
+
+    /// <summary>The cells as they will be, with the next free ids. Empty unless the person has asked for them.</summary>
+    internal ImmutableArray<Organisation> Wanted(ReadContext context, OrganisationNames names)
+    {
+        var answer = context.Answers.GetValueOrDefault(QuestionId);
+        if (Question(context, names)?.Choices.Skip(1).Any(way => way.Id == answer) != true)
+            return [];
+        var directory = context.Directory;
+        var codes = directory.All.Select(organisation => organisation.Code).ToHashSet();
+        var lastId = directory.All.Max(organisation => organisation.Id.Value);
+        var lastProvisional = OrganisationReader.LastProvisionalNumber(directory);
+        return [.. cells.Values.Select(Begin)];
+
+        Organisation Begin(MissingCell cell)
+        {
+            var parent = directory.Get(
+                cell.Committee == directory.Root ? new(int.Parse(answer!, CultureInfo.InvariantCulture)) : cell.Committee
+            );
+            var own = cell.Code is { } typed && (OrganisationNames.Code(typed) ?? typed) is var code && codes.Add(code)
+                ? code
+                : null;
+            var listed = new ListedOrganisation(
+                own ?? OrganisationReader.ProvisionalCode(++lastProvisional),
+                Provisional: own is null,
+                cell.Name,
+                parent.Code,
+                Type: OrganisationWords.TypeByName(cell.Name, directory.TypeAt(parent.Id, context.Today), context.Today)
+            );
+            return listed.Begin(new(++lastId), parent.Id, parent.Founded);
+        }
+    }
+
+    private static IEnumerable<OrganisationId> Committees(ReadContext context, OrganisationNames names) =>
+        context
+            .Directory.All.Where(organisation => organisation.Exists(context.Today) && !names.IsCell(organisation.Id))
+            .OrderBy(organisation => organisation.Id == context.Directory.Root)
+            .ThenBy(organisation => organisation.Code, StringComparer.Ordinal)
+            .Select(organisation => organisation.Id);
+
+    /// <summary>"THÔN 3" and "CB thôn 3" become "Chi bộ thôn 3".</summary>
+    private static string NameOf(string words)
+    {
+        var name = OrganisationWords.FromCapitals(words);
+        if (OrganisationNames.Key(name).StartsWith("dang bo", StringComparison.Ordinal))
+            return name;
+        var rest = CellPrefix().Replace(name, "");
+        return $"Chi bộ {(KindOfPlace().IsMatch(rest) ? rest.LowerFirst() : rest)}".TrimEnd();
+    }
+
+    [GeneratedRegex(@"^(?:chi b[ộo]|cb)\b[ .:]*", RegexOptions.IgnoreCase)]
+    private static partial Regex CellPrefix();
+
+    [GeneratedRegex(@"^(?:thôn|tổ|khu|bản|ấp|xóm|làng|buôn|khóm)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex KindOfPlace();
+
+    private sealed record MissingCell(OrganisationId Committee, string Name, string? Code, int People);
+}

@@ -1,0 +1,67 @@
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>
+/// Finds the font of one row, because people paste rows between old and new lists. A name such as "Lê Thanh Tùng" is made of characters
+/// that the old fonts use too, so the rest of its row and its spelling must tell.
+/// </summary>
+internal static class RowFont
+{
+    /// <summary>
+    /// Returns the fonts in which the row may be typed: one if it is clear, several if a person must choose, and none if the name is
+    /// Vietnamese in no font.
+    /// </summary>
+    public static FontEncoding[] Find(TableFileRow row, SheetPlan plan)
+    {
+        var (name, ofSheet) = (plan.TypedName(row), plan.Encoding);
+        var ofCells = OfCells(row, ofSheet);
+        var expected = ofCells ?? ofSheet;
+        if (!OldFonts.MayBeOld(name))
+            return VietnameseWords.HasForeignLetter(name) ? [] : [expected];
+        var isPlainlyUnicode = expected == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(name);
+        if (isPlainlyUnicode && (ofCells is not null || VietnameseWords.AreAllSyllables(name)))
+            return [expected];
+
+        var best = BestFonts(name, expected);
+        if (best.Contains(expected) && (ofCells is not null || isPlainlyUnicode))
+            return [expected];
+        // a name of a minority language is no reason to leave Unicode without asking
+        var mayBeUnicode = ofSheet == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(name);
+        return mayBeUnicode ? [.. best.Prepend(FontEncoding.Unicode).Distinct()] : best;
+    }
+
+    /// <summary>The font that the row's letters prove; null if they would fit several.</summary>
+    private static FontEncoding? OfCells(TableFileRow row, FontEncoding ofSheet)
+    {
+        string? old = null;
+        var hasUnicode = false;
+        for (var column = 0; column < row.Width; column++)
+        {
+            if (row[column] is not { Kind: CellKind.Text, Raw: { } text })
+                continue;
+            if (OldFonts.HasUnicodeLetter(text))
+                hasUnicode = true;
+            else if (VietnameseWords.HasForeignLetter(text))
+                old ??= text;
+        }
+        if (hasUnicode && (old is null || ofSheet == FontEncoding.Unicode))
+            return FontEncoding.Unicode;
+        if (old is null)
+            return null;
+        return ofSheet != FontEncoding.Unicode ? ofSheet
+            : BestFonts(old, ofSheet) is [var only] && VietnameseWords.AreAllSyllables(OldFonts.Decode(old, only))
+                ? only
+            : null;
+    }
+
+    /// <summary>Of two fonts that give the same text, the expected one counts.</summary>
+    private static FontEncoding[] BestFonts(string text, FontEncoding expected)
+    {
+        var readings = Enum.GetValues<FontEncoding>()
+            .OrderBy(font => font != expected)
+            .Select(font => (Font: font, Text: OldFonts.Decode(text, font)))
+            .Where(reading => !VietnameseWords.HasForeignLetter(reading.Text))
+            .DistinctBy(reading => reading.Text);
+        var best = readings.GroupBy(reading => VietnameseWords.Score(reading.Text)).MaxBy(same => same.Key);
+        return best is null ? [] : [.. best.Select(reading => reading.Font)];
+    }
+}
