@@ -83,6 +83,7 @@ public abstract class SeatTests(AHost host)
             Chi bộ thôn Mẫu 902,Lê Văn Mẫu 9021,21/03/1970,21/02/2000,21/02/2001,Bí thư Đảng ủy xã
             Chi bộ thôn Mẫu 902,Lê Văn Mẫu 9022,22/03/1970,21/02/2000,21/02/2001,"Ủy viên Ban Thường vụ, Bí thư chi bộ"
             Chi bộ thôn Mẫu 902,Lê Văn Mẫu 9023,23/03/1970,21/02/2000,21/02/2001,UV BCH
+            Chi bộ thôn Mẫu 902,Lê Văn Mẫu 9027,27/03/1970,21/02/2000,21/02/2001,"Phó Bí thư Đảng ủy, Chủ tịch UBND xã"
             Chi bộ thôn Mẫu 902,Lê Văn Mẫu 9024,24/03/1970,21/02/2000,21/02/2001,Cấp ủy viên
             Chi bộ thôn Mẫu 902,Lê Văn Mẫu 9025,25/03/1990,21/12/2024,21/12/2025,
             Chi bộ thôn Mẫu 902,Lê Văn Mẫu 9026,26/03/1990,21/12/2025,,
@@ -99,15 +100,15 @@ public abstract class SeatTests(AHost host)
         await page.PressMainAsync();
         await ApproveAsync("bithu.tinh");
 
-        (await NumbersAsync(Bodies.FullCommittee)).ShouldBe(["9021", "9022", "9023", "9024"]);
-        (await NumbersAsync(Bodies.StandingCommittee)).ShouldBe(["9021", "9022"]);
+        (await NumbersAsync(Bodies.FullCommittee)).ShouldBe(["9021", "9022", "9023", "9024", "9027"]);
+        (await NumbersAsync(Bodies.StandingCommittee)).ShouldBe(["9021", "9022", "9027"]);
         (await GetAsync($"/api/seats/suggestions?organisation={commune}")).Items().ShouldBeEmpty();
 
         var register = host.Factory.Services.GetRequiredService<MemberStore>();
         var inNovember = await register.RollAsync(new(cell), new(2025, 11, 5), TestContext.Current.CancellationToken);
         inNovember
             .Select(member => member.State)
-            .ShouldBe(["official", "official", "official", "official", "probationary"]);
+            .ShouldBe(["official", "official", "official", "official", "probationary", "official"]);
         (await register.RollAsync(new(cell), new(2025, 6, 30), TestContext.Current.CancellationToken)).ShouldBeEmpty(
             "The cell was founded later."
         );
