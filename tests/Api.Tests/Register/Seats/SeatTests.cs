@@ -108,7 +108,7 @@ public abstract class SeatTests(AHost host)
         var inNovember = await register.RollAsync(new(cell), new(2025, 11, 5), TestContext.Current.CancellationToken);
         inNovember
             .Select(member => member.State)
-            .ShouldBe(["official", "official", "official", "official", "probationary", "official"]);
+            .ShouldBe(["official", "official", "official", "official", "official", "probationary"]);
         (await register.RollAsync(new(cell), new(2025, 6, 30), TestContext.Current.CancellationToken)).ShouldBeEmpty(
             "The cell was founded later."
         );
