@@ -85,7 +85,6 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Lý lịch rõ ràng, gia đình chấp hành tốt.");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Nguyễn Văn Mẫu 9001");
         await page.ShouldSuitAllWidthsAsync();
-        await ClickAsync(page.Locator(".lacking label"));
         await ClickAsync(page.Locator("main button[value=send]"));
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done="));
         await page.ShouldSuitAllWidthsAsync();

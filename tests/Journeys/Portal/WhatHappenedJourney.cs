@@ -91,7 +91,6 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         await user.AnswerAsync("^Không còn phù hợp");
         await user.AnswerAsync("^Có$");
         await user.FillAsync("Hồ sơ, sổ sách giao về", "Văn phòng Đảng ủy xã");
-        await user.PressAsync(user.Page.Locator(".lacking label"));
         await user.SendAsync();
     }
 

@@ -229,7 +229,7 @@ internal sealed class AwkwardWalker
             return await TryAsync(work, new(Vote.NotReached) { Change = FormVariant.VoteAgainstAsync });
         if (work.Step is not Meeting || work.Item.Part == Meeting.Convene || !troubledSteps.Add(work.Item.Step))
             return false;
-        if (!await TryAsync(work, new(Meeting.Postpone) { Outcome = Meeting.Postpone, Change = PostponeAsync }))
+        if (!await TryAsync(work, new(Meeting.Postpone) { Outcome = Meeting.Postpone, Change = page => PostponeAsync(page, work) }))
             return false;
         var after = (await office.ReadAsync(work.Case.Id)).State;
         string[] ofMeeting =
@@ -247,9 +247,12 @@ internal sealed class AwkwardWalker
     }
 
     /// <summary>The form was filled in for a meeting that is then put off.</summary>
-    private Task PostponeAsync(Screen page)
+    private Task PostponeAsync(Screen page, Work work)
     {
-        page.Type("f.newDate", PageDates.Write(office.Today.AddDays(DaysPostponed)));
+        var finished = work.Case.Parts?.GetValueOrDefault(work.Item.Step)?.Finished ?? [];
+        var planned = finished.Max(part => Value.At(part.Data, MeetingFields.PlannedOn).Day);
+        var from = planned > office.Today ? planned.Value : office.Today;
+        page.Type("f.newDate", PageDates.Write(from.AddDays(DaysPostponed)));
         return Task.CompletedTask;
     }
 

@@ -330,9 +330,9 @@ public abstract class StepPageBase : PortalPage
                 line => new TypedLine("checked", line.PaperDate is { } date ? date.Print() : null, line.KeptAt)
             );
         // the example of a meeting takes place on its usual day, which the page leaves empty
-        if (View.Form.Fields.FirstOrDefault(field => field.Id == View.EventDate) is { Given: { } given } day)
-            if (FormJson.TextAt(typed.Data, day.Id) is null)
-                typed = typed with { Data = FormEdits.Put(typed.Data, day.Id, FormJson.ToText(given)) };
+        var day = View.Form.Fields.FirstOrDefault(field => field.Id == View.EventDate);
+        if (day is { Given: { } usual } && !FormJson.HasContent(typed.Data.Property(day.Id)))
+            typed = typed with { Data = FormEdits.Put(typed.Data, day.Id, FormJson.ToText(usual)) };
         var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? typed.Data;
         await SaveDraftAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
     }
