@@ -24,6 +24,7 @@ public readonly record struct CountedMember(
     public DateOnly? DecisionDate { get; init; }
     public bool Exempt { get; init; }
     public bool TemporaryHere { get; init; }
+    internal CountedDetails? Details { get; init; }
 
     /// <summary>True if the person had an earlier membership that ended.</summary>
     public bool Readmitted { get; init; }
@@ -95,6 +96,7 @@ public readonly record struct CountedMember(
             DecisionDate = record.DecisionDate,
             Exempt = record.Exempt,
             TemporaryHere = record.TemporaryHere,
+            Details = CountedDetails.Of(record.Details),
             Readmitted = isReadmitted,
         };
 }

@@ -11,6 +11,7 @@ public static class EffectNames
         ["admission-decision-lapsed"] = new("Quyết định kết nạp hết hiệu lực", "The admission decision lapses"),
         ["became-probationary"] = new("Vào danh sách đảng viên dự bị", "Becomes a probationary member"),
         ["member-record-made"] = new("Lập lý lịch, phiếu đảng viên", "The member's record is created"),
+        ["details-noted"] = new("Ghi thông tin cá nhân vào sổ", "Personal details are recorded"),
         ["became-official"] = new("Công nhận đảng viên chính thức", "Becomes a full member"),
         ["struck-off-probationary"] = new("Xóa tên đảng viên dự bị", "A probationary member is struck off"),
         ["helper-assigned"] = new("Phân công người giúp đỡ", "A mentor is assigned"),
@@ -82,5 +83,6 @@ public static class EffectNames
     public static Text OfKind(string kind) => Kinds.GetValueOrDefault(kind) ?? new(kind);
 
     /// <summary>Returns null for an unknown value.</summary>
-    public static Text? OfValue(string name) => Values.GetValueOrDefault(name);
+    public static Text? OfValue(string name) =>
+        Values.GetValueOrDefault(name) ?? MemberDetails.Known.FirstOrDefault(detail => detail.Id == name)?.Label;
 }

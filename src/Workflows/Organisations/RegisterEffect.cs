@@ -15,6 +15,7 @@ namespace Procedures.Organisations;
 [JsonDerivedType(typeof(AdmissionDecisionLapsed), "admission-decision-lapsed")]
 [JsonDerivedType(typeof(BecameProbationary), "became-probationary")]
 [JsonDerivedType(typeof(MemberRecordMade), "member-record-made")]
+[JsonDerivedType(typeof(DetailsNoted), "details-noted")]
 [JsonDerivedType(typeof(BecameOfficial), "became-official")]
 [JsonDerivedType(typeof(StruckOffProbationary), "struck-off-probationary")]
 [JsonDerivedType(typeof(HelperAssigned), "helper-assigned")]

@@ -27,6 +27,17 @@ internal sealed class AReport
         return this;
     }
 
+    /// <summary>Adds a full member for each value of a detail.</summary>
+    public AReport MembersWith(int cell, string detail, params string[] values)
+    {
+        foreach (var value in values)
+        {
+            Members(cell, 1);
+            rows[^1] = rows[^1] with { Record = rows[^1].Record with { Details = DetailValues.Of([new(detail, value)]) } };
+        }
+        return this;
+    }
+
     /// <summary>Somebody is admitted.</summary>
     public AReport Admitted(int cell, DateOnly on) => Add(++people, cell, MemberStates.Probationary, on, on);
 

@@ -109,6 +109,7 @@ internal static class RegisterSentences
                 $"Danh sách: đảng viên dự bị của {Cell(e.Cell)} từ {e.JoinDate.Print()}, hết dự bị {e.ProbationEnd.Print()}.",
                 $"Register: probationary member of {Cell(e.Cell)} from {e.JoinDate.Print()}, probation ends {e.ProbationEnd.Print()}."
             ),
+            DetailsNoted => new("Ghi thông tin cá nhân vào sổ.", "Personal details are copied to the register."),
             MemberRecordMade e => new(
                 $"Danh sách: số lý lịch đảng viên {e.MemberNumber}.",
                 $"Register: member number {e.MemberNumber}."

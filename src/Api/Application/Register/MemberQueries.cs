@@ -9,16 +9,22 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>The filter of a search for members. It is sent in the request body, so that people's names stay out of URLs and logs.</summary>
+/// <param name="Detail">
+/// where to look for <c>q</c> instead of the name: the id of a detail, such as <c>religion</c>, or <c>own</c> for the
+/// office's own columns. It finds only members whose details you may see.
+/// </param>
 public sealed record MemberQuery(
     int? Organisation = null,
     string? State = null,
     string? Q = null,
-    string? Cursor = null
+    string? Cursor = null,
+    string? Detail = null
 );
 
 /// <summary>Reads the register for one viewer: members of their organisations and below.</summary>
 public sealed class MemberQueries(
     MemberStore members,
+    ListedMemberStore listed,
     CaseQueries cases,
     UserStore users,
     MemberReads reads,
@@ -28,15 +34,14 @@ public sealed class MemberQueries(
     public async Task<Page<MemberView>> SearchAsync(Viewer viewer, MemberQuery query, Language language)
     {
         var context = views.Context(viewer, language);
-        var page = await members.ListAsync(
-            viewer.ForReads(),
-            new MemberFilter(
-                QueryValues.Organisation("organisation", query.Organisation, context.Organisations),
-                query.Q,
-                QueryValues.OneOf("state", query.State, MemberStates.All),
-                query.Cursor
-            )
+        var filter = new MemberFilter(
+            QueryValues.Organisation("organisation", query.Organisation, context.Organisations),
+            query.Q,
+            QueryValues.OneOf("state", query.State, MemberStates.Filters),
+            query.Cursor
         );
+        filter = DetailAccess.Searching(filter, query.Detail, viewer, context.Organisations);
+        var page = await members.ListAsync(viewer.ForReads(), filter);
         MemberView[] found = [.. page.Items.Select(row => Row(row, context))];
         await reads.RecordAsync(viewer, found.Select(member => member.Id));
         return new Page<MemberView>(found, page.Next);
@@ -66,6 +71,18 @@ public sealed class MemberQueries(
     /// <summary>The record as it stands today; null for whoever may not see it.</summary>
     public async Task<MemberRecord?> VisibleRecordAsync(Viewer viewer, PersonId id) =>
         (await members.FindAsync(viewer.ForReads(), id, viewer.Today))?.Record;
+
+    /// <summary>Whether the viewer may see the details of some members, and so may search in them.</summary>
+    public bool MaySearchDetails(Viewer viewer) => viewer.Posts.Any(post => MaySeeDetails(viewer, post.Organisation));
+
+    /// <summary>Returns the ids of the office's own columns that a cell uses.</summary>
+    public async Task<string[]> OwnDetailsAsync(Viewer viewer, OrganisationId cell) =>
+        MaySeeDetails(viewer, cell)
+            ? await listed.OwnDetailsAsync(() => members.AllAsync(viewer.ForReads(), new() { Cells = [cell] }), viewer.Today)
+            : [];
+
+    private bool MaySeeDetails(Viewer viewer, OrganisationId cell) =>
+        DetailAccess.MaySee(viewer, cell, views.Context(viewer, Language.Vietnamese).Organisations);
 
     public bool MayEdit(Viewer viewer, OrganisationId cell) =>
         RegisterRights.MayEditMembersOf(
@@ -98,6 +115,7 @@ public sealed class MemberQueries(
                     row => RegisterWords.Cause(row, context)
                 );
         var unpaid = await members.RecordsAsync(id, RecordKinds.Unpaid, context.Now);
+        var details = id == viewer.Person || MaySeeDetails(viewer, found.Record.Cell) ? found.Record.Details : default;
         return new MemberPageView(
             View(found.Record, context),
             // A row from a case that the viewer may not know is shown only if everybody can see its effect: the membership ended.
@@ -118,6 +136,7 @@ public sealed class MemberQueries(
             memberCases.Items
         )
         {
+            Details = MemberDetails.InOrder(details.Ids).ToDictionary(detail => detail, detail => details[detail]!),
             IsExempt = found.Record is { IsMember: true, Exempt: true },
             UnpaidDues = [.. unpaid.Select(record => record.From).Order()],
         };

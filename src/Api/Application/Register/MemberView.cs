@@ -51,6 +51,12 @@ public sealed record MemberPageView(
     /// <summary>The days of the meetings that have recorded the person's dues as unpaid, the earliest first.</summary>
     public IReadOnlyList<DateOnly> UnpaidDues { get; init; } = [];
 
+    /// <summary>
+    /// Phone, address and the other details, by id. A column that the office named itself has the id <c>own:</c> and its
+    /// title. Empty unless you may edit the record or propose a correction of it.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> Details { get; init; } = new Dictionary<string, string>();
+
     /// <summary>Whether the person is exempt from Party work and meetings today.</summary>
     public bool IsExempt { get; init; }
 

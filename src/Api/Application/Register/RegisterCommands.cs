@@ -292,7 +292,7 @@ public sealed class RegisterCommands(
                 : Array.Empty<Call>(),
             await AuditCallAsync(
                 act,
-                new(person, record.Name, Organisation: cell, Detail: decision.Detail.Vi),
+                new(person, record.Name, Organisation: cell, Detail: decision.Logged.Vi),
                 context
             ),
         ]);

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -9,8 +10,13 @@ namespace Procedures.Api.Application.Register;
 /// Reads the input that edits the register, from a page or from the API. A field that is not given is unchanged. An empty field is cleared.
 /// </summary>
 /// <param name="valueOf">the value of a field: null when it is not given</param>
-public sealed partial class RegisterForm(Func<string, string?> valueOf)
+/// <param name="names">the names of the given fields, among which are the office's own columns</param>
+public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumerable<string>? names = null)
 {
+    /// <summary>The two fields with which a page adds a column of the office's own.</summary>
+    public const string NewTitle = "newTitle",
+        NewValue = "newValue";
+
     private readonly SortedDictionary<string, ImmutableArray<Text>> errors = new(StringComparer.Ordinal);
 
     /// <summary>The errors in the input. Read this after building the act.</summary>
@@ -107,7 +113,47 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf)
             TemporaryHere = ReadFlag("temporaryHere") ?? current.TemporaryHere,
             TransferPending = ReadFlag("transferPending") ?? current.TransferPending,
             Overseas = ReadFlag("overseas") ?? current.Overseas,
+            Details = ReadDetails(current.Details),
         };
+    }
+
+    private DetailValues ReadDetails(DetailValues current)
+    {
+        var details = current;
+        foreach (var id in (names ?? []).Where(MemberDetails.IsDetail))
+            if (valueOf(id) is { } value)
+                Set(id, id, value);
+        var title = ReadText(NewTitle);
+        var newValue = ReadText(NewValue);
+        if (newValue is not null)
+            Set(NewTitle, MemberDetails.OwnPrefix + title, newValue);
+        else if (title is not null)
+            errors[NewValue] = [new("Đề nghị nhập nội dung của cột mới.", "Enter a value for the new column.")];
+        return details;
+
+        void Set(string field, string id, string value)
+        {
+            if (MemberDetails.IsOwn(id))
+                id = MemberDetails.OwnPrefix + MemberActs.Tidy(MemberDetails.LabelOf(id).Vi);
+            var isAdded = current[id] is null && !string.IsNullOrWhiteSpace(value);
+            if (isAdded && MemberDetails.IsOwn(id) && FaultOfTitle(MemberDetails.LabelOf(id).Vi) is { } fault)
+                errors[field] = [fault];
+            else
+                details = details.With(id, value.Normalize());
+        }
+    }
+
+    /// <summary>An export must not have two columns that an import takes for the same.</summary>
+    private static Text? FaultOfTitle(string title)
+    {
+        if (title.Length == 0)
+            return new("Đề nghị nhập tên cột.", "Enter the column’s title.");
+        var taken = SampleFiles
+            .Members.Select(column => column.Title)
+            .Concat(MemberDetails.Known.SelectMany(detail => detail.OtherTitles));
+        return taken.Select(CellText.Key).Contains(CellText.Key(title))
+            ? new($"Sổ đã có mục cho “{title}”. Đề nghị đặt tên khác.", $"The register already has a field for “{title}”. Choose another title.")
+            : null;
     }
 
     private OrganisationProfile Profile(OrganisationProfile current) =>

@@ -160,6 +160,7 @@ internal static class DemoPeople
             DecisionDate = joinDate.AddDays(-20),
             JoinDate = joinDate,
             ProbationEnd = joinDate.AddYears(1),
+            Details = DemoDetails.Of(person, birth),
         };
 
     private static string EthnicityOf(int person) =>

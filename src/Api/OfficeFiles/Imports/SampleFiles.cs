@@ -1,4 +1,5 @@
 using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
@@ -23,6 +24,7 @@ public static class SampleFiles
         new("Trạng thái", 13),
         new("Chức vụ trong Đảng", 22),
         new("Thư điện tử", 28),
+        .. MemberDetails.Known.Select(detail => DetailColumn(detail.Id)),
     ];
 
     public static readonly IReadOnlyList<SheetColumn> Organisations =
@@ -36,6 +38,8 @@ public static class SampleFiles
         new("Đặc điểm", 26),
         new("Ngày thành lập", 14),
     ];
+
+    public static SheetColumn DetailColumn(string id) => new(MemberDetails.LabelOf(id).Vi, 24);
 
     public static void Write(Stream to, ListKind kind)
     {
@@ -62,7 +66,16 @@ public static class SampleFiles
                 Day(2011, 5, 19),
                 "Chính thức",
                 "Bí thư chi bộ",
-                "vidu1@example.invalid"
+                "vidu1@example.invalid",
+                "0900000001",
+                "Thôn 1, xã Mẫu",
+                "Xã Mẫu, tỉnh Mẫu",
+                "Công chức",
+                "Ủy ban nhân dân xã Mẫu",
+                "12/12",
+                "Đại học",
+                "Trung cấp",
+                "Không"
             );
             writer.Row(
                 "99.001.001",

@@ -36,19 +36,14 @@ public sealed class ListedMemberStore(IDatabase database)
         CancellationToken cancel
     )
     {
-        var records = new Dictionary<PersonId, MemberRecord>(people.Count);
         var cards = new Dictionary<PersonId, string?>();
         var emails = new Dictionary<PersonId, string>();
-        var history = new List<MemberRow>();
         Query[] queries =
         [
-            .. Histories.Of(people, AddHistoryRow),
             .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)),
             .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1)),
         ];
-        await database.ReadAllAsync(queries, cancel);
-        if (history.Count > 0)
-            FinishPerson();
+        var records = await RecordsAsync(people, on, queries, cancel);
         return
         [
             .. people
@@ -59,6 +54,62 @@ public sealed class ListedMemberStore(IDatabase database)
                     emails.GetValueOrDefault(person)
                 )),
         ];
+    }
+
+    /// <summary>Returns the ids of the office's own columns in which some of the people have a value.</summary>
+    /// <param name="findPeople">is not called if the office has no such columns</param>
+    public async Task<string[]> OwnDetailsAsync(
+        Func<Task<PersonId[]>> findPeople,
+        DateOnly on,
+        CancellationToken cancel = default
+    )
+    {
+        if (!await OwnDetailsMark.IsSetAsync(database, cancel))
+            return [];
+        var ids = new HashSet<string>(MemberDetails.IdComparer);
+        foreach (var block in (await findPeople()).Chunk(MaxAtOnce))
+        {
+            var records = await RecordsAsync(block, on, [], cancel);
+            ids.UnionWith(records.Values.SelectMany(record => record.Details.OwnIds));
+        }
+        return [.. MemberDetails.InOrder(ids)];
+    }
+
+    /// <summary>Returns the people who match, in the given order. It stops reading when it has found enough.</summary>
+    internal async Task<PersonId[]> MatchingAsync(
+        PersonId[] people,
+        DetailSearch search,
+        int enough,
+        DateOnly on,
+        CancellationToken cancel
+    )
+    {
+        var found = new List<PersonId>();
+        foreach (var block in people.Chunk(MaxAtOnce).TakeWhile(_ => found.Count < enough))
+        {
+            var records = await RecordsAsync(block, on, [], cancel);
+            found.AddRange(
+                block.Where(person => records.TryGetValue(person, out var record) && search.Matches(record.Details))
+            );
+        }
+        return [.. found.Take(enough)];
+    }
+
+    /// <param name="others">queries that share the round trip</param>
+    private async Task<Dictionary<PersonId, MemberRecord>> RecordsAsync(
+        IReadOnlyCollection<PersonId> people,
+        DateOnly on,
+        Query[] others,
+        CancellationToken cancel
+    )
+    {
+        var records = new Dictionary<PersonId, MemberRecord>(people.Count);
+        var history = new List<MemberRow>();
+        Query[] queries = [.. Histories.Of(people, AddHistoryRow), .. others];
+        await database.ReadAllAsync(queries, cancel);
+        if (history.Count > 0)
+            FinishPerson();
+        return records;
 
         void AddHistoryRow(Row row)
         {

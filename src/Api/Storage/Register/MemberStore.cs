@@ -33,6 +33,9 @@ public sealed record MemberFilter(
 
     /// <summary>Also includes members who have died.</summary>
     public bool WithDeceased { get; init; }
+
+    /// <summary>Only the people whose details match. The caller checks that the reader may see those.</summary>
+    public DetailSearch? Detail { get; init; }
 }
 
 public sealed record MemberListRow(
@@ -172,6 +175,11 @@ public sealed class MemberStore(
 #pragma warning restore CA1309
         }
         var size = Cursor.Size(filter.Size);
+        if (filter.Detail is not null)
+        {
+            var matching = await PeopleAsync(rows, filter.Detail, size + 1, cancel);
+            rows = rows.Where(row => matching.Contains(row.Id));
+        }
         var page = await rows.OrderBy(row => row.Sorted)
             .ThenBy(row => row.Id)
             .Take(size + 1)
@@ -212,12 +220,28 @@ public sealed class MemberStore(
     {
         await using var db = database.Open();
         var (rows, _) = await FilterAsync(db, scope, filter);
-        return await rows.OrderBy(row => row.Sorted).ThenBy(row => row.Id).Select(row => row.Id).ToArrayAsync(cancel);
+        return await PeopleAsync(rows, filter.Detail, int.MaxValue, cancel);
+    }
+
+    /// <summary>SQL cannot read the encrypted details, so a search in them reads the records of the rows.</summary>
+    private async Task<PersonId[]> PeopleAsync(
+        IQueryable<PersonRow> rows,
+        DetailSearch? search,
+        int enough,
+        CancellationToken cancel
+    )
+    {
+        var people = await rows.OrderBy(row => row.Sorted).ThenBy(row => row.Id).Select(row => row.Id).ToArrayAsync(cancel);
+        return search is null
+            ? people
+            : await new ListedMemberStore(database).MatchingAsync(people, search, enough, clock.Today, cancel);
     }
 
     /// <summary>How many a filter finds.</summary>
     public async Task<int> CountAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
+        if (filter.Detail is not null)
+            return (await AllAsync(scope, filter, cancel)).Length;
         await using var db = database.Open();
         var (rows, _) = await FilterAsync(db, scope, filter);
         return await rows.CountAsync(cancel);
@@ -297,6 +321,9 @@ public sealed class MemberStore(
             null when filter.WithDeceased => rows.Where(PersonRow.IsMember)
                 .Concat(rows.Where(row => row.State == MemberStates.Deceased)),
             null => rows.Where(PersonRow.IsMember),
+            MemberStates.Prospective => rows.Where(row =>
+                row.State == MemberStates.Sympathiser || row.State == MemberStates.Applicant
+            ),
             // readers who may not see sanctions do not see expulsions: for them an expelled member is simply "out"
             MemberStates.Expelled when !scope.IsSystem && CellsWithVisibleSanctions(scope) is var visibleCells =>
                 rows.Where(row => row.State == MemberStates.Expelled && visibleCells.Contains(row.Cell)),

@@ -82,6 +82,8 @@ public static class RegisterRows
         var before = MemberHistory.AsOf(history, now.Day, now);
         calls.AddRange(MemberConsequences.Of(before, today, directory, now.Day));
         calls.AddRange(HeldNumbers.Following(MemberHistory.Final(history), MemberHistory.Final(all) ?? today));
+        if (added.Any(row => row.Record.Details.OwnIds.Any()))
+            calls.Add(OwnDetailsMark.Setting());
         if (before is not null && HasOtherDetails(before, today))
             calls.Add(ReroutingStore.Adding(new(RoutingChangeKind.Details, null, [today.Id], new(before.Name))));
         if (directory.NameOf(today.Id) is { } storedName && storedName != today.Name)

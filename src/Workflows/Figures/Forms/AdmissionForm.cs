@@ -16,19 +16,6 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
         Admitting = "grassroots.admitting",
         NotAdmitting = "grassroots.not-admitting";
 
-    private static readonly (string Id, Text Name)[] Schooling =
-    [
-        ("none", new("Chưa học xong tiểu học", "Below primary")),
-        ("primary", new("Tiểu học", "Primary")),
-        ("lower-secondary", new("Trung học cơ sở", "Lower secondary")),
-        ("upper-secondary", new("Trung học phổ thông", "Upper secondary")),
-        ("intermediate", new("Trung cấp", "Intermediate vocational")),
-        ("college", new("Cao đẳng", "College")),
-        ("university", new("Đại học", "University")),
-        ("master", new("Thạc sĩ", "Master’s degree")),
-        ("doctor", new("Tiến sĩ", "Doctorate")),
-    ];
-
     public override IEnumerable<FormRow> Rows(FormLook look) =>
         [
             new(Prefix, new("Đảng viên mới kết nạp", "Members admitted")) { Mark = "I" },
@@ -39,9 +26,9 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
             new(Readmitted, new("Kết nạp lại", "Readmitted"), 1),
             .. MemberLines.OfAges(Prefix, look),
             new(null, new("Trình độ học vấn", "Education")),
-            .. Schooling.Select(level => new FormRow(Education + level.Id, level.Name, 1)),
+            .. EducationLevels.All.Select(level => new FormRow(Education + level.Id, level.Name, 1)),
             new(null, new("Nghề nghiệp", "Occupation")),
-            .. MembershipForm.Occupations(Prefix),
+            .. DetailGroup.Work.Rows(Prefix, look),
             new(null, new("Tổ chức cơ sở đảng", "Grassroots organisations")) { Mark = "II" },
             new(Admitting, new("Có kết nạp đảng viên", "With new members"), 1),
             new(NotAdmitting, new("Chưa kết nạp được đảng viên", "Without new members"), 1),
@@ -51,13 +38,14 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
     {
         var people = unit.Moves.AdmittedIn(unit.Unit);
         var known = unit.IsCountKnown(people.Count);
-        MemberLines.Count(Prefix, [.. people.Select(move => move.Who)], unit, known, tally);
+        CountedMember[] members = [.. people.Select(move => move.Who)];
+        MemberLines.Count(Prefix, members, unit, known, tally);
         tally.Set(
             Figure.AdmittedDecided,
             unit.Moves.Of(unit.Unit, UnitMoves.Decided),
             unit.IsCountKnown(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
         );
-        tally.MarkUnknown(MembershipForm.Occupations(Prefix));
+        DetailGroup.Work.Count(Prefix, members, known, tally);
         tally.Set(Readmitted, people.Count(move => move.Who.Readmitted), known);
 
         AdmittedPerson?[] answers = [.. people.Select(move => unit.Admissions.GetValueOrDefault(move.Person))];
@@ -68,11 +56,11 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
         );
         tally.Set(
             Religion,
-            answers.Count(admitted => admitted is { Religion.Length: > 0 }),
+            answers.Count(admitted => admitted is { Religion: { Length: > 0 } words } && !CountedDetails.IsNoReligion(words)),
             known && answers.All(admitted => admitted?.Religion is not null)
         );
         var isEducationKnown = known && answers.All(admitted => admitted?.Education is not null);
-        foreach (var (id, _) in Schooling)
+        foreach (var (id, _) in EducationLevels.All)
             tally.Set(Education + id, answers.Count(admitted => admitted?.Education == id), isEducationKnown);
 
         var grassroots = unit.Organisations.Count(organisation => OrganisationTypes.IsGrassroots(organisation.Type));

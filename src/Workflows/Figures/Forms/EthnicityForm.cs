@@ -2,16 +2,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Form 4: members by ethnicity, with the women among them. The register does not store religion.</summary>
+/// <summary>Form 4: members by ethnicity, with the women among them.</summary>
 public sealed record EthnicityForm()
     : ReportForm(4, new("Đảng viên theo dân tộc, tôn giáo", "Members by ethnicity and religion"))
 {
-    internal static readonly FormRow OfReligion = new(
-        Figure.Members + ".religion",
-        new("Có tôn giáo", "Religious affiliation"),
-        1
-    );
-
     private const string Prefix = "ethnicity.",
         Women = "ethnicity-women.",
         NotEntered = "-";
@@ -46,7 +40,8 @@ public sealed record EthnicityForm()
             yield return new(Women + id, new("Trong đó: phụ nữ", "Of whom: women"), 2) { IsRare = true };
         }
         yield return new(null, new("Tôn giáo", "Religion")) { Mark = "II" };
-        yield return OfReligion;
+        foreach (var row in DetailGroup.Religion.Rows(Figure.Members, look))
+            yield return row;
     }
 
     internal override void Count(UnitFacts unit, FormTally tally)

@@ -2,9 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>
-/// Form 3: the composition of the members. Occupation, schooling and theory are not stored, so these lines must be entered by hand.
-/// </summary>
+/// <summary>Form 3: the composition of the members.</summary>
 public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng viên", "Membership"))
 {
     private const string Prefix = Figure.Members,
@@ -18,7 +16,7 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
             new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
             new(Probationary, new("Đảng viên dự bị", "Probationary members"), 1),
             new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
-            EthnicityForm.OfReligion,
+            .. DetailGroup.Religion.Rows(Prefix, look),
             new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Exempt from work and Party activities"), 1),
             .. MemberLines.OfAges(Prefix, look),
             new(null, new("Thời gian vào Đảng", "Date joined")),
@@ -33,45 +31,18 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
                 ]
                 : Array.Empty<FormRow>(),
             new(null, new("Nghề nghiệp", "Occupation")),
-            .. Occupations(Prefix),
+            .. DetailGroup.Work.Rows(Prefix, look),
             new(null, new("Trình độ", "Education")),
-            .. Schooling,
-        ];
-
-    private static readonly FormRow[] Schooling =
-    [
-        new(
-            Prefix + ".schooling-lower",
-            new("Học vấn: trung học cơ sở trở xuống", "School: lower secondary or below"),
-            1
-        ),
-        new(Prefix + ".schooling-upper", new("Học vấn: trung học phổ thông", "School: upper secondary"), 1),
-        new(
-            Prefix + ".schooling-degree",
-            new("Chuyên môn: cao đẳng, đại học trở lên", "Qualification: college, university or higher"),
-            1
-        ),
-        new(Prefix + ".theory-basic", new("Lý luận chính trị: sơ cấp", "Political theory: basic"), 1),
-        new(Prefix + ".theory-middle", new("Lý luận chính trị: trung cấp", "Political theory: intermediate"), 1),
-        new(Prefix + ".theory-high", new("Lý luận chính trị: cao cấp, cử nhân", "Political theory: advanced"), 1),
-    ];
-
-    /// <summary>The lines for occupations, which the register does not store.</summary>
-    internal static IEnumerable<FormRow> Occupations(string of) =>
-        [
-            new(of + ".work-official", new("Cán bộ, công chức, viên chức", "Officials and public employees"), 1),
-            new(of + ".work-forces", new("Quân đội, công an", "Army and police"), 1),
-            new(of + ".work-worker", new("Công nhân, người lao động trong doanh nghiệp", "Workers in enterprises"), 1),
-            new(of + ".work-farmer", new("Nông dân", "Farmers"), 1),
-            new(of + ".work-student", new("Học sinh, sinh viên", "Pupils and students"), 1),
-            new(of + ".work-retired", new("Hưu trí", "Retired"), 1),
-            new(of + ".work-other", new("Nghề nghiệp khác", "Other"), 1),
+            .. DetailGroup.Schooling.Rows(Prefix, look),
+            .. DetailGroup.Degree.Rows(Prefix, look),
+            .. DetailGroup.Theory.Rows(Prefix, look),
         ];
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         MemberLines.Count(Prefix, [.. unit.Members], unit, unit.IsKnown, tally);
-        tally.MarkUnknown([.. Occupations(Prefix), .. Schooling, EthnicityForm.OfReligion]);
+        foreach (var group in DetailGroup.All)
+            group.Count(Prefix, unit.Members, unit.IsKnown, tally);
         tally.Set(Probationary, unit.Members.Count(member => member.State == MemberStates.Probationary), unit.IsKnown);
         tally.Set(Exempt, unit.Members.Count(member => member.Exempt), unit.IsKnown);
         foreach (var (id, _) in unit.Bands.JoinedGroups)

@@ -23,13 +23,6 @@ internal sealed class FormTally
     public void Add(string figure, bool known, long n = 1) =>
         figures[figure] = new(figures.GetValueOrDefault(figure).N + n, null, known);
 
-    /// <summary>Marks lines as unknown. The register cannot fill them, so they must be entered by hand.</summary>
-    public void MarkUnknown(IEnumerable<FormRow> rows)
-    {
-        foreach (var row in rows)
-            figures[row.Figure!] = default;
-    }
-
     public IReadOnlyDictionary<string, CountedFigure> ToFigures() => figures;
 }
 

@@ -119,7 +119,12 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
                 );
         }
         foreach (var entry in facts.Typed[unit])
+        {
             figures[entry.Figure] = new(entry.Number, figures.GetValueOrDefault(entry.Figure).Of);
+            // a count by hand includes the members about whom the register knows nothing
+            if (DetailGroup.UnknownBeside(entry.Figure) is { } unknown)
+                figures[unknown] = new(0);
+        }
         if (facts.Closed.TryGetValue(unit, out var closed))
             figures[MovementForm.Opening] = new(closed);
         // if increases or decreases were entered by hand, they must add up without an adjustment

@@ -143,6 +143,8 @@ public static class Comparison
             yield return new(OfficialDate, was.OfficialDate.Print(), now.OfficialDate.Print());
         if (was.MemberNumber != now.MemberNumber)
             yield return new(MemberNumber, was.MemberNumber, now.MemberNumber);
+        foreach (var id in was.Details.Differing(now.Details))
+            yield return new(id, was.Details[id], now.Details[id]);
         if (was.Exempt != now.Exempt)
             yield return new(Mark, null, ListedMember.Exempt);
         if (was.Suspended != now.Suspended)

@@ -20,7 +20,8 @@ public sealed record ListedMember(
     ImmutableArray<string> Marks = default,
     string? CardNumber = null,
     string? MemberNumber = null,
-    string? Email = null
+    string? Email = null,
+    DetailValues Details = default
 )
 {
     public const string Exempt = "exempt",
@@ -60,6 +61,7 @@ public sealed record ListedMember(
             Cell = cell,
             DecisionDate = DecisionDate ?? record.DecisionDate,
             MemberNumber = MemberNumber ?? record.MemberNumber,
+            Details = record.Details == default ? Details : record.Details.With(Details.All),
             OfficialDate = official,
             State = Standing ?? record.State,
             Exempt = record.Exempt || Has(Exempt),

@@ -36,6 +36,9 @@ public sealed record MemberDecision(
     /// <summary>The person's seats that the act ends or restores.</summary>
     public ImmutableArray<BodyMember> Seats { get; init; } = [];
 
+    /// <summary>What the audit log says. It names a changed detail without its values, which the log's readers may not see.</summary>
+    public Text Logged { get; init; } = Detail;
+
     internal static MemberDecision Refuse(Refusal refusal) => new(refusal, [], [], new(""), []);
 }
 
@@ -167,7 +170,8 @@ public static class MemberActs
 
     private static MemberDecision Add(AddMember add, MemberFacts facts)
     {
-        var typed = add.Record with { Name = Tidy(add.Record.Name) };
+        var earlierDetails = facts.Record?.Details ?? default;
+        var typed = add.Record with { Name = Tidy(add.Record.Name), Details = earlierDetails.With(add.Record.Details.All) };
         var record = MemberRules.WithDerivedDates(null, typed, facts.Rules.ProbationMonths);
         var errors = Faults(null, typed, record, facts);
         if (record.BirthDate is null)
@@ -283,9 +287,14 @@ public static class MemberActs
             EndPosts(record.Id, movedOn, facts, post =>
                 IsLeftBehind(post, edit.Seen.Cell, wanted.Cell, movedOn, facts.Directory)
             ),
-            Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.LabelOf))),
+            Changes.Join(fields.Select(ChangeOf)),
             [.. WarningsOfEdit(edit.Seen, wanted, facts)]
-        );
+        )
+        {
+            Logged = Changes.Join(fields.Select(field => MemberDetails.IsDetail(field.Id) ? field.Name : ChangeOf(field))),
+        };
+
+        Text ChangeOf(MemberField field) => field.Change(edit.Seen, wanted, facts.Directory.LabelOf);
     }
 
     private static IEnumerable<Text> WarningsOfEdit(MemberRecord seen, MemberRecord wanted, MemberFacts facts)

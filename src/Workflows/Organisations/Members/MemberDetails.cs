@@ -11,26 +11,60 @@ public static class MemberDetails
     /// <summary>The id of an office's own detail is its title after this prefix.</summary>
     public const string OwnPrefix = "own:";
 
+    public const string Phone = "phone",
+        Address = "address",
+        NativePlace = "nativePlace",
+        Occupation = "occupation",
+        Workplace = "workplace",
+        Education = "education",
+        Qualification = "qualification",
+        PoliticalTraining = "politicalTraining",
+        Religion = "religion";
+
+    public static readonly StringComparer IdComparer = StringComparer.OrdinalIgnoreCase;
+
     public static readonly ImmutableArray<MemberDetail> Known =
     [
-        new("phone", new("Điện thoại", "Phone"), ["Số điện thoại", "SĐT", "Số ĐT", "Điện thoại liên hệ", "Di động"]),
+        new(Phone, new("Điện thoại", "Phone"), ["Số điện thoại", "SĐT", "Số ĐT", "Điện thoại liên hệ", "Di động"]),
         new(
-            "address",
+            Address,
             new("Nơi cư trú", "Address"),
             ["Địa chỉ", "Nơi ở hiện nay", "Chỗ ở hiện nay", "Nơi thường trú", "Địa chỉ thường trú", "Nơi ở"]
         ),
-        new("nativePlace", new("Quê quán", "Native place"), ["Nguyên quán"]),
-        new("occupation", new("Nghề nghiệp", "Occupation"), ["Nghề nghiệp hiện nay", "Công việc chính đang làm"]),
+        new(NativePlace, new("Quê quán", "Native place"), ["Nguyên quán"]),
+        new(Occupation, new("Nghề nghiệp", "Occupation"), ["Nghề nghiệp hiện nay", "Công việc chính đang làm"]),
+        new(Workplace, new("Nơi làm việc", "Place of work or study"), ["Nơi công tác, học tập"]),
         new(
-            "education",
+            Education,
             new("Trình độ học vấn", "Education"),
             ["Học vấn", "Học vấn phổ thông", "Giáo dục phổ thông", "Trình độ văn hóa", "Văn hóa"]
         ),
         new(
-            "politicalTraining",
+            Qualification,
+            new("Trình độ chuyên môn", "Professional qualification"),
+            ["Chuyên môn", "Chuyên môn nghiệp vụ", "Trình độ chuyên môn nghiệp vụ", "Trình độ CM"]
+        ),
+        new(
+            PoliticalTraining,
             new("Lý luận chính trị", "Political training"),
             ["Trình độ lý luận chính trị", "Trình độ LLCT", "LLCT", "Trình độ chính trị", "Lý luận"]
         ),
-        new("religion", new("Tôn giáo", "Religion"), []),
+        new(Religion, new("Tôn giáo", "Religion"), []),
     ];
+
+    public static readonly ImmutableArray<string> KnownIds = [.. Known.Select(detail => detail.Id)];
+
+    public static bool IsOwn(string id) => id.StartsWith(OwnPrefix, StringComparison.Ordinal);
+
+    public static bool IsDetail(string id) => IsOwn(id) || KnownIds.Contains(id);
+
+    /// <summary>An office's own detail has its title in both languages.</summary>
+    public static Text LabelOf(string id) =>
+        IsOwn(id) ? new(id[OwnPrefix.Length..]) : Known.FirstOrDefault(detail => detail.Id == id)?.Label ?? new(id);
+
+    /// <summary>Returns each id once: the known details in their order, then the office's own by title.</summary>
+    public static IEnumerable<string> InOrder(IEnumerable<string> ids) =>
+        ids.Distinct(IdComparer)
+            .OrderBy(id => IsOwn(id) ? KnownIds.Length : KnownIds.IndexOf(id))
+            .ThenBy(Folded.Of, StringComparer.Ordinal);
 }

@@ -158,8 +158,23 @@ public sealed record MemberField(
 
     public static MemberField Of(string id) => All.Single(field => field.Id == id);
 
+    /// <summary>The field of one of <see cref="MemberDetails"/>.</summary>
+    public static MemberField OfDetail(string id) =>
+        new(
+            id,
+            MemberDetails.LabelOf(id),
+            member => member.Details[id],
+            (member, from) => member with { Details = member.Details.With(id, from.Details[id]) }
+        )
+        {
+            Becomes = true,
+        };
+
     public static ImmutableArray<MemberField> Differing(MemberRecord one, MemberRecord other) =>
-        [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
+        [
+            .. All.Where(field => !Equals(field.Read(one), field.Read(other))),
+            .. one.Details.Differing(other.Details).Select(OfDetail),
+        ];
 
     /// <summary>The value in words; empty when there is none.</summary>
     public Text Print(MemberRecord record, Func<OrganisationId, Text>? organisation = null) =>

@@ -21,6 +21,7 @@ namespace Procedures.Organisations;
 /// <param name="Place">The place outside the province to which the member has moved, or where they are temporarily active.</param>
 /// <param name="JoinKnown">How much of <paramref name="JoinDate"/> is known.</param>
 /// <param name="Host">The cell of the province in which a member is temporarily active, once it has received them.</param>
+/// <param name="Details">What the office keeps besides: phone, address, occupation and so on.</param>
 public sealed record MemberRecord(
     PersonId Id,
     string Name,
@@ -49,7 +50,8 @@ public sealed record MemberRecord(
     KnownPart JoinKnown = KnownPart.Day,
     bool CommitteeSuspended = false,
     string? Place = null,
-    OrganisationId? Host = null
+    OrganisationId? Host = null,
+    DetailValues Details = default
 )
 {
     /// <summary>The date of birth as far as it is known; printed "1961" or "4/1988".</summary>

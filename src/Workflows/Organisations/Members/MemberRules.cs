@@ -17,6 +17,9 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
     private const string EarlierMinAgeRule = "age.earlier-min";
     private const int MaxNameLength = 200;
     private const int MaxNumberLength = 30;
+    private const int MaxDetailLength = 1000;
+    private const int MaxTitleLength = 200;
+    private const int MaxOwnDetails = 40;
 
     private static readonly DateOnly Earliest = new(1900, 1, 1);
     private static readonly MemberField Birth = MemberField.Of("birthDate");
@@ -96,6 +99,8 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
             yield return new(["name"], new("Họ và tên quá dài.", "The name is too long."));
         if (record.MemberNumber?.Length > MaxNumberLength)
             yield return new([MemberNumberRule.Field], new("Số lý lịch quá dài.", "The member number is too long."));
+        foreach (var clash in DetailClashes(record.Details))
+            yield return clash;
         if (record is { TemporaryHere: true, TemporaryElsewhere: true })
             yield return new(
                 ["temporaryHere", "temporaryElsewhere"],
@@ -123,6 +128,42 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
                     new($"{field.Name.Vi}: ngày {day} chưa đến.", $"{field.Name.En}: {day} is in the future.")
                 );
     }
+
+    private static IEnumerable<Clash> DetailClashes(DetailValues details) =>
+        details.Lines is null ? [] : [.. details.All.Select(LengthClash).Append(CountClash(details)).OfType<Clash>()];
+
+    private static Clash? LengthClash(KeyValuePair<string, string> detail)
+    {
+        if (detail.Key.Length > MemberDetails.OwnPrefix.Length + MaxTitleLength)
+            return new(
+                [detail.Key],
+                new(
+                    $"Tên cột dài quá {MaxTitleLength} ký tự.",
+                    $"A column’s title is longer than {MaxTitleLength} characters."
+                )
+            );
+        if (detail.Value.Length <= MaxDetailLength)
+            return null;
+        var label = MemberDetails.LabelOf(detail.Key);
+        return new(
+            [detail.Key],
+            new(
+                $"“{label.Vi}” dài quá {MaxDetailLength} ký tự.",
+                $"“{label.En}” is longer than {MaxDetailLength} characters."
+            )
+        );
+    }
+
+    private static Clash? CountClash(DetailValues details) =>
+        details.OwnIds.ToArray() is { Length: > MaxOwnDetails } ids
+            ? new(
+                ids,
+                new(
+                    $"Mỗi đảng viên có nhiều nhất {MaxOwnDetails} cột do đơn vị tự đặt.",
+                    $"A member can have at most {MaxOwnDetails} of the office’s own columns."
+                )
+            )
+            : null;
 
     private static Clash? OrderClash(MemberRecord record, MemberField later, MemberField earlier) =>
         DayOf(record, later) is { } day && DayOf(record, earlier) is { } first && day.Last < first.First

@@ -22,10 +22,14 @@ public static class MemberStates
     public const string Expelled = "expelled";
     public const string Deceased = "deceased";
 
+    /// <summary>No state, but a filter of lists: sympathisers and applicants.</summary>
+    public const string Prospective = "prospective";
+
     private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>
     {
         [Sympathiser] = new("Cảm tình Đảng", "Sympathiser"),
         [Applicant] = new("Người xin vào Đảng", "Applicant"),
+        [Prospective] = new("Nguồn kết nạp", "Prospective member"),
         [Probationary] = new("Đảng viên dự bị", "Probationary member"),
         [Official] = new("Đảng viên chính thức", "Full member"),
         [Out] = new("Không còn trong danh sách", "No longer on the list"),
@@ -53,6 +57,9 @@ public static class MemberStates
             Expelled,
             Deceased,
         ];
+
+    /// <summary>What a list of people can be filtered by.</summary>
+    public static IEnumerable<string> Filters => [.. All, Prospective];
 
     public static Text LabelOf(string state) => Names.GetValueOrDefault(state) ?? new(state, state);
 

@@ -67,7 +67,8 @@ public static class MemberUndo
             var earlier = before.On(stretch.From)
                 ?? (after.On(stretch.From) is null ? written : written with { State = MemberStates.Out });
             var record = stretch.Record;
-            foreach (var field in Fields.Where(field => !HasSameValue(field, earlier, written)))
+            var details = earlier.Details.Differing(written.Details).Select(MemberField.OfDetail);
+            foreach (var field in Fields.Concat(details).Where(field => !HasSameValue(field, earlier, written)))
             {
                 if (HasSameValue(field, stretch.Record, written))
                     record = field.Take(record, earlier);

@@ -30,6 +30,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
     /// <summary>A member has one open case of it at most. It is restricted until its decision.</summary>
     private const string Leaving = "leaving";
     private const string Ethnicity = "Dân tộc Mẫu";
+    private const string Religion = "Tôn giáo Mẫu";
 
     private readonly TemporaryFolder folder = new();
     private readonly WalkedOffice office = new();
@@ -123,7 +124,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         var member = members.Dequeue();
         var officer = ground.Seed.Positions.First(post => post.Role == Roles.ProvincialOrganisationOfficer).Person;
         using var client = await office.AsAsync(StartingPoint.UserName(officer));
-        var correction = new { ethnicity = Ethnicity, reason = "Ghi nhầm" };
+        var correction = new { ethnicity = Ethnicity, religion = Religion, reason = "Ghi nhầm" };
         await client.PostAsJsonAsync($"/api/members/{member.Id}/correct", correction).JsonAsync();
         var today = $"{office.Today:O}";
         var end = new
@@ -186,7 +187,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
     private async Task<string[]> TiesAsync(IServiceProvider services)
     {
         var stolen = await StolenRows.OfAsync(services.GetRequiredService<IDatabase>());
-        string[] sensitive = [RecordKinds.Sanction, MemberStates.Expelled, "khai trừ", "ethnicity", Ethnicity];
+        string[] sensitive = [RecordKinds.Sanction, MemberStates.Expelled, "khai trừ", "ethnicity", Ethnicity, Religion];
         var ofCases = cases.SelectMany(about =>
             stolen.Tying(about.Subject, [$"{about.Case.Id}", about.Case.Number, .. sensitive])
         );

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Register.Imports;
 using Procedures.Api.Application.Shared.Exports;
 using Procedures.Api.Application.Shared.Viewing;
@@ -52,6 +53,18 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         var again = await WriteAsync(office, office.Administrator, []);
         names.Except(Texts(again.Path)).ShouldBeEmpty();
         await ShouldImportUnchangedAsync(office, again.Path, 44);
+    }
+
+    [Fact]
+    public async Task An_export_follows_a_search_in_the_offices_own_columns_and_has_them()
+    {
+        await using var office = await installations.WithMembersAsync();
+        var member = (await office.MembersAsync()).Values.First();
+        var wanted = member with { Details = DetailValues.Of([new("own:Tổ đảng", "Tổ Hai"), new("phone", "0900")]) };
+        await office.Get<RegisterCommands>().DoAsync(office.Administrator, new EditMember(member, wanted, null, Reason: "Bổ sung"));
+        var written = await WriteAsync(office, office.Administrator, [new("detail", "own"), new("q", "to hai")]);
+        new[] { "Tổ đảng", "Tổ Hai", "0900" }.Except(Texts(written.Path)).ShouldBeEmpty();
+        await ShouldImportUnchangedAsync(office, written.Path, 1);
     }
 
     [Fact]

@@ -47,7 +47,7 @@ internal static class ImportWords
             OrganisationMatching.Flags => new("Đặc điểm", "Attributes"),
             OrganisationMatching.Founded => new("Ngày thành lập", "Founded"),
             OrganisationMatching.Parent => new("Trực thuộc", "Parent organisation"),
-            _ => new(field),
+            _ => MemberDetails.LabelOf(field),
         };
 
     /// <summary>A value as people write it.</summary>

@@ -31,28 +31,29 @@ public sealed class MemberExport(
     public string Id => Members;
     public Text RowNoun { get; } = new("đảng viên", "members");
 
-    /// <summary>Whether the viewer may export a list. Only members can be exported, because the import reads no list of other people.</summary>
+    /// <summary>Whether the viewer may export a list. Members and prospective members can be exported.</summary>
     public bool MayExport(Viewer viewer, string? state) =>
-        state is null or MemberStates.Official or MemberStates.Probationary && PostsOf(viewer).Any();
+        state is null or MemberStates.Official or MemberStates.Probationary or MemberStates.Prospective && PostsOf(viewer).Any();
 
-    public ValueTask<ExportTable?> OpenAsync(
+    public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
         ListFilter filter,
         Language language,
         CancellationToken cancel
     )
     {
-        var state = QueryValues.OneOf("state", filter["state"], MemberStates.All);
+        var state = QueryValues.OneOf("state", filter["state"], MemberStates.Filters);
         var requestedId = filter.Number("organisation");
+        var detail = filter["detail"];
         var directory = referenceData.Current.Directory;
         if (!MayExport(viewer, state))
-            return new((ExportTable?)null);
+            return null;
         var scope = viewer.ForReads() with { UnitPaths = [.. PostsOf(viewer).Select(post => post.Path).Distinct()] };
         if (
             requestedId is { } id
             && (directory.Find(new(id)) is null || !scope.Covers(directory.PathAt(new(id), viewer.Today)))
         )
-            return new((ExportTable?)null);
+            return null;
         var organisation = requestedId is { } at
             ? new OrganisationId(at)
             : PostsOf(viewer).MinBy(post => post.Path.Length)!.Organisation;
@@ -61,17 +62,19 @@ public sealed class MemberExport(
             filter[ListFilter.SearchParameter],
             state
         );
+        memberFilter = DetailAccess.Searching(memberFilter, detail, viewer, directory);
+        var ownDetails = await listed.OwnDetailsAsync(() => members.AllAsync(scope, memberFilter, cancel), clock.Today, cancel);
         // Only the officers who keep the cards get card numbers.
         var withCards = viewer.Posts.Any(post => MayEditMembers(viewer, post));
-        return new(
-            new ExportTable(
+        return new ExportTable(
                 directory.LabelOf(organisation),
                 [
                     .. SampleFiles.Members.Where(column =>
                         column.Title != PersonalId && (withCards || column.Title != CardNumber)
                     ),
+                    .. ownDetails.Select(SampleFiles.DetailColumn),
                 ],
-                RowsAsync(scope, memberFilter, withCards, cancel)
+                RowsAsync(scope, memberFilter, withCards, ownDetails, cancel)
             )
             {
                 Filters =
@@ -85,19 +88,26 @@ public sealed class MemberExport(
                                 MemberStates.LabelOf(state).En.ToLowerInvariant()
                             ),
                         ],
-                    .. filter.SearchLabels,
+                    .. memberFilter.Detail is null ? filter.SearchLabels : [SearchLabel(detail!)],
                 ],
                 IsOfPeople = true,
                 IsImportable = true,
                 CountAsync = stop => members.CountAsync(scope, memberFilter, stop),
-            }
-        );
+            };
+    }
+
+    /// <summary>The audit log repeats the filters, so the words that were searched for in a detail are left out.</summary>
+    private static Text SearchLabel(string detail)
+    {
+        var label = DetailSearch.LabelOf(detail);
+        return new($"lọc theo {label.Vi.LowerFirst()}", $"filtered by {label.En.LowerFirst()}");
     }
 
     private async IAsyncEnumerable<SheetValue[]> RowsAsync(
         ReadScope scope,
         MemberFilter filter,
         bool withCards,
+        string[] ownDetails,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
@@ -105,12 +115,15 @@ public sealed class MemberExport(
         var today = clock.Today;
         var people = await members.AllAsync(scope, filter, cancel);
         var cells = new Dictionary<OrganisationId, ListedCell>();
-        var row = new SheetValue[SampleFiles.Members.Count - (withCards ? 1 : 2)];
+        var row = new SheetValue[SampleFiles.Members.Count - (withCards ? 1 : 2) + ownDetails.Length];
+        string[] details = [.. MemberDetails.KnownIds, .. ownDetails];
         await foreach (var member in Paged.AllAsync(ReadPageAsync, cancel))
         {
             if (!cells.TryGetValue(member.Record.Cell, out var cell))
                 cells.Add(member.Record.Cell, cell = ListedCell.Of(member.Record.Cell, directory, today));
             Fill(row, member, cell, withCards, directory, today);
+            for (var at = 0; at < details.Length; at++)
+                row[row.Length - details.Length + at] = member.Record.Details[details[at]];
             yield return row;
         }
 
@@ -126,7 +139,7 @@ public sealed class MemberExport(
         }
     }
 
-    /// <summary>In the order of <see cref="SampleFiles.Members"/>.</summary>
+    /// <summary>Fills the columns before the details, in the order of <see cref="SampleFiles.Members"/>.</summary>
     private static void Fill(
         SheetValue[] row,
         ListedMemberRow listed,

@@ -103,7 +103,8 @@ internal sealed class MemberLineMatcher(
             line.Marks,
             line.CardNumber,
             line.MemberNumber,
-            line.Email
+            line.Email,
+            DetailValues.Of(line.Details)
         );
         var personal = numbers.Personal(line.PersonalId);
         var card = numbers.Card(line.CardNumber);

@@ -66,7 +66,9 @@ internal static class RegisterEndpoints
             .WithDescription(
                 "The fields are strings: `name`, `birthDate` (also `1961` or `9/1961`), `cell`, `joinDate`, "
                     + "`state`, `sex`, `ethnicity`, `officialDate`, `admissionDecisionNo`, `decisionDate`, "
-                    + "`memberNumber`, `from` and `another`."
+                    + "`memberNumber`, `from` and `another`. The details are `phone`, `address`, `nativePlace`, "
+                    + "`occupation`, `workplace`, `education`, `qualification`, `politicalTraining` and `religion`. "
+                    + "A column of the office's own is `own:` and its title."
             )
             .Idempotent();
         members
@@ -150,7 +152,7 @@ internal static class RegisterEndpoints
         var member = act == "add" ? EmptyRecords.Member : await queries.VisibleRecordAsync(caller.Viewer, new(id));
         if (member is null)
             return caller.Refuse(Refusals.NotFound);
-        var form = new RegisterForm(FieldReader(body));
+        var form = new RegisterForm(FieldReader(body), body.Keys);
         return await RunAsync(form.Member(act, member, caller.Viewer.Today)!, form, preview, caller, commands);
     }
 

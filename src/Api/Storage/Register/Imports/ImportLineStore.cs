@@ -117,12 +117,17 @@ public static class ImportLineStore
     }
 
     /// <summary>Stages a block of lines, without changing the register.</summary>
-    public static Task AddAsync(
+    public static async Task AddAsync(
         IDatabase database,
         int import,
         IReadOnlyList<StagedLine> lines,
         CancellationToken cancel
-    ) => database.ImportAsync([StagedLine.Table(import, lines, database.Cipher)], cancel);
+    )
+    {
+        if (lines.Any(line => line.HasOwnDetails))
+            await database.WriteAsync([OwnDetailsMark.Setting()], cancel);
+        await database.ImportAsync([StagedLine.Table(import, lines, database.Cipher)], cancel);
+    }
 
     /// <summary>How many lines are new, changed, the same, and in conflict.</summary>
     public static Task<List<(string State, int Lines)>> CountMatchedAsync(

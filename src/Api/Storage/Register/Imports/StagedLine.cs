@@ -67,6 +67,9 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
     public long PersonalKey { get; init; }
     public long CardKey { get; init; }
 
+    /// <summary>Whether the file's line may have a column that the office named itself. A line in conflict has no record yet.</summary>
+    internal bool HasOwnDetails => Line?.Contains(MemberDetails.OwnPrefix, StringComparison.Ordinal) == true;
+
     /// <summary>Returns a block of lines as a table, to be written at once.</summary>
     internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines, DataCipher cipher) =>
         new(

@@ -1,0 +1,58 @@
+using System.Collections.Frozen;
+
+namespace Procedures.Figures;
+
+/// <summary>
+/// The words that offices type for a detail, and the line of the forms that each stands for. They are in
+/// detail-words.json. Case, diacritics and commas are ignored.
+/// </summary>
+internal sealed class DetailWords
+{
+    /// <summary>Ends words that a subject may follow, as in "Đại học Luật".</summary>
+    private const string AnySubject = " *";
+
+    private static readonly JsonElement File = Load();
+
+    /// <summary>Words that show that a course is not finished.</summary>
+    private static readonly string[] Unfinished = [.. KeysIn(File.GetProperty("unfinished"))];
+
+    private readonly FrozenDictionary<string, string> lines;
+    private readonly (string Words, string Line)[] beginnings;
+
+    public DetailWords(string detail)
+    {
+        (string Words, string Line)[] all =
+        [
+            .. File.GetProperty(detail)
+                .EnumerateObject()
+                .SelectMany(line => KeysIn(line.Value).Select(words => (words, line.Name))),
+        ];
+        lines = all.ToFrozenDictionary(entry => entry.Words.TrimEnd('*', ' '), entry => entry.Line);
+        beginnings =
+        [
+            .. all.Where(entry => entry.Words.EndsWith(AnySubject, StringComparison.Ordinal))
+                .Select(entry => (entry.Words.TrimEnd('*'), entry.Line)),
+        ];
+    }
+
+    /// <summary>Returns null for a value that is missing or not understood.</summary>
+    public string? LineOf(string? typed)
+    {
+        var key = KeyOf(typed);
+        if (lines.TryGetValue(key, out var line))
+            return line;
+        var begun = beginnings.FirstOrDefault(entry => key.StartsWith(entry.Words, StringComparison.Ordinal)).Line;
+        return begun is null || key.Split(' ', '(', ')').Intersect(Unfinished).Any() ? null : begun;
+    }
+
+    private static string KeyOf(string? words) => Folded.Of(words?.Replace(',', ' '));
+
+    private static IEnumerable<string> KeysIn(JsonElement list) =>
+        list.EnumerateArray().Select(words => KeyOf(words.GetString()));
+
+    private static JsonElement Load()
+    {
+        using var file = typeof(DetailWords).Assembly.GetManifestResourceStream("detail-words.json")!;
+        return JsonSerializer.Deserialize<JsonElement>(file);
+    }
+}
