@@ -26,9 +26,10 @@ internal sealed record CountedDetails(string? Work, string? Schooling, string? D
             return null;
         // Many lists have one column for the highest level reached. A degree requires upper secondary school.
         var education = details[MemberDetails.Education];
-        var degree = Qualifications.LineOf(education) is HasDegree
-            ? HasDegree
-            : Qualifications.LineOf(details[MemberDetails.Qualification] ?? education);
+        var degree =
+            Qualifications.LineOf(education) is HasDegree
+                ? HasDegree
+                : Qualifications.LineOf(details[MemberDetails.Qualification] ?? education);
         var counted = new CountedDetails(
             Occupations.LineOf(details[MemberDetails.Occupation]),
             Schools.LineOf(education) ?? (degree is HasDegree ? UpperSecondary : null),

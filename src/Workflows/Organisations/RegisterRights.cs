@@ -26,8 +26,12 @@ public static class RegisterRights
             );
 
     /// <summary>A member's details are shown to those who may edit the record or propose a correction of it.</summary>
-    public static bool MaySeeDetailsOf(OrganisationId cell, PersonId by, OrganisationDirectory directory, DateOnly today) =>
-        MayEditMembersOf(cell, by, directory, today) || MayPropose(cell, by, directory, today);
+    public static bool MaySeeDetailsOf(
+        OrganisationId cell,
+        PersonId by,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) => MayEditMembersOf(cell, by, directory, today) || MayPropose(cell, by, directory, today);
 
     /// <param name="type">the organisation's current or intended type</param>
     /// <param name="at">the organisation, or the parent of a new one</param>

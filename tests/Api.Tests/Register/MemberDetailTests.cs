@@ -40,7 +40,9 @@ public sealed class MemberDetailTests(AHost host)
         await CorrectedAsync("nativePlace", "Xã Kín Mẫu");
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         var entry = (await administrator.GetAsync("/api/users/protocol?act=register-corrected").JsonAsync()).Items()[0];
-        entry.Text("detail").ShouldBe("Quê quán");
+        var words = string.Join(' ', entry.EnumerateObject().Select(property => property.Value));
+        words.ShouldContain("Quê quán");
+        words.ShouldNotContain("Xã Kín Mẫu");
     }
 
     [Theory]
@@ -55,7 +57,8 @@ public sealed class MemberDetailTests(AHost host)
 
     private Task<HttpClient> LeaderAsync() => host.AsAsync(host.UserWith("committee-secretary"));
 
-    private async Task<int> MemberAsync(HttpClient http) => (await FoundAsync(http, new { organisation = host.Cell }))[^1];
+    private async Task<int> MemberAsync(HttpClient http) =>
+        (await FoundAsync(http, new { organisation = host.Cell }))[^1];
 
     private async Task<int> CorrectedAsync(string detail, string value)
     {
@@ -75,5 +78,9 @@ public sealed class MemberDetailTests(AHost host)
         (await http.GetAsync($"/api/members/{member}").JsonAsync()).GetProperty("details");
 
     private static async Task<int[]> FoundAsync(HttpClient http, object search) =>
-        [.. (await http.PostAsJsonAsync("/api/members/search", search).JsonAsync()).Items().Select(member => member.GetProperty("id").GetInt32())];
+        [
+            .. (await http.PostAsJsonAsync("/api/members/search", search).JsonAsync())
+                .Items()
+                .Select(member => member.GetProperty("id").GetInt32()),
+        ];
 }

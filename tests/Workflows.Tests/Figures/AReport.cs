@@ -33,7 +33,10 @@ internal sealed class AReport
         foreach (var value in values)
         {
             Members(cell, 1);
-            rows[^1] = rows[^1] with { Record = rows[^1].Record with { Details = DetailValues.Of([new(detail, value)]) } };
+            rows[^1] = rows[^1] with
+            {
+                Record = rows[^1].Record with { Details = DetailValues.Of([new(detail, value)]) },
+            };
         }
         return this;
     }

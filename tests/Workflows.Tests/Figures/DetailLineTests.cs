@@ -25,7 +25,10 @@ public sealed class DetailLineTests
     [Fact]
     public void A_missing_or_strange_value_counts_as_unknown()
     {
-        var report = new AReport().MembersWith(6, MemberDetails.Religion, "Không", "xem lý lịch").Members(6, 1).Of(Period);
+        var report = new AReport()
+            .MembersWith(6, MemberDetails.Religion, "Không", "xem lý lịch")
+            .Members(6, 1)
+            .Of(Period);
         (report.At(1, "members.religion"), report.At(1, "members.religion-unknown")).ShouldBe((0, 2));
     }
 

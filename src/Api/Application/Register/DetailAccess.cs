@@ -9,15 +9,26 @@ namespace Procedures.Api.Application.Register;
 internal static class DetailAccess
 {
     public static bool MaySee(Viewer viewer, OrganisationId cell, OrganisationDirectory directory) =>
-        directory.Find(cell) is not null && RegisterRights.MaySeeDetailsOf(cell, viewer.Person, directory, viewer.Today);
+        directory.Find(cell) is not null
+        && RegisterRights.MaySeeDetailsOf(cell, viewer.Person, directory, viewer.Today);
 
     /// <summary>Lets a filter look for its words in a detail instead of the name.</summary>
     /// <param name="detail">null for the name</param>
-    public static MemberFilter Searching(MemberFilter filter, string? detail, Viewer viewer, OrganisationDirectory directory)
+    public static MemberFilter Searching(
+        MemberFilter filter,
+        string? detail,
+        Viewer viewer,
+        OrganisationDirectory directory
+    )
     {
-        if (QueryValues.OneOf("detail", detail, DetailSearch.Choices) is not { } id || Folded.Of(filter.Query).Length == 0)
+        if (
+            QueryValues.OneOf("detail", detail, DetailSearch.Choices) is not { } id
+            || Folded.Of(filter.Query).Length == 0
+        )
             return filter;
-        var cells = directory.All.Select(organisation => organisation.Id).Where(cell => MaySee(viewer, cell, directory));
+        var cells = directory
+            .All.Select(organisation => organisation.Id)
+            .Where(cell => MaySee(viewer, cell, directory));
         return filter with { Query = null, Detail = new(id, filter.Query!), Cells = [.. cells] };
     }
 }

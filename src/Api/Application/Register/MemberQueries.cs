@@ -78,7 +78,10 @@ public sealed class MemberQueries(
     /// <summary>Returns the ids of the office's own columns that a cell uses.</summary>
     public async Task<string[]> OwnDetailsAsync(Viewer viewer, OrganisationId cell) =>
         MaySeeDetails(viewer, cell)
-            ? await listed.OwnDetailsAsync(() => members.AllAsync(viewer.ForReads(), new() { Cells = [cell] }), viewer.Today)
+            ? await listed.OwnDetailsAsync(
+                () => members.AllAsync(viewer.ForReads(), new() { Cells = [cell] }),
+                viewer.Today
+            )
             : [];
 
     private bool MaySeeDetails(Viewer viewer, OrganisationId cell) =>

@@ -152,7 +152,10 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
             .Members.Select(column => column.Title)
             .Concat(MemberDetails.Known.SelectMany(detail => detail.OtherTitles));
         return taken.Select(CellText.Key).Contains(CellText.Key(title))
-            ? new($"Sổ đã có mục cho “{title}”. Đề nghị đặt tên khác.", $"The register already has a field for “{title}”. Choose another title.")
+            ? new(
+                $"Sổ đã có mục cho “{title}”. Đề nghị đặt tên khác.",
+                $"The register already has a field for “{title}”. Choose another title."
+            )
             : null;
     }
 

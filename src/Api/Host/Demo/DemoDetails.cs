@@ -42,7 +42,15 @@ internal static class DemoDetails
             new(MemberDetails.Education, education),
             new(MemberDetails.Qualification, qualification),
             new(MemberDetails.PoliticalTraining, training),
-            new(MemberDetails.Religion, number switch { 0 => "Công giáo", 1 => "Phật giáo", _ => "Không" }),
+            new(
+                MemberDetails.Religion,
+                number switch
+                {
+                    0 => "Công giáo",
+                    1 => "Phật giáo",
+                    _ => "Không",
+                }
+            ),
         ]);
     }
 }

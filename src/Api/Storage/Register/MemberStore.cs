@@ -231,7 +231,10 @@ public sealed class MemberStore(
         CancellationToken cancel
     )
     {
-        var people = await rows.OrderBy(row => row.Sorted).ThenBy(row => row.Id).Select(row => row.Id).ToArrayAsync(cancel);
+        var people = await rows.OrderBy(row => row.Sorted)
+            .ThenBy(row => row.Id)
+            .Select(row => row.Id)
+            .ToArrayAsync(cancel);
         return search is null
             ? people
             : await new ListedMemberStore(database).MatchingAsync(people, search, enough, clock.Today, cancel);

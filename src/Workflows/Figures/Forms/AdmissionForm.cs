@@ -56,7 +56,9 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
         );
         tally.Set(
             Religion,
-            answers.Count(admitted => admitted is { Religion: { Length: > 0 } words } && !CountedDetails.IsNoReligion(words)),
+            answers.Count(admitted =>
+                admitted is { Religion: { Length: > 0 } words } && !CountedDetails.IsNoReligion(words)
+            ),
             known && answers.All(admitted => admitted?.Religion is not null)
         );
         var isEducationKnown = known && answers.All(admitted => admitted?.Education is not null);

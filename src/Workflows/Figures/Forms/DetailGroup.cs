@@ -31,7 +31,11 @@ internal sealed record DetailGroup(
         new("Học vấn: chưa rõ", "School: unknown"),
         [
             ("schooling-lower", "lower", new("Học vấn: trung học cơ sở trở xuống", "School: lower secondary or below")),
-            ("schooling-upper", CountedDetails.UpperSecondary, new("Học vấn: trung học phổ thông", "School: upper secondary")),
+            (
+                "schooling-upper",
+                CountedDetails.UpperSecondary,
+                new("Học vấn: trung học phổ thông", "School: upper secondary")
+            ),
         ]
     );
 
@@ -40,7 +44,11 @@ internal sealed record DetailGroup(
         details => details.Degree,
         new("Chuyên môn: chưa rõ", "Qualification: unknown"),
         [
-            ("schooling-degree", CountedDetails.HasDegree, new("Chuyên môn: cao đẳng, đại học trở lên", "Qualification: college, university or higher")),
+            (
+                "schooling-degree",
+                CountedDetails.HasDegree,
+                new("Chuyên môn: cao đẳng, đại học trở lên", "Qualification: college, university or higher")
+            ),
         ]
     );
 
@@ -84,7 +92,11 @@ internal sealed record DetailGroup(
     /// </summary>
     public void Count(string figure, IReadOnlyCollection<CountedMember> people, bool known, FormTally tally)
     {
-        var counts = people.Select(member => member.Details).OfType<CountedDetails>().CountBy(details => LineOf(details) ?? "").ToDictionary();
+        var counts = people
+            .Select(member => member.Details)
+            .OfType<CountedDetails>()
+            .CountBy(details => LineOf(details) ?? "")
+            .ToDictionary();
         var withDetails = counts.Values.Sum();
         var understood = withDetails - counts.GetValueOrDefault("");
         var isKept = people.Count == 0 || (understood > 0 && withDetails * 2 > people.Count);

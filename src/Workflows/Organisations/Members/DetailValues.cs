@@ -30,7 +30,9 @@ public readonly record struct DetailValues(string? Lines)
             foreach (var range in lines.Split('\n'))
             {
                 var line = lines[range];
-                if (line.StartsWith(id, StringComparison.OrdinalIgnoreCase) && line[id.Length..] is ['\t', .. var value])
+                if (
+                    line.StartsWith(id, StringComparison.OrdinalIgnoreCase) && line[id.Length..] is ['\t', .. var value]
+                )
                     return value.ToString();
             }
             return null;

@@ -171,7 +171,11 @@ public static class MemberActs
     private static MemberDecision Add(AddMember add, MemberFacts facts)
     {
         var earlierDetails = facts.Record?.Details ?? default;
-        var typed = add.Record with { Name = Tidy(add.Record.Name), Details = earlierDetails.With(add.Record.Details.All) };
+        var typed = add.Record with
+        {
+            Name = Tidy(add.Record.Name),
+            Details = earlierDetails.With(add.Record.Details.All),
+        };
         var record = MemberRules.WithDerivedDates(null, typed, facts.Rules.ProbationMonths);
         var errors = Faults(null, typed, record, facts);
         if (record.BirthDate is null)
@@ -291,7 +295,9 @@ public static class MemberActs
             [.. WarningsOfEdit(edit.Seen, wanted, facts)]
         )
         {
-            Logged = Changes.Join(fields.Select(field => MemberDetails.IsDetail(field.Id) ? field.Name : ChangeOf(field))),
+            Logged = Changes.Join(
+                fields.Select(field => MemberDetails.IsDetail(field.Id) ? field.Name : ChangeOf(field))
+            ),
         };
 
         Text ChangeOf(MemberField field) => field.Change(edit.Seen, wanted, facts.Directory.LabelOf);

@@ -301,7 +301,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
                 HasCarriedRows(mention)
                 || !CosmeticProperties.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal))
             )
-            .Where(mention => !StartsInternalDeadline(mention) && !IsSentenceOfCheck(mention))
+            .Where(mention => !StartsInternalDeadline(mention) && !IsSentenceOfCheck(mention) && !CopiesDetail(mention))
             // the step's own checks have passed, and its own effects are compared one by one
             .Where(mention =>
                 mention.Node != step
@@ -322,6 +322,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// <summary>Only a check's condition decides. Its sentence may quote a value, such as an age in months.</summary>
     private static bool IsSentenceOfCheck(Mention mention) =>
         mention.Condition is null && mention.Path.StartsWith("checks[", StringComparison.Ordinal);
+
+    /// <summary>An address or a native place that is copied to the member's record decides nothing.</summary>
+    private static bool CopiesDetail(Mention mention) =>
+        mention.Path.Split('.', '[') is ["effects", _, var value, ..] && MemberDetails.KnownIds.Contains(value);
 
     /// <summary>A correction does not move an internal deadline, so the day from which it was counted decides nothing.</summary>
     private bool StartsInternalDeadline(Mention mention) =>

@@ -124,7 +124,12 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         var member = members.Dequeue();
         var officer = ground.Seed.Positions.First(post => post.Role == Roles.ProvincialOrganisationOfficer).Person;
         using var client = await office.AsAsync(StartingPoint.UserName(officer));
-        var correction = new { ethnicity = Ethnicity, religion = Religion, reason = "Ghi nhầm" };
+        var correction = new
+        {
+            ethnicity = Ethnicity,
+            religion = Religion,
+            reason = "Ghi nhầm",
+        };
         await client.PostAsJsonAsync($"/api/members/{member.Id}/correct", correction).JsonAsync();
         var today = $"{office.Today:O}";
         var end = new
@@ -187,7 +192,15 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
     private async Task<string[]> TiesAsync(IServiceProvider services)
     {
         var stolen = await StolenRows.OfAsync(services.GetRequiredService<IDatabase>());
-        string[] sensitive = [RecordKinds.Sanction, MemberStates.Expelled, "khai trừ", "ethnicity", Ethnicity, Religion];
+        string[] sensitive =
+        [
+            RecordKinds.Sanction,
+            MemberStates.Expelled,
+            "khai trừ",
+            "ethnicity",
+            Ethnicity,
+            Religion,
+        ];
         var ofCases = cases.SelectMany(about =>
             stolen.Tying(about.Subject, [$"{about.Case.Id}", about.Case.Number, .. sensitive])
         );

@@ -61,7 +61,9 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         await using var office = await installations.WithMembersAsync();
         var member = (await office.MembersAsync()).Values.First();
         var wanted = member with { Details = DetailValues.Of([new("own:Tổ đảng", "Tổ Hai"), new("phone", "0900")]) };
-        await office.Get<RegisterCommands>().DoAsync(office.Administrator, new EditMember(member, wanted, null, Reason: "Bổ sung"));
+        await office
+            .Get<RegisterCommands>()
+            .DoAsync(office.Administrator, new EditMember(member, wanted, null, Reason: "Bổ sung"));
         var written = await WriteAsync(office, office.Administrator, [new("detail", "own"), new("q", "to hai")]);
         new[] { "Tổ đảng", "Tổ Hai", "0900" }.Except(Texts(written.Path)).ShouldBeEmpty();
         await ShouldImportUnchangedAsync(office, written.Path, 1);

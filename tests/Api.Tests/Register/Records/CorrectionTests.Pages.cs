@@ -8,6 +8,20 @@ namespace Procedures.Api.Tests.Register.Records;
 public abstract partial class CorrectionTests
 {
     [Fact]
+    public async Task An_admission_passes_a_corrected_address_on_to_the_record()
+    {
+        var id = await AdmissionAsync("Lò Thị Dời", until: "application");
+        await (await TypeAsync(host.Secretary, id, "open-dossier", "residence", "Số 9 đường Mẫu")).PressMainAsync();
+
+        await host.AdvanceAsync(id, "member-record");
+
+        var person = (await host.CaseAsync(id)).GetProperty("subject").Id();
+        var details = (await host.GetAsync(host.Secretary, $"/api/members/{person}")).GetProperty("details");
+        details.Text("address").ShouldBe("Số 9 đường Mẫu");
+        details.Text("education").ShouldBe("Trung học phổ thông");
+    }
+
+    [Fact]
     public async Task A_misspelt_applicant_is_corrected_once_in_case_register_search_and_papers()
     {
         var id = await AdmissionAsync("Lò Thị Nhầmm", until: "application");

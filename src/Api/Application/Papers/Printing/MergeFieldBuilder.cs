@@ -423,7 +423,7 @@ public sealed class MergeFieldBuilder(
         return MergeFields(
             ("name", SubjectName()),
             ("birthDate", facts.Born?.ToString()),
-            // the register has no native place, so a step may ask for it
+            // a paper has more readers than the details in the register, so a step asks for it
             ("nativePlace", TypedText(paper.Step, PaperField.NativePlace) ?? LastTypedText(PaperField.NativePlace)),
             ("offices", state.Subject.Person is { } person ? offices.Of(person, paper.Date) : null),
             ("joinDate", facts.Joined?.ToString()),

@@ -33,7 +33,8 @@ public sealed class MemberExport(
 
     /// <summary>Whether the viewer may export a list. Members and prospective members can be exported.</summary>
     public bool MayExport(Viewer viewer, string? state) =>
-        state is null or MemberStates.Official or MemberStates.Probationary or MemberStates.Prospective && PostsOf(viewer).Any();
+        state is null or MemberStates.Official or MemberStates.Probationary or MemberStates.Prospective
+        && PostsOf(viewer).Any();
 
     public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
@@ -63,37 +64,41 @@ public sealed class MemberExport(
             state
         );
         memberFilter = DetailAccess.Searching(memberFilter, detail, viewer, directory);
-        var ownDetails = await listed.OwnDetailsAsync(() => members.AllAsync(scope, memberFilter, cancel), clock.Today, cancel);
+        var ownDetails = await listed.OwnDetailsAsync(
+            () => members.AllAsync(scope, memberFilter, cancel),
+            clock.Today,
+            cancel
+        );
         // Only the officers who keep the cards get card numbers.
         var withCards = viewer.Posts.Any(post => MayEditMembers(viewer, post));
         return new ExportTable(
-                directory.LabelOf(organisation),
-                [
-                    .. SampleFiles.Members.Where(column =>
-                        column.Title != PersonalId && (withCards || column.Title != CardNumber)
-                    ),
-                    .. ownDetails.Select(SampleFiles.DetailColumn),
-                ],
-                RowsAsync(scope, memberFilter, withCards, ownDetails, cancel)
-            )
-            {
-                Filters =
-                [
-                    .. state is null
-                        ? Array.Empty<Text>()
-                        :
-                        [
-                            new(
-                                $"diện {MemberStates.NameOf(state).ToLowerInvariant()}",
-                                MemberStates.LabelOf(state).En.ToLowerInvariant()
-                            ),
-                        ],
-                    .. memberFilter.Detail is null ? filter.SearchLabels : [SearchLabel(detail!)],
-                ],
-                IsOfPeople = true,
-                IsImportable = true,
-                CountAsync = stop => members.CountAsync(scope, memberFilter, stop),
-            };
+            directory.LabelOf(organisation),
+            [
+                .. SampleFiles.Members.Where(column =>
+                    column.Title != PersonalId && (withCards || column.Title != CardNumber)
+                ),
+                .. ownDetails.Select(SampleFiles.DetailColumn),
+            ],
+            RowsAsync(scope, memberFilter, withCards, ownDetails, cancel)
+        )
+        {
+            Filters =
+            [
+                .. state is null
+                    ? Array.Empty<Text>()
+                    :
+                    [
+                        new(
+                            $"diện {MemberStates.NameOf(state).ToLowerInvariant()}",
+                            MemberStates.LabelOf(state).En.ToLowerInvariant()
+                        ),
+                    ],
+                .. memberFilter.Detail is null ? filter.SearchLabels : [SearchLabel(detail!)],
+            ],
+            IsOfPeople = true,
+            IsImportable = true,
+            CountAsync = stop => members.CountAsync(scope, memberFilter, stop),
+        };
     }
 
     /// <summary>The audit log repeats the filters, so the words that were searched for in a detail are left out.</summary>
