@@ -39,19 +39,20 @@ const truncated = (content: string): string => {
 };
 const quoted = (content: string): string => (content === '' ? '' : ` “${truncated(content)}”`);
 
+function withoutTags(html: string): string {
+  const { body } = new DOMParser().parseFromString(html, 'text/html');
+  body.querySelectorAll('style, script').forEach((element) => element.remove());
+  body.querySelectorAll('p, div, li, tr, br, h1, h2, h3, h4, h5, h6').forEach((element) => element.after('\n'));
+  return body.textContent ?? '';
+}
+
 /** Turns an email or message into plain text: it removes HTML tags, and leaves a gap for each inserted value. */
 export const toPlainText = (content: string): string =>
-  content
-    .replace(/<\/(p|div|li|tr|h\d)>|<br\s*\/?>/gi, '\n')
-    .replace(/<(style|script|head)[\s\S]*?<\/\1>|<[^>]*>/gi, '')
+  withoutTags(content)
     .replace(/\{%[\s\S]*?%\}/g, '')
     .replace(/\{\{[\s\S]*?\}\}/g, '…')
     .replace(/[{}]/g, '')
-    .replace(/&nbsp;/g, ' ')
-    .replace(/&lt;/g, '<')
-    .replace(/&gt;/g, '>')
-    .replace(/&amp;/g, '&')
-    .replace(/[ \t]+/g, ' ')
+    .replace(/[ \t\u00a0]+/g, ' ')
     .replace(/ ?\n\s*/g, '\n')
     .trim();
 
