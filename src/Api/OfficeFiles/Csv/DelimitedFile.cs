@@ -1,132 +1,84 @@
-using System.Text;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Running;
+using Sylvan.Data.Csv;
 
 namespace Procedures.Api.OfficeFiles.Csv;
 
 /// <summary>Text with separators (RFC 4180), as Excel and web systems save it: with commas, semicolons, tabs or bars.</summary>
-internal sealed class DelimitedFile(string path, string fileName, Encoding encoding) : TableFile
+internal sealed class DelimitedFile(string path, string fileName, TextReading reading) : TableFile
 {
     private const int MaxFieldLength = 32_767;
+    private const int MaxRowLength = 1_000_000;
 
     public override IReadOnlyList<SheetName> Sheets { get; } = [new(fileName, false)];
 
     public override IEnumerable<TableFileRow> Rows(int sheet)
     {
-        using var text = new StreamReader(path, encoding);
-        var separator = SeparatorOf(path, encoding, out var hasSepLine);
-        var row = new TableFileRow();
-        var number = 0;
-        if (hasSepLine)
+        var start = reading.Start(path);
+        using var text = reading.Open(path);
+        var namesSeparator = start is ['s' or 'S', 'e' or 'E', 'p' or 'P', '=', _, '\r' or '\n', ..];
+        if (namesSeparator)
             text.ReadLine();
-        foreach (var fields in Records(text, separator))
+        var row = new TableFileRow();
+        foreach (var fields in Records(text, namesSeparator ? start[4] : MostFrequentSeparator(start)))
         {
-            row.Begin(++number, hidden: false);
-            for (var column = 0; column < fields.Count; column++)
-                row.Set(column, TextCell.Of(fields[column]));
+            row.Begin(row.Number + 1, hidden: false);
+            for (var column = 0; column < fields.Length; column++)
+            {
+                if (fields[column].Length > MaxFieldLength)
+                    throw new UnreadableException(ReadRefusals.TextTooLong);
+                row.Set(column, reading.CellOf(fields[column]));
+            }
             if (row.Width > 0)
                 yield return row;
         }
     }
 
-    /// <summary>Returns the separator from Excel's "sep=;" line, or else the most frequent one outside quotes at the start of the file.</summary>
-    private static char SeparatorOf(string path, Encoding encoding, out bool hasSepLine)
+    /// <summary>The library looks only at the first line, which is often a title.</summary>
+    private static char MostFrequentSeparator(string start)
     {
-        using var text = new StreamReader(path, encoding);
-        var head = new char[16_384];
-        var start = head.AsSpan(0, text.ReadBlock(head));
-        hasSepLine =
-            start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase)
-            && start.Length > 5
-            && start[5] is '\r' or '\n';
-        if (hasSepLine)
-            return start[4];
-        Span<int> found = stackalloc int[4];
-        var quoted = false;
-        foreach (var letter in start)
-            if (letter == '"')
-                quoted = !quoted;
-            else if (!quoted && "\t;,|".IndexOf(letter, StringComparison.Ordinal) is >= 0 and var at)
-                found[at]++;
-        var best = 0;
-        for (var i = 1; i < found.Length; i++)
-            if (found[i] > found[best])
-                best = i;
-        return "\t;,|"[best];
+        var outsideQuotes = string.Concat(start.Split('"').Where((_, index) => index % 2 == 0));
+        return "\t;,|".MaxBy(separator => outsideQuotes.AsSpan().Count(separator));
     }
 
-    /// <summary>
-    /// Returns the fields of each record. An empty line is a record without fields.
-    /// A quote inside an unquoted field is an ordinary character.
-    /// </summary>
-    internal static IEnumerable<IReadOnlyList<string>> Records(TextReader text, char separator)
+    /// <summary>Returns the fields of each record. A quote inside an unquoted field is an ordinary character.</summary>
+    internal static IEnumerable<string[]> Records(TextReader text, char separator)
     {
-        var buffer = new char[16_384];
-        var field = new StringBuilder();
-        var fields = new List<string>();
-        var quoted = false;
-        var closed = false;
-        var number = 1;
-        var last = '\0';
-        for (int length; (length = text.ReadBlock(buffer)) > 0; )
-        for (var i = 0; i < length; i++)
+        var options = new CsvDataReaderOptions
         {
-            var letter = buffer[i];
-            var before = last;
-            last = letter;
-            if (quoted)
-            {
-                if (letter == '"')
-                    (quoted, closed) = (false, true);
-                else if (field.Append(letter).Length > MaxFieldLength)
-                    throw OpenQuote(number);
-            }
-            else if (letter == '"' && (field.Length == 0 || closed) && !(closed && before != '"'))
-            {
-                // a second quote right after the closing one is a quote in the text
-                if (closed)
-                    field.Append('"');
-                (quoted, closed) = (true, false);
-            }
-            else if (letter == separator)
-                End();
-            else if (letter == '\n' && before == '\r')
-                continue;
-            else if (letter is '\r' or '\n')
-            {
-                if (fields.Count > 0 || field.Length > 0 || closed)
-                    End();
-                number++;
-                yield return fields;
-                fields.Clear();
-            }
-            else if (field.Length < MaxFieldLength)
-                field.Append(letter);
-        }
-        if (quoted && field.Length > 1_000)
-            throw OpenQuote(number);
-        if (fields.Count > 0 || field.Length > 0 || closed)
-        {
-            End();
-            yield return fields;
-        }
-
-        void End()
-        {
-            fields.Add(field.ToString());
-            field.Clear();
-            closed = false;
-        }
+            HasHeaders = false,
+            Delimiter = separator,
+            MaxBufferSize = MaxRowLength,
+            // by default the library drops a row that begins with "#"
+            Comment = '\uFFFF',
+        };
+        using var csv = ReadOrRefuse(() => CsvDataReader.Create(text, options));
+        while (ReadOrRefuse(csv.Read))
+            yield return [.. Enumerable.Range(0, csv.RowFieldCount).Select(csv.GetString)];
     }
 
-    private static UnreadableException OpenQuote(int row) =>
-        new(
-            new Refusal(
-                "open-quote",
-                $"Dòng {row}: thiếu dấu ngoặc kép đóng.",
-                $"Row {row}: a closing quote is missing."
-            )
-        );
+    private static T ReadOrRefuse<T>(Func<T> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (CsvFormatException malformed)
+        {
+            var row = Math.Max(malformed.RowNumber, 1);
+            throw new UnreadableException(
+                new Refusal(
+                    "open-quote",
+                    $"Dòng {row}: thiếu dấu ngoặc kép đóng, hoặc dấu ngoặc kép đặt sai chỗ.",
+                    $"Row {row}: a closing quote is missing, or a quote is misplaced."
+                )
+            );
+        }
+        catch (CsvConfigurationException)
+        {
+            throw new UnreadableException(ReadRefusals.Damaged);
+        }
+    }
 }
 
 /// <summary>Reads the cells of file formats that store only text.</summary>

@@ -1,16 +1,18 @@
 using System.IO.Compression;
 using System.Text;
+using System.Text.RegularExpressions;
 using Procedures.Api.OfficeFiles.Csv;
 using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Detects a file's format from its content. People name web pages .xls and pictures .xlsx.</summary>
-internal static class FileKinds
+internal static partial class FileKinds
 {
-    private const int HeadLength = 8_192;
+    private const int HeadLength = 8;
 
-    public static TableFile Open(string path, string fileName)
+    /// <exception cref="DecoderFallbackException">the text is not in that encoding; reading the rows may throw it too</exception>
+    public static TableFile Open(string path, string fileName, TextReading reading)
     {
         if (new FileInfo(path).Length > ListFiles.MaxBytes)
             throw new UnreadableException(ReadRefusals.TooLarge);
@@ -23,18 +25,27 @@ internal static class FileKinds
         // Excel 4 and earlier wrote their records without a container
         if (head is [0x09, 0x00 or 0x02 or 0x04 or 0x08, ..])
             return new XlsFile(path);
-        var encoding = TextEncodings.Of(path, head) ?? throw new UnreadableException(ReadRefusals.NoTable);
-        var start = encoding.GetString(head).TrimStart('\uFEFF', ' ', '\r', '\n', '\t');
+        var start = reading.Start(path).TrimStart();
         if (
-            start.StartsWith("%PDF", StringComparison.Ordinal)
+            start.Length == 0
+            || start.Contains('\0', StringComparison.Ordinal)
+            || start.StartsWith("%PDF", StringComparison.Ordinal)
             || start.StartsWith("{\\rtf", StringComparison.Ordinal)
-            || start.Length == 0
         )
             throw new UnreadableException(ReadRefusals.NoTable);
+        if (HasLostLetters(start))
+            throw new UnreadableException(ReadRefusals.LostLetters);
         return start[0] == '<'
-            ? new HtmlTableFile(path, fileName, encoding)
-            : new DelimitedFile(path, fileName, encoding);
+            ? new HtmlTableFile(path, fileName, reading)
+            : new DelimitedFile(path, fileName, reading);
     }
+
+    /// <summary>A Western code page turns "ễ" into "?" and "ă" into "a", so even the names without a "?" may be wrong.</summary>
+    private static bool HasLostLetters(string text) =>
+        WordWithLostLetter().Count(text) > 1 && !text.Normalize().AsSpan().ContainsAnyInRange('Ạ', 'ỹ');
+
+    [GeneratedRegex(@"(?<![\w./])\p{L}{1,5}\?{1,2}(\p{L}{1,2}\b| \p{L})")]
+    private static partial Regex WordWithLostLetter();
 
     private static byte[] Head(string path)
     {

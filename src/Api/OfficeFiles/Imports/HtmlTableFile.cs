@@ -23,13 +23,13 @@ internal sealed partial class HtmlTableFile : TableFile
     }
 
     private readonly string path;
-    private readonly Encoding encoding;
+    private readonly TextReading reading;
     private readonly int largest;
     private List<Merge> merges = [];
 
-    public HtmlTableFile(string path, string fileName, Encoding encoding)
+    public HtmlTableFile(string path, string fileName, TextReading reading)
     {
-        (this.path, this.encoding) = (path, encoding);
+        (this.path, this.reading) = (path, reading);
         Sheets = [new(fileName, false)];
         var rows = new Dictionary<int, int>();
         foreach (var (table, _) in ReadAllRows([]))
@@ -56,7 +56,7 @@ internal sealed partial class HtmlTableFile : TableFile
     {
         var open = new Stack<Table>();
         var tables = 0;
-        using var page = new StreamReader(path, encoding);
+        using var page = reading.Open(path);
         foreach (var (tag, text) in Tokens(page))
         {
             if (tag.Length == 0)
@@ -103,14 +103,14 @@ internal sealed partial class HtmlTableFile : TableFile
         }
     }
 
-    private static void EndCell(Table table, List<(int, Merge)> allMerges)
+    private void EndCell(Table table, List<(int, Merge)> allMerges)
     {
         if (table.Cell is not { } text)
             return;
         table.Cell = null;
         var rows = Math.Clamp(table.Span.Rows, 1, 10_000);
         var columns = Math.Clamp(table.Span.Columns, 1, TableFileRow.MaxColumns);
-        table.Row.Set(table.Column, TextCell.Of(WebUtility.HtmlDecode(text.ToString()).Trim()));
+        table.Row.Set(table.Column, reading.CellOf(WebUtility.HtmlDecode(text.ToString()).Trim()));
         if (rows > 1 || columns > 1)
             allMerges.Add(
                 (table.Number, new Merge(table.Rows, table.Column, table.Rows + rows - 1, table.Column + columns - 1))

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Xml;
 using Procedures.Api.OfficeFiles.Csv;
 using Procedures.Api.OfficeFiles.Excel;
@@ -106,7 +107,7 @@ public sealed class LabelledTable
     {
         try
         {
-            var source = FileKinds.Open(path, "");
+            var source = FileKinds.Open(path, "", TextReading.Unicode);
             var (sheet, table) = Find(source, labels);
             table.ReadRows(source, sheet, maxRows);
             // a small workbook can show one long text in every cell
@@ -116,6 +117,10 @@ public sealed class LabelledTable
         catch (UnreadableException unreadable)
         {
             return (null, unreadable.Refusal);
+        }
+        catch (DecoderFallbackException)
+        {
+            return (null, ReadRefusals.NotUnicode);
         }
         catch (Exception damaged) when (damaged is XmlException or InvalidDataException or EndOfStreamException)
         {

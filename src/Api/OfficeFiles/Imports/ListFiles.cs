@@ -1,4 +1,6 @@
+using System.Text;
 using System.Xml;
+using Procedures.Api.OfficeFiles.Csv;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 
@@ -22,7 +24,7 @@ public static class ListFiles
     {
         try
         {
-            return ListFile.Read(FileKinds.Open(path, fileName), expected, context);
+            return ReadOrAsk(path, fileName, expected, context);
         }
         catch (UnreadableException unreadable)
         {
@@ -33,6 +35,19 @@ public static class ListFiles
             return new RefusedFile(expected, ReadRefusals.Damaged);
         }
     }
+
+    private static IListFile ReadOrAsk(string path, string fileName, ListKind kind, ReadContext context)
+    {
+        var reading = TextReading.Find(context.Answers.GetValueOrDefault(EncodingQuestion.Id)) ?? TextReading.Unicode;
+        try
+        {
+            return ListFile.Read(FileKinds.Open(path, fileName, reading), kind, context);
+        }
+        catch (DecoderFallbackException)
+        {
+            return new RefusedFile(kind, ReadRefusals.NotUnicode, question: EncodingQuestion.Of(path, kind));
+        }
+    }
 }
 
 /// <summary>A refused file. It has a reason and no lines.</summary>
@@ -40,7 +55,8 @@ internal sealed class RefusedFile(
     ListKind kind,
     Refusal refusal,
     ImmutableArray<ReadSheet> sheets = default,
-    ImmutableArray<ImmutableArray<string>> firstRows = default
+    ImmutableArray<ImmutableArray<string>> firstRows = default,
+    ReadQuestion? question = null
 ) : IListFile
 {
     public ReadHead Head { get; } =
@@ -51,7 +67,7 @@ internal sealed class RefusedFile(
             null,
             null,
             [],
-            [],
+            question is null ? [] : [question],
             [],
             0,
             firstRows.IsDefault ? [] : firstRows

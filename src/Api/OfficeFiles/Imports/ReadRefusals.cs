@@ -62,6 +62,16 @@ public static class ReadRefusals
         "Tệp bị hỏng, không đọc được. Mở bằng Excel, lưu lại rồi tải lại.",
         "The file is damaged. Open it in Excel, save it again and upload it again."
     );
+    public static readonly Refusal NotUnicode = new(
+        "not-unicode",
+        "Tệp không dùng bảng mã Unicode. Mở bằng Excel, lưu thành .xlsx hoặc CSV UTF-8 rồi tải lại.",
+        "The file is not in Unicode. Open it in Excel, save it as .xlsx or CSV UTF-8 and upload it again."
+    );
+    public static readonly Refusal LostLetters = new(
+        "lost-letters",
+        "Tệp bị mất chữ khi lưu: nhiều chữ có dấu đã thành “?”. Mở tệp gốc, lưu thành .xlsx hoặc CSV UTF-8 rồi tải lại.",
+        "Letters became “?” when this file was saved. Open the original, save it as .xlsx or CSV UTF-8 and upload that."
+    );
     public static readonly Refusal NoMemberHeader = new(
         "no-header",
         "Không tìm thấy dòng tiêu đề có “Họ và tên”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.",

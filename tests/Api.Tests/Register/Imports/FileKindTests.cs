@@ -65,6 +65,14 @@ public sealed class FileKindTests : IDisposable
             { "an .ods", Zip(("mimetype", "application/vnd.oasis.opendocument.spreadsheet")), "other-office" },
             { "half a workbook", Zip(("xl/workbook.xml", "<workbook><sheets>")), "damaged" },
             { "text without a header", Encoding.UTF8.GetBytes("Kính gửi đồng chí,\nmời họp.\n"), "no-header" },
+            {
+                "a broken letter",
+                [.. Encoding.UTF8.GetBytes(Header + Person), .. "x;y"u8, 0xE1, (byte)'\n'],
+                "not-unicode"
+            },
+            { "UTF-16 without its mark", Encoding.Unicode.GetBytes(Header + Person), "no-table" },
+            { "lost letters", Encoding.Latin1.GetBytes("H? và tên,Ngày sinh\nNguy?n Van An,1980"), "lost-letters" },
+            { "lost letters below plain titles", "Ho va ten,Ngay sinh\nTr?n Th? Lan,1980"u8.ToArray(), "lost-letters" },
             { "a secret list", Encoding.UTF8.GetBytes($"TỐI MẬT\r\n{Header}{Person}"), "secret" },
             {
                 "a secret list in an old font",
@@ -147,16 +155,11 @@ public sealed class FileKindTests : IDisposable
             {
                 { "UTF-8", Encoding.UTF8.GetBytes(text) },
                 { "UTF-8 with its mark", [0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes(text)] },
-                { "a broken letter", [.. Encoding.UTF8.GetBytes(text), .. "x;y"u8, 0xE1, (byte)'\n'] },
                 {
                     "a column put in after the columns were numbered",
                     Encoding.UTF8.GetBytes(text.Replace(Person, "(1);(2);(5);(3)\r\n" + Person))
                 },
                 { "UTF-16 with its mark", [0xFF, 0xFE, .. Encoding.Unicode.GetBytes(text)] },
-                {
-                    "UTF-16 without",
-                    Encoding.Unicode.GetBytes("STT;" + Header.Replace("Mã chi bộ", "Mã TCĐ") + "1;" + Person)
-                },
                 { "commas", Encoding.UTF8.GetBytes(text.Replace(';', ',')) },
                 { "tabs", Encoding.UTF8.GetBytes(text.Replace(';', '\t')) },
                 { "what Excel says of the separator", Encoding.UTF8.GetBytes("sep=;\r\n" + text) },

@@ -103,7 +103,8 @@ public sealed class Installation : IAsyncDisposable
         params (string Question, string Answer)[] answers
     )
     {
-        var (number, refusal) = await Get<ImportCommands>().UploadAsync(Administrator, kind, content, name);
+        var (number, refusal) = await Get<ImportCommands>()
+            .UploadAsync(Administrator, kind, content, name, Samples.EncodingOf(name));
         refusal.ShouldBeNull(refusal?.Sentence.Vi);
         await Get<ImportReader>().RunAsync(default);
         if (answers.Length > 0)

@@ -31,7 +31,18 @@ internal static class Samples
         );
 
     public static IListFile Open(string file, ListKind kind = ListKind.Members, ReadContext? context = null) =>
-        ListFiles.Open(PathOf(file), file, kind, context ?? Context());
+        ListFiles.Open(PathOf(file), file, kind, WithEncoding(context ?? Context(), file));
+
+    /// <summary>The encoding that a person chooses for a sample; null: none is asked for.</summary>
+    public static string? EncodingOf(string file) => file == "members-vni-semicolon.csv" ? "vni" : null;
+
+    private static ReadContext WithEncoding(ReadContext context, string file) =>
+        EncodingOf(file) is { } encoding
+            ? context with
+            {
+                Answers = context.Answers.Add("encoding", encoding),
+            }
+            : context;
 
     public static OrganisationId Id(string code) => Directory.All.Single(organisation => organisation.Code == code).Id;
 

@@ -28,19 +28,32 @@ public sealed class SavedListTests : IDisposable
         list.Read(Listing(name)).Members().Single().Skipped.ShouldBe(skipped);
 
     [Fact]
-    public void The_Vietnamese_code_page_of_Windows_is_read()
+    public void The_Vietnamese_code_page_of_Windows_is_read_once_it_is_chosen()
     {
         // this code page writes most tones as a mark after the vowel
         var text = Listing("Vu\u0303 Thi\u0323 Mâ\u0303u", "Đă\u0323ng Hư\u0303u Thươ\u0309ng");
         var content = CodePagesEncodingProvider.Instance.GetEncoding(1258)!.GetBytes(text);
 
-        list.Read(content).Members().Select(line => line.Name).ShouldBe(["Vũ Thị Mẫu", "Đặng Hữu Thưởng"]);
+        var choices = list.Read(content).Head.Questions.ShouldHaveSingleItem().Choices;
+        var right = choices.Single(choice => choice.Words.Vi == "Vũ Thị Mẫu, Đặng Hữu Thưởng");
+        list.Read(content, ("encoding", right.Id))
+            .Members()
+            .Select(line => line.Name)
+            .ShouldBe(["Vũ Thị Mẫu", "Đặng Hữu Thưởng"]);
     }
+
+    [Fact]
+    public void An_unclosed_quote_is_refused_with_its_row() =>
+        list.Read(Listing("Mai An", "\"Mai Lan", "Mai Hoa")).Head.Refusal!.Sentence.En.ShouldStartWith("Row 3:");
+
+    [Fact]
+    public void A_header_may_begin_with_a_number_sign() =>
+        list.Read("#,Ho va ten,Ngay sinh,Ma chi bo\n1,Mai An,1980,52.202.001").Members().ShouldHaveSingleItem();
 
     [Fact]
     public void A_name_with_question_marks_is_an_error_that_says_how_to_save_the_file()
     {
-        var lines = list.Read(Listing("V? Th? M?u", "Mai Lan")).Members().ToArray();
+        var lines = list.Read(Listing("V? Th? M?u", "Mai Thị Lan")).Members().ToArray();
 
         var fault = lines[0].Faults.ShouldHaveSingleItem();
         fault.Field.ShouldBe("name");

@@ -72,6 +72,7 @@ public sealed class ImportCommands(
         ListKind kind,
         Stream content,
         string name,
+        string? encoding = null,
         CancellationToken cancel = default
     )
     {
@@ -84,7 +85,18 @@ public sealed class ImportCommands(
             case UploadResult.TooMuch:
                 return UploadAllowances.Spent;
             case UploadResult.Saved { File: { Size: > 0 } file }:
-                var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today);
+                var answers = ImmutableDictionary<string, string>.Empty;
+                if (encoding is not null)
+                    answers = answers.Add(EncodingQuestion.Id, encoding);
+                var number = await imports.AddAsync(
+                    kind,
+                    file,
+                    viewer.Person,
+                    viewer.Name,
+                    reach,
+                    clock.Today,
+                    answers
+                );
                 service.Wake();
                 return number;
             case UploadResult.Saved { File: var empty }:

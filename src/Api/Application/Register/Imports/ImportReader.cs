@@ -146,11 +146,11 @@ public sealed class ImportReader(
     public RegisterPeople People() =>
         new(database, procedure => referenceData.Current.Definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
-    /// <summary>Of a refused file only the reason is kept. A file without a header row stays for some days, so that the row can be chosen.</summary>
+    /// <summary>Of a refused file only the reason is kept. A file stays for some days if its header row or encoding can be chosen.</summary>
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
     {
         await imports.DropLinesAsync(import.Number, cancel);
-        var asksForHeader = !head.FirstRows.IsDefaultOrEmpty;
+        var asks = !head.FirstRows.IsDefaultOrEmpty || !head.Questions.IsDefaultOrEmpty;
         var isFinished = await imports.FinishAsync(
             import,
             ImportStates.Refused,
@@ -161,7 +161,7 @@ public sealed class ImportReader(
             0,
             cancel
         );
-        if (isFinished && !asksForHeader && import.File is { } file)
+        if (isFinished && !asks && import.File is { } file)
             await imports.DropFileAsync(import.Number, file, cancel);
     }
 }

@@ -33,7 +33,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement Add = new(
         """
         insert into imports (number, kind, file_name, sha256, file, imported_by, imported_by_name, at, state, reach, scope, as_of, answers, counts, progress, version, seen)
-        values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:int, $7:text, $8:long, 'reading', $9:int, $9, $10:day, '{}', '{}', 0, 1, 0)
+        values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:int, $7:text, $8:long, 'reading', $9:int, $9, $10:day, $11:text, '{}', 0, 1, 0)
         """
     );
     private static readonly Statement One = new($"select {Columns} where number = $1:int");
@@ -87,14 +87,27 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         PersonId by,
         string byName,
         OrganisationId reach,
-        DateOnly today
+        DateOnly today,
+        ImmutableDictionary<string, string> answers
     ) =>
         await database.RunAsync(
             async transaction =>
             {
                 var number = await transaction.TakeNumbersAsync("imports", 0, 1);
                 await transaction.CommitAsync([
-                    Add.With(number, IdOf(kind), file.Name, file.Sha256, file.Id, by, byName, Now, reach, today),
+                    Add.With(
+                        number,
+                        IdOf(kind),
+                        file.Name,
+                        file.Sha256,
+                        file.Id,
+                        by,
+                        byName,
+                        Now,
+                        reach,
+                        today,
+                        ImportJson.Write(answers)
+                    ),
                 ]);
                 return number;
             },

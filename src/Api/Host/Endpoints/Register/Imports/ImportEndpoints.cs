@@ -22,6 +22,12 @@ internal static class ImportEndpoints
         "The kind must be “organisations” or “members”."
     );
 
+    private static readonly Refusal UnknownEncoding = Refusal.Invalid(
+        "encoding",
+        "Bảng mã là utf-8, windows-1258, tcvn3, vni hoặc windows-1252.",
+        "The encoding must be “utf-8”, “windows-1258”, “tcvn3”, “vni” or “windows-1252”."
+    );
+
     public sealed record AnswersRequest(Dictionary<string, string>? Answers);
 
     /// <param name="Version">the version of the preview that the user saw; any other version is refused</param>
@@ -82,9 +88,11 @@ internal static class ImportEndpoints
     /// </summary>
     /// <param name="kind">what the file lists, such as <c>members</c></param>
     /// <param name="name">the name of the file</param>
+    /// <param name="encoding">of a text file that is not Unicode: windows-1258, tcvn3, vni or windows-1252</param>
     private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(
         string? kind,
         string? name,
+        string? encoding,
         Caller caller,
         ImportCommands commands,
         ImportQueries queries
@@ -92,6 +100,8 @@ internal static class ImportEndpoints
     {
         if (KindOf(kind) is not { } listKind)
             return caller.Refuse(UnknownKind);
+        if (encoding is not null && !EncodingQuestion.IsChoice(encoding))
+            return caller.Refuse(UnknownEncoding);
         if (caller.Http.Request.ContentLength > ListFiles.MaxBytes)
             return caller.Refuse(ReadRefusals.TooLarge);
         var number = await commands.UploadAsync(
@@ -99,6 +109,7 @@ internal static class ImportEndpoints
             listKind,
             caller.Http.Request.Body,
             name ?? "tep",
+            encoding,
             caller.Aborted
         );
         return number.IsRefused
