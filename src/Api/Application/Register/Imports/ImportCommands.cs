@@ -78,6 +78,7 @@ public sealed class ImportCommands(
         ListKind kind,
         Stream content,
         string name,
+        string? encoding = null,
         CancellationToken cancel = default
     )
     {
@@ -91,6 +92,8 @@ public sealed class ImportCommands(
                 return UploadAllowances.Spent;
             case UploadResult.Saved { File: { Size: > 0 } file }:
                 var answers = (await imports.LastAnswersAsync(kind, reach)).Where(IsRemembered).ToDictionary();
+                if (encoding is not null)
+                    answers[EncodingQuestion.Id] = encoding;
                 var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today, answers);
                 service.Wake();
                 return number;

@@ -98,7 +98,19 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
             {
                 var number = await transaction.TakeNumbersAsync("imports", 0, 1);
                 await transaction.CommitAsync([
-                    Add.With(number, IdOf(kind), file.Name, file.Sha256, file.Id, by, byName, Now, reach, today, ImportJson.Write(answers)),
+                    Add.With(
+                        number,
+                        IdOf(kind),
+                        file.Name,
+                        file.Sha256,
+                        file.Id,
+                        by,
+                        byName,
+                        Now,
+                        reach,
+                        today,
+                        ImportJson.Write(answers)
+                    ),
                 ]);
                 return number;
             },
