@@ -19,6 +19,7 @@ const licenceOf = new Map([
   ['otp.net', 'MIT'],
   ['sqlite', 'blessing'],
   ['standardwebhooks', 'MIT'],
+  ['sylvan.data.csv', 'MIT'],
 ]);
 /** The designer's other dependencies only build it. */
 const bundled = ['elkjs', '@xyflow/react', 'lucide-static', 'react', 'react-dom'];
@@ -90,7 +91,7 @@ const [program = '', packages = ''] = process.argv.slice(2);
 const components = [
   ...nugetComponents(program, packages),
   ...npmComponents(designer, bundled),
-  ...npmComponents(portal, ['idb', '@fontsource-variable/inter']),
+  ...npmComponents(portal, ['@simplewebauthn/browser', 'idb', '@fontsource-variable/inter']),
 ];
 const unread = components.filter((component) => !accepted.includes(component.licence));
 if (unread.length > 0) throw new Error(`Read the licence of: ${unread.map(({ name }) => name).join(', ')}`);

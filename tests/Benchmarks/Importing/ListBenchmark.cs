@@ -82,6 +82,7 @@ internal static class ListBenchmark
                     line.MemberNumber,
                     line.PostWords,
                     line.Email,
+                    string.Join(';', line.Details.OrderBy(detail => detail.Key, StringComparer.Ordinal)),
                     line.Skipped,
                     string.Join(',', line.Faults.Select(fault => fault.Code).Where(code => code != "unknown-cell"))
                 )

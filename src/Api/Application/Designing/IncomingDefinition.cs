@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Text;
 using Procedures.Api.Application.Designing.Bundles;
+using Procedures.Api.Application.Shared;
 using Procedures.Definitions;
 using Procedures.Formats;
 using Procedures.Organisations;
@@ -18,10 +18,6 @@ public sealed class IncomingDefinition
     public const int MaxBytes = 20 * 1024 * 1024;
     public const int MaxSteps = 1000;
     private const int MaxNameLength = 200;
-    private static readonly UTF8Encoding StrictUtf8 = new(
-        encoderShouldEmitUTF8Identifier: false,
-        throwOnInvalidBytes: true
-    );
 
     private static readonly string[] ResponseProperties =
     [
@@ -81,17 +77,9 @@ public sealed class IncomingDefinition
                 return null;
             buffer.Write(chunk, 0, read);
         }
-        // Windows tools may write a byte order mark, or UTF-16.
         buffer.Position = 0;
-        using var text = new StreamReader(buffer, StrictUtf8, detectEncodingFromByteOrderMarks: true);
-        try
-        {
-            return await text.ReadToEndAsync(cancel);
-        }
-        catch (DecoderFallbackException)
-        {
-            return ""; // text in an old code page is refused like an empty file
-        }
+        // text in an old code page is refused like an empty file
+        return UnicodeText.Read(buffer) ?? "";
     }
 
     /// <summary>

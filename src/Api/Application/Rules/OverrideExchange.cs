@@ -132,24 +132,6 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         );
     }
 
-    /// <summary>Decodes a file as text, using its byte order mark if it has one; null if it is not valid text.</summary>
-    public static string? TextOf(byte[] bytes)
-    {
-        using var reader = new StreamReader(
-            new MemoryStream(bytes),
-            new UTF8Encoding(false, throwOnInvalidBytes: true),
-            detectEncodingFromByteOrderMarks: true
-        );
-        try
-        {
-            return reader.ReadToEnd();
-        }
-        catch (DecoderFallbackException)
-        {
-            return null;
-        }
-    }
-
     private static OverrideLineView View(OwnProposal line, int index, OwnLook context, Language language)
     {
         var kind = OwnKinds.Find(line.Kind);

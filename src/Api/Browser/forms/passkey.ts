@@ -1,41 +1,15 @@
 // Runs the browser's WebAuthn call for a passkey button, and posts the answer with the button's form.
+import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
+import type { PublicKeyCredentialCreationOptionsJSON, PublicKeyCredentialRequestOptionsJSON } from '@simplewebauthn/browser';
 
-/** The server's options. Binary values are in base64url. Only the options for a new passkey name a user. */
-interface Options extends Omit<PublicKeyCredentialCreationOptions, 'challenge' | 'user' | 'excludeCredentials'> {
-  challenge: string;
-  rpId?: string;
-  user?: { id: string; name: string; displayName: string };
-  excludeCredentials?: { id: string; type: PublicKeyCredentialType }[];
-}
+/** The server's options. Only those for a new passkey name a user. */
+type Options = PublicKeyCredentialCreationOptionsJSON | PublicKeyCredentialRequestOptionsJSON;
 
-const decode = (text: string): Uint8Array<ArrayBuffer> =>
-  Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (letter) => letter.charCodeAt(0));
-
-function encode(bytes: ArrayBuffer): string {
-  const base64 = btoa(String.fromCharCode(...new Uint8Array(bytes)));
-  return base64.replace(/\+/g, '-').replace(/\//g, '_').replace(/=/g, '');
-}
-
-function callDevice(options: Options): Promise<Credential | null> {
-  const challenge = decode(options.challenge);
-  if (!options.user) return navigator.credentials.get({ publicKey: { ...options, challenge } });
-  const user = { ...options.user, id: decode(options.user.id) };
-  const excludeCredentials = (options.excludeCredentials ?? []).map((known) => ({ ...known, id: decode(known.id) }));
-  const publicKey = { ...options, challenge, user, excludeCredentials };
-  return navigator.credentials.create({ publicKey });
-}
-
-function responseOf(response: AuthenticatorResponse): object {
-  const clientDataJSON = encode(response.clientDataJSON);
-  if (response instanceof AuthenticatorAttestationResponse)
-    return { clientDataJSON, attestationObject: encode(response.attestationObject), transports: [] };
-  const { authenticatorData, signature, userHandle } = response as AuthenticatorAssertionResponse;
-  return {
-    clientDataJSON,
-    authenticatorData: encode(authenticatorData),
-    signature: encode(signature),
-    userHandle: userHandle && encode(userHandle),
-  };
+async function callDevice(optionsJSON: Options): Promise<object> {
+  if (!('user' in optionsJSON)) return startAuthentication({ optionsJSON });
+  const created = await startRegistration({ optionsJSON });
+  // the server needs no transports, and refuses names that it does not know
+  return { ...created, response: { ...created.response, transports: [] } };
 }
 
 async function answer(options: Options, form: HTMLFormElement): Promise<void> {
@@ -46,13 +20,11 @@ async function answer(options: Options, form: HTMLFormElement): Promise<void> {
   // the call fails if the owner cancels it, or the device has no passkey for this site
   const credential = await callDevice(options).catch(() => null);
   const input = form.querySelector<HTMLInputElement>('[name=passkey]');
-  if (!(credential instanceof PublicKeyCredential) || !input) {
+  if (!credential || !input) {
     form.querySelector('[data-passkey-error]')?.removeAttribute('hidden');
     return;
   }
-  const { id, type } = credential;
-  const response = responseOf(credential.response);
-  input.value = JSON.stringify({ id, rawId: id, type, response, clientExtensionResults: {} });
+  input.value = JSON.stringify(credential);
   form.submit();
 }
 
@@ -62,7 +34,7 @@ export function offerPasskey(): void {
   if (!button || !form || !('PublicKeyCredential' in window)) return;
   const options = JSON.parse(button.dataset['passkey'] ?? '') as Options;
   // a passkey belongs to the installation's domain name, so it cannot be used at another name or at an IP address
-  const domain = options.user ? options.rp.id : options.rpId;
+  const domain = 'user' in options ? options.rp.id : options.rpId;
   if (location.hostname !== domain || /^[\d.]+$|:/.test(domain)) return;
   button.hidden = false;
   form.querySelector('[data-without-passkey]')?.remove();

@@ -6,8 +6,8 @@ using Procedures.Api.OfficeFiles.Imports;
 namespace Procedures.Api.OfficeFiles.Excel;
 
 /// <summary>
-/// Reads an Excel workbook directly as a zip of XML files. One pass over 147,995 rows of 14 columns takes a second and keeps only the texts
-/// in memory. A library with an object per cell takes ten times as long and four times the memory.
+/// Reads an Excel workbook directly as a zip of XML files. It keeps only the texts in memory. ExcelDataReader takes 1.7 times as long for a
+/// province's list with its merged cells, and has no limit on the size of a tag or a text.
 /// </summary>
 internal sealed partial class XlsxFile : TableFile
 {

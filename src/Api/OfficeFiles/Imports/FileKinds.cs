@@ -54,13 +54,15 @@ internal static partial class FileKinds
         return head[..file.ReadAtLeast(head, HeadLength, throwOnEndOfStream: false)];
     }
 
+    /// <summary>ExcelDataReader gives one error for a locked .xlsx and for a Word file, so the names of their parts must tell.</summary>
     private static XlsFile OfContainer(string path)
     {
-        if (Contains(path, "EncryptedPackage"))
+        var content = File.ReadAllBytes(path);
+        if (HasPart("EncryptedPackage"))
             throw new UnreadableException(ReadRefusals.Locked);
-        if (!Contains(path, "Workbook") && !Contains(path, "Book"))
-            throw new UnreadableException(ReadRefusals.NoTable);
-        return new XlsFile(path);
+        return HasPart("Workbook") || HasPart("Book") ? new XlsFile(path) : throw new UnreadableException(ReadRefusals.NoTable);
+
+        bool HasPart(string name) => content.AsSpan().IndexOf(Encoding.Unicode.GetBytes(name)) >= 0;
     }
 
     private static XlsxFile OfZip(string path)
@@ -79,22 +81,5 @@ internal static partial class FileKinds
                 );
         }
         return new XlsxFile(path);
-    }
-
-    /// <summary>Checks whether the container has a part with this name. It stores names as UTF-16.</summary>
-    private static bool Contains(string path, string name)
-    {
-        var wanted = Encoding.Unicode.GetBytes(name);
-        using var file = File.OpenRead(path);
-        var buffer = new byte[65_536];
-        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0; )
-        {
-            var length = kept + read;
-            if (buffer.AsSpan(0, length).IndexOf(wanted) >= 0)
-                return true;
-            kept = Math.Min(wanted.Length, length);
-            buffer.AsSpan(length - kept, kept).CopyTo(buffer);
-        }
-        return false;
     }
 }

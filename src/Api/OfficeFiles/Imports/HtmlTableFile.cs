@@ -1,26 +1,22 @@
-using System.Net;
 using System.Text;
-using System.Text.RegularExpressions;
+using AngleSharp.Html;
+using AngleSharp.Html.Parser;
+using AngleSharp.Html.Parser.Tokens;
+using AngleSharp.Html.Parser.Tokens.Struct;
+using AngleSharp.Text;
 using Procedures.Api.OfficeFiles.Csv;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>
-/// Reads the largest table of a web page, which is what web systems often export as "Excel". It streams the tags, because a parsed page
-/// takes twenty times its size in memory. It also reads Excel 2003 XML, which has the same rows and cells under other names.
+/// Reads the largest table of a web page, which is what web systems often export as "Excel". It takes AngleSharp's tokens, because a parsed
+/// page takes twenty times its size in memory. It also reads Excel 2003 XML, which has the same rows and cells under other names.
 /// </summary>
-internal sealed partial class HtmlTableFile : TableFile
+internal sealed class HtmlTableFile : TableFile
 {
-    private sealed class Table(int number)
-    {
-        public int Number => number;
-        public int Rows,
-            Column;
-        public TableFileRow Row = new();
-        public StringBuilder? Cell;
-        public Dictionary<int, int> OccupiedUntilRow = [];
-        public (int Rows, int Columns) Span;
-    }
+    private const int MaxCellLength = 32_767,
+        MaxAttributes = 20,
+        MaxRowSpan = 10_000;
 
     private readonly string path;
     private readonly TextReading reading;
@@ -31,12 +27,8 @@ internal sealed partial class HtmlTableFile : TableFile
     {
         (this.path, this.reading) = (path, reading);
         Sheets = [new(fileName, false)];
-        var rows = new Dictionary<int, int>();
-        foreach (var (table, _) in ReadAllRows([]))
-            rows[table] = rows.GetValueOrDefault(table) + 1;
-        if (rows.Count == 0)
-            throw new UnreadableException(ReadRefusals.NoTable);
-        largest = rows.MaxBy(pair => pair.Value).Key;
+        var sizes = AllRows().CountBy(table => table.Number).ToArray();
+        largest = sizes.Length > 0 ? sizes.MaxBy(size => size.Value).Key : throw new UnreadableException(ReadRefusals.NoTable);
     }
 
     public override IReadOnlyList<SheetName> Sheets { get; }
@@ -45,159 +37,117 @@ internal sealed partial class HtmlTableFile : TableFile
 
     public override IEnumerable<TableFileRow> Rows(int sheet)
     {
-        var allMerges = new List<(int Table, Merge Merge)>();
-        foreach (var (table, row) in ReadAllRows(allMerges))
-            if (table == largest && row.Width > 0)
-                yield return row;
-        merges = [.. allMerges.Where(entry => entry.Table == largest).Select(entry => entry.Merge)];
+        foreach (var table in AllRows().Where(table => table.Number == largest))
+        {
+            merges = table.Merges;
+            yield return table.Row;
+        }
     }
 
-    private IEnumerable<(int Table, TableFileRow Row)> ReadAllRows(List<(int, Merge)> allMerges)
+    /// <summary>Returns a table each time that it has finished a row.</summary>
+    private IEnumerable<Table> AllRows()
     {
         var open = new Stack<Table>();
         var tables = 0;
-        using var page = reading.Open(path);
-        foreach (var (tag, text) in Tokens(page))
+        foreach (var token in Tokens())
         {
-            if (tag.Length == 0)
-            {
-                if (open.TryPeek(out var inside) && inside.Cell is { Length: < 32_767 } cell)
-                    cell.Append(text);
-                continue;
-            }
-            if (tag == "table")
+            var tag = token as HtmlTagToken;
+            var name = tag?.Name[(tag.Name.IndexOf(':') + 1)..];
+            var starts = token.Type == HtmlTokenType.StartTag;
+            if (name == "table" && starts)
                 open.Push(new Table(tables++));
             if (open.Count > ListFiles.MaxDepth)
                 throw new UnreadableException(ReadRefusals.TooDeep);
             if (!open.TryPeek(out var table))
                 continue;
-            if (tag is "td" or "th" or "/td" or "/th" or "tr" or "/tr" or "/table")
-                EndCell(table, allMerges);
-            if (tag is "tr" or "/tr" or "/table" && table.Row.Width > 0)
-                yield return (table.Number, table.Row);
-            if (tag is "tr")
+            if (name is not ("td" or "th" or "cell" or "tr" or "row" or "table"))
             {
-                table.Row.Begin(
-                    Math.Max(table.Rows + 1, Number(text, "Index")),
-                    text.Contains("display:none", StringComparison.OrdinalIgnoreCase) || Number(text, "Hidden") == 1
-                );
-                (table.Rows, table.Column) = (table.Row.Number, 0);
+                if (table.Cell is { Length: < MaxCellLength } cell)
+                    cell.Append(token.Type == HtmlTokenType.Character ? Spelling.Cut(token.Data, MaxCellLength) : " ");
+                continue;
             }
-            else if (tag is "/tr")
-                table.Row.Begin(table.Rows, hidden: false);
-            else if (tag is "/table")
+            table.EndCell(reading);
+            if (name is "td" or "th" or "cell")
+            {
+                if (starts)
+                    table.BeginCell(tag!);
+                continue;
+            }
+            if (table.Row.Width > 0)
+                yield return table;
+            table.BeginRow(starts && name != "table" ? tag : null);
+            if (name == "table" && !starts)
                 open.Pop();
-            else if (tag is "td" or "th")
-            {
-                table.Column = Math.Max(table.Column, Number(text, "Index") - 1);
-                while (table.OccupiedUntilRow.GetValueOrDefault(table.Column) >= table.Rows)
-                    table.Column++;
-                table.Cell = new StringBuilder();
-                table.Span = (
-                    Math.Max(Number(text, "rowspan"), Number(text, "MergeDown") + 1),
-                    Math.Max(Number(text, "colspan"), Number(text, "MergeAcross") + 1)
-                );
-            }
-            else
-                table.Cell?.Append(' ');
         }
     }
 
-    private void EndCell(Table table, List<(int, Merge)> allMerges)
+    private IEnumerable<HtmlToken> Tokens()
     {
-        if (table.Cell is not { } text)
-            return;
-        table.Cell = null;
-        var rows = Math.Clamp(table.Span.Rows, 1, 10_000);
-        var columns = Math.Clamp(table.Span.Columns, 1, TableFileRow.MaxColumns);
-        table.Row.Set(table.Column, reading.CellOf(WebUtility.HtmlDecode(text.ToString()).Trim()));
-        if (rows > 1 || columns > 1)
-            allMerges.Add(
-                (table.Number, new Merge(table.Rows, table.Column, table.Rows + rows - 1, table.Column + columns - 1))
-            );
-        for (var column = 0; column < columns; column++, table.Column++)
-            if (rows > 1)
-                table.OccupiedUntilRow[table.Column] = table.Rows + rows - 1;
-    }
-
-    /// <summary>Returns the tags with their content, and the text between them. Tag names are in lower case, and end tags have a slash.</summary>
-    private static IEnumerable<(string Tag, string Text)> Tokens(TextReader page)
-    {
-        var text = new StringBuilder();
-        string? skipUntil = null;
-        for (int letter; (letter = page.Read()) >= 0; )
+        using var page = reading.Open(path);
+        using var tokenizer = new HtmlTokenizer(new TextSource(new StringTextSource(page.ReadToEnd())), HtmlEntityProvider.Resolver)
         {
-            if (letter != '<' || !(char.IsLetter((char)page.Peek()) || page.Peek() is '/' or '!' or '?'))
-            {
-                if (skipUntil is null && text.Length < 32_767)
-                    text.Append((char)letter);
-                continue;
-            }
-            if (text.Length > 0)
-                yield return ("", text.ToString());
-            text.Clear();
-            var inside = ReadTag(page);
-            var name = Name().Match(inside) is { Success: true } found
-                ? found.Groups[1].Value + found.Groups[2].Value.ToLowerInvariant()
-                : "!";
-            if (skipUntil is not null && name != skipUntil)
-                continue;
-            skipUntil = name is "style" or "script" && !inside.EndsWith('/') ? $"/{name}" : null;
-            var closes = name.StartsWith('/') ? "/" : "";
-            yield return (
-                name.TrimStart('/') switch
-                {
-                    "row" => $"{closes}tr",
-                    "cell" => $"{closes}td",
-                    _ => name,
-                },
-                inside
-            );
-            if (inside.EndsWith('/') && name is "cell" or "row" or "td" or "tr")
-                yield return (name is "cell" or "td" ? "/td" : "/tr", "");
-        }
-    }
-
-    private static string ReadTag(TextReader page)
-    {
-        var tag = new StringBuilder();
-        var quote = '\0';
-        for (int letter; (letter = page.Read()) >= 0; )
+            SkipComments = true,
+            SkipRawText = true,
+            ShouldEmitAttribute = (ref StructHtmlToken tag, ReadOnlyMemory<char> _) => tag.Attributes.Count < MaxAttributes,
+        };
+        while (tokenizer.Get() is { Type: not HtmlTokenType.EndOfFile } token)
         {
-            var isComment = tag.Length >= 3 && tag[0] == '!' && tag[1] == '-' && tag[2] == '-';
-            if (letter == '>' && (isComment ? tag.Length >= 5 && tag[^1] == '-' && tag[^2] == '-' : quote == '\0'))
-                break;
-            if (!isComment && letter is '"' or '\'')
-                quote =
-                    quote == '\0' ? (char)letter
-                    : quote == letter ? '\0'
-                    : quote;
-            // only the end of a comment is needed
-            if (isComment && tag.Length > 8)
-                tag.Remove(3, tag.Length - 5);
-            if (tag.Length < 8_192)
-                tag.Append((char)letter);
+            if (token is HtmlTagToken { Type: HtmlTokenType.StartTag, Name: "script" or "style", IsSelfClosing: false })
+                tokenizer.State = HtmlParseMode.Rawtext;
+            yield return token;
         }
-        return tag.ToString();
     }
 
-    private static int Number(string tag, string attribute)
-    {
-        var at = tag.IndexOf(attribute, StringComparison.OrdinalIgnoreCase);
-        if (at < 0)
-            return 0;
-        var value = tag.AsSpan(at + attribute.Length).TrimStart(" =\"'");
-        var end = value.IndexOfAnyExceptInRange('0', '9');
-        return int.TryParse(
-            end < 0 ? value : value[..end],
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var number
-        )
+    private static int NumberAt(HtmlTagToken tag, string attribute) =>
+        int.TryParse(tag.GetAttribute(attribute), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : 0;
-    }
 
-    [GeneratedRegex(@"^(/?)(?:\w+:)?(\w+)", RegexOptions.CultureInvariant)]
-    private static partial Regex Name();
+    private sealed class Table(int number)
+    {
+        private readonly Dictionary<int, int> occupiedUntilRow = [];
+        private int column;
+        private Merge span;
+
+        public int Number => number;
+        public TableFileRow Row { get; } = new();
+        public List<Merge> Merges { get; } = [];
+        public StringBuilder? Cell { get; private set; }
+
+        /// <param name="tag">null: the last row has only ended</param>
+        public void BeginRow(HtmlTagToken? tag)
+        {
+            var isHidden = tag?.GetAttribute("style").Contains("display:none", StringComparison.OrdinalIgnoreCase);
+            Row.Begin(
+                tag is null ? Row.Number : Math.Max(Row.Number + 1, NumberAt(tag, "ss:index")),
+                isHidden == true || tag?.GetAttribute("ss:hidden") == "1"
+            );
+            column = 0;
+        }
+
+        public void BeginCell(HtmlTagToken tag)
+        {
+            column = Math.Clamp(NumberAt(tag, "ss:index") - 1, column, Math.Max(column, TableFileRow.MaxColumns));
+            while (occupiedUntilRow.GetValueOrDefault(column, -1) >= Row.Number)
+                column++;
+            var down = Math.Max(NumberAt(tag, "rowspan") - 1, NumberAt(tag, "ss:mergedown"));
+            var across = Math.Max(NumberAt(tag, "colspan") - 1, NumberAt(tag, "ss:mergeacross"));
+            span = new(Row.Number, column, Row.Number + Math.Min(down, MaxRowSpan), column + Math.Min(across, TableFileRow.MaxColumns));
+            Cell = new();
+        }
+
+        public void EndCell(TextReading reading)
+        {
+            if (Cell is null)
+                return;
+            Row.Set(column, reading.CellOf(Cell.ToString().Trim()));
+            Cell = null;
+            var spansRows = span.LastRow > span.Row;
+            if (spansRows || span.LastColumn > column)
+                Merges.Add(span);
+            for (; column <= span.LastColumn; column++)
+                if (spansRows && column < TableFileRow.MaxColumns)
+                    occupiedUntilRow[column] = span.LastRow;
+        }
+    }
 }

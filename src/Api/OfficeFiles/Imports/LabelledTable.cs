@@ -249,7 +249,7 @@ public sealed class LabelledTable
         }
     }
 
-    private string TextOf(Cell cell) => CellText.Clean(OldFonts.Decode(cell.Text, encoding));
+    private string TextOf(Cell cell) => CellText.Clean(RowFont.Decode(cell.Text, encoding));
 
     /// <summary>A title may add a note to its label: "Ngày sinh (ngày/tháng/năm)".</summary>
     private static string TitleKey(string title, string[] wanted) =>

@@ -29,6 +29,15 @@ internal static class RowFont
         return mayBeUnicode ? [.. best.Prepend(FontEncoding.Unicode).Distinct()] : best;
     }
 
+    /// <summary>For a table in which nobody can be asked: another font than the sheet's counts only if it gives Vietnamese words.</summary>
+    public static string Decode(string text, FontEncoding ofSheet)
+    {
+        if (!OldFonts.MayBeOld(text) || ofSheet == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(text))
+            return text;
+        var best = OldFonts.Decode(text, BestFonts(text, ofSheet).FirstOrDefault(ofSheet));
+        return VietnameseWords.AreAllSyllables(best) ? best : OldFonts.Decode(text, ofSheet);
+    }
+
     /// <summary>The font that the row's letters prove; null if they would fit several.</summary>
     private static FontEncoding? OfCells(TableFileRow row, FontEncoding ofSheet)
     {

@@ -43,7 +43,7 @@ internal sealed class SheetScan
         [
             .. from column in columns
             let id = column.Meaning == ColumnMeanings.Own ? MemberDetails.OwnPrefix + column.Title : column.Meaning
-            where column.Meaning == ColumnMeanings.Own || MemberDetails.Known.Any(detail => detail.Id == id)
+            where column.Meaning == ColumnMeanings.Own || MemberDetails.KnownIds.Contains(id)
             select (column.Position, id),
         ];
 

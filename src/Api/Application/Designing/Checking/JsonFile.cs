@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Procedures.Api.Application.Shared;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Designing.Checking;
@@ -7,11 +8,6 @@ namespace Procedures.Api.Application.Designing.Checking;
 /// <summary>A JSON file that knows the line of each of its values.</summary>
 public sealed partial class JsonFile
 {
-    private static readonly UTF8Encoding StrictUtf8 = new(
-        encoderShouldEmitUTF8Identifier: false,
-        throwOnInvalidBytes: true
-    );
-
     private readonly byte[] bytes = [];
 
     /// <summary>Where each value begins, by its path: "$.root.activities[2].who".</summary>
@@ -23,13 +19,10 @@ public sealed partial class JsonFile
         Path = path;
         try
         {
-            Text = File.ReadAllText(path, StrictUtf8);
+            var text = UnicodeText.Read(File.OpenRead(path));
+            Text = text ?? "";
             bytes = Encoding.UTF8.GetBytes(Text);
-            Fault = Index(options);
-        }
-        catch (DecoderFallbackException)
-        {
-            Fault = Error(1, "The file is not saved as UTF-8.");
+            Fault = text is null ? Error(1, "The file is not saved as UTF-8.") : Index(options);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
