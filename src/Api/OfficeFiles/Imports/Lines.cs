@@ -108,12 +108,13 @@ public sealed record ReadContext(
     int? HeaderRow = null
 );
 
-/// <summary>
-/// A file whose lines can be imported. They are streamed from the file on every pass, because a province has 147,994 of them.
-/// The notes, questions and counts in <see cref="Head"/> cover the whole file.
-/// </summary>
+/// <summary>A file whose lines can be imported. They are streamed from the file on every pass, because a province has 147,994 of them.</summary>
 public interface IListFile
 {
+    /// <summary>The part of <see cref="Head"/> that is known before any line is read.</summary>
+    ReadHead Outline { get; }
+
+    /// <summary>Adds the notes, questions and refusals that come from the lines. It costs a pass, unless they have been read to their end.</summary>
     ReadHead Head { get; }
     IEnumerable<OrganisationLine> Organisations();
     IEnumerable<MemberLine> Members();

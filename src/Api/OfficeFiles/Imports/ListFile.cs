@@ -14,8 +14,11 @@ internal sealed class ListFile : IListFile
     private readonly OrganisationNames names;
     private readonly DateOnly asOf;
     private readonly bool marksFullMembers;
-    private readonly MissingCells missingCells;
+    private readonly List<SheetScan> scans;
     private readonly ImmutableArray<OrganisationLine> organisations = [];
+
+    /// <summary>Null until the lines have been read to their end.</summary>
+    private Findings? findings;
 
     private ListFile(
         TableFile file,
@@ -28,50 +31,34 @@ internal sealed class ListFile : IListFile
     {
         var asOf = scans.Select(scan => scan.AsOf).FirstOrDefault(day => day is not null);
         (this.file, this.context, this.names, this.asOf) = (file, context, names, asOf ?? context.Today);
+        this.scans = scans;
         plans = [.. scans.Select(scan => scan.Plan!)];
         marksFullMembers = scans.Any(scan => scan.Survey!.MarksFullMembers);
-        var findings = new Findings();
-        var questions = ImmutableArray<ReadQuestion>.Empty;
         if (kind == ListKind.Organisations)
-            organisations = new OrganisationReader(file, context, names, this.asOf, findings).Read(plans);
-        else
-        {
-            foreach (var _ in Members(findings)) { }
-            if (findings.NumberWrong.Times is >= 3 and var mismatches && mismatches * 5 > findings.NumberChecked)
-                throw new UnreadableException(ReadRefusals.ColumnSortedSeparately(mismatches, findings.NumberChecked));
-            questions = Questions.Of(
-                [.. scans.Select(scan => scan.Survey!)],
-                plans,
-                findings,
-                names,
-                context.Answers,
-                marksFullMembers
-            );
-        }
+            organisations = new OrganisationReader(file, context, names, this.asOf, findings = new()).Read(plans);
         var scope =
             plans.Select(plan => plan.Scope).Distinct().ToArray() is [var organisation] && organisation != context.Scope
                 ? organisation
                 : (OrganisationId?)null;
-        Head = new ReadHead(
-            kind,
-            null,
-            sheets,
-            scope,
-            asOf,
-            findings.Notes(),
-            questions,
-            ColumnsOf(scans),
-            findings.Skipped,
-            []
-        );
-        missingCells = findings.MissingCells;
+        Outline = new ReadHead(kind, null, sheets, scope, asOf, [], [], ColumnsOf(scans), 0, []);
     }
 
-    public ReadHead Head { get; private set; }
+    public ReadHead Outline { get; private set; }
+
+    public ReadHead Head => field ??= Summarise(ReadToEnd());
 
     public IEnumerable<OrganisationLine> Organisations() => organisations;
 
-    public IEnumerable<MemberLine> Members() => Head.Kind == ListKind.Members ? Members(new Findings()) : [];
+    public IEnumerable<MemberLine> Members()
+    {
+        if (Outline.Kind != ListKind.Members)
+            yield break;
+        var found = new Findings();
+        var reader = new MemberReader(file, context, names, asOf, marksFullMembers, found);
+        foreach (var line in plans.SelectMany(reader.Read))
+            yield return line;
+        findings = found;
+    }
 
     public IEnumerable<ListRow> Rows(Func<LinePlace, bool> wanted)
     {
@@ -94,23 +81,42 @@ internal sealed class ListFile : IListFile
             ? (SheetValue)(KnownDay?)day
             : OldFonts.Decode(cell.Text, font);
 
-    private IEnumerable<MemberLine> Members(Findings findings)
+    private Findings ReadToEnd()
     {
-        var reader = new MemberReader(file, context, names, asOf, marksFullMembers, findings);
-        return plans.SelectMany(reader.Read);
+        if (findings is null)
+            foreach (var _ in Members()) { }
+        return findings!;
+    }
+
+    private ReadHead Summarise(Findings found)
+    {
+        if (found.NumberWrong.Times is >= 3 and var mismatches && mismatches * 5 > found.NumberChecked)
+            return new RefusedFile(
+                Outline.Kind,
+                ReadRefusals.ColumnSortedSeparately(mismatches, found.NumberChecked)
+            ).Head;
+        var head = Outline with { Notes = found.Notes(), Skipped = found.Skipped };
+        if (Outline.Kind == ListKind.Organisations)
+            return head;
+        var surveys = scans.Select(scan => scan.Survey!);
+        var questions = Questions.Of([.. surveys], plans, found, names, context.Answers, marksFullMembers);
+        if (Outline.NewCells.IsEmpty && found.MissingCells.Question(context, names) is { } create)
+            questions = questions.Insert(0, create);
+        return head with { Questions = [.. Outline.Questions, .. questions] };
     }
 
     /// <summary>If the person wants the missing cells created, the file is read again as if they existed.</summary>
     public static IListFile Read(TableFile file, ListKind kind, ReadContext context)
     {
         var first = Scan(file, kind, context);
-        if (first is not ListFile list || list.missingCells.Question(context, list.names) is not { } question)
+        if (first is not ListFile list || !MissingCells.MayBeWanted(context))
             return first;
-        var cells = list.missingCells.Wanted(context, list.names);
-        if (!cells.IsEmpty)
-            list = (ListFile)Scan(file, kind, context with { Directory = context.Directory.Replacing(cells, []) });
-        list.Head = list.Head with { Questions = [question, .. list.Head.Questions], NewCells = cells };
-        return list;
+        var missing = list.ReadToEnd().MissingCells;
+        if (missing.Wanted(context, list.names) is not { IsEmpty: false } cells)
+            return first;
+        var again = (ListFile)Scan(file, kind, context with { Directory = context.Directory.Replacing(cells, []) });
+        again.Outline = again.Outline with { Questions = [missing.Question(context, list.names)!], NewCells = cells };
+        return again;
     }
 
     private static ImmutableArray<ReadColumn> ColumnsOf(IEnumerable<SheetScan> scans) =>

@@ -14,10 +14,7 @@ public static class ListFiles
     public const int MaxRows = 300_000;
     internal const int MaxDepth = 64;
 
-    /// <summary>
-    /// Reads the whole file once or twice, so that <see cref="IListFile.Head"/> describes all of it.
-    /// Bad content gives a refusal, never an exception.
-    /// </summary>
+    /// <summary>Scans the whole file. Bad content gives a refusal, never an exception.</summary>
     /// <param name="path">the file's location; its lines are read from there on every pass</param>
     /// <param name="fileName">the original name; in a file without sheets it names the only table</param>
     public static IListFile Open(string path, string fileName, ListKind expected, ReadContext context)
@@ -60,6 +57,8 @@ internal sealed class RefusedFile(
     ReadQuestion? question = null
 ) : IListFile
 {
+    public ReadHead Outline => Head;
+
     public ReadHead Head { get; } =
         new(
             kind,

@@ -8,7 +8,8 @@ namespace Procedures.Api.OfficeFiles.Imports;
 public sealed partial class MissingCells
 {
     private const string QuestionId = "new-cells",
-        Create = "create";
+        Create = "create",
+        DoNotCreate = "no";
     private const int MaxNamed = 30,
         MaxNameLength = 200;
 
@@ -51,12 +52,15 @@ public sealed partial class MissingCells
                 $"Sổ chưa có {cells.Count} chi bộ mà tệp ghi (số người): {list}. Lập luôn khi ghi?",
                 $"The register lacks {Plural.Of(cells.Count, "cell")} that the file names (with the number of people): {list}. Create them with the import?"
             ),
-            [new("no", new("Không lập", "No")), .. ways]
+            [new(DoNotCreate, new("Không lập", "No")), .. ways]
         );
 
         static ReadChoice Under(string id, Text committee) =>
             new(id, new($"Lập, thuộc {committee.Vi}", $"Create under {committee.En}"));
     }
+
+    internal static bool MayBeWanted(ReadContext context) =>
+        context.Answers.GetValueOrDefault(QuestionId, DoNotCreate) != DoNotCreate;
 
     /// <summary>The cells as they will be, with the next free ids. Empty unless the person has asked for them.</summary>
     internal ImmutableArray<Organisation> Wanted(ReadContext context, OrganisationNames names)

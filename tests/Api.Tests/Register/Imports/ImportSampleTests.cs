@@ -33,8 +33,11 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     public async Task Every_list_of_members_finds_existing_members()
     {
         await using var office = await installations.WithMembersAsync();
+        // one list has this further column, which would change its members
+        var withoutResidence = ("column/chi bộ nơi cư trú", "ignore");
         foreach (var file in Files)
-            Counts(await office.ReadAsync(ListKind.Members, file)).ShouldBe(Expected(file, "again"), file);
+            Counts(await office.ReadAsync(ListKind.Members, file, withoutResidence))
+                .ShouldBe(Expected(file, "again"), file);
     }
 
     [Fact]

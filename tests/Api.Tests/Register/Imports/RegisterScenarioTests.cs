@@ -101,7 +101,11 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
         var preview = await office.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx");
         (preview.Questions.Count, preview.Counts.New, preview.Counts.Conflict).ShouldBe((2, 29, 11));
         await using var full = await installations.WithMembersAsync();
-        (await full.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx")).Counts.Same.ShouldBe(40);
+        var again = await full.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx");
+        (again.Counts.Same + again.Counts.Changed).ShouldBe(40);
+        (await full.RowsAsync(again, RowState.Changed))
+            .SelectMany(row => row.Changes)
+            .ShouldAllBe(change => change.Name == "Chi bộ nơi cư trú");
     }
 
     [Theory]

@@ -116,13 +116,13 @@ public sealed class ImportReader(
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        if (file.Head.Refusal is not null)
+        if (file.Outline.Refusal is not null)
         {
             await RefuseAsync(import, ImportHeads.Of(file.Head), cancel);
             return;
         }
-        var asOf = file.Head.AsOf is { } day && day < today ? day : today;
-        var scope = file.Head.Scope ?? import.Reach;
+        var asOf = file.Outline.AsOf is { } day && day < today ? day : today;
+        var scope = file.Outline.Scope ?? import.Reach;
         if (import.Kind == ListKind.Organisations)
         {
             var (counts, head) = await organisations.PreviewAsync(import, file, current, asOf, cancel);
@@ -133,13 +133,17 @@ public sealed class ImportReader(
             database,
             People(),
             numbers,
-            new MemberLineMatcher(current, numbers, file.Head.NewCells, import.Reach, asOf, today),
+            new MemberLineMatcher(current, numbers, file.Outline.NewCells, import.Reach, asOf, today),
             import
         );
         if (
             await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel)
-            is var (memberCounts, memberHead, seen)
+            is not var (memberCounts, memberHead, seen)
         )
+            return;
+        if (file.Head.Refusal is not null)
+            await RefuseAsync(import, ImportHeads.Of(file.Head), cancel);
+        else
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, memberCounts, memberHead, seen, cancel);
     }
 

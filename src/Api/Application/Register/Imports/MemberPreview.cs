@@ -43,11 +43,14 @@ internal sealed class MemberPreview(
         matcher.RegisterStart = first ?? matcher.AsOf;
         var counts = new Dictionary<string, int>();
         var number = 0;
-        foreach (var block in file.Members().Chunk(BatchSize))
+        using var blocks = file.Members().Chunk(BatchSize).GetEnumerator();
+        for (var hasBlock = Task.FromResult(blocks.MoveNext()); await hasBlock; )
         {
             cancel.ThrowIfCancellationRequested();
-            var lines = block.Select(line => matcher.Identify(++number, line, known)).ToArray();
-            await WriteAsync(lines, counts, cancel);
+            var block = blocks.Current;
+            // the next block is read while this one is matched and stored
+            hasBlock = Task.Run(blocks.MoveNext, cancel);
+            await Task.WhenAll(hasBlock, StageAsync(block));
             if (!await progress(number))
                 return null;
         }
@@ -72,6 +75,9 @@ internal sealed class MemberPreview(
             ],
         };
         return (ImportCounts.From(counts), head, seen);
+
+        async Task StageAsync(MemberLine[] block) =>
+            await WriteAsync([.. block.Select(line => matcher.Identify(++number, line, known))], counts, cancel);
     }
 
     private async Task WriteAsync(IdentifiedLine[] lines, Dictionary<string, int> counts, CancellationToken cancel)
