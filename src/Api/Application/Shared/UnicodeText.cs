@@ -4,7 +4,10 @@ namespace Procedures.Api.Application.Shared;
 
 public static class UnicodeText
 {
-    private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+    private static readonly UTF8Encoding Strict = new(
+        encoderShouldEmitUTF8Identifier: false,
+        throwOnInvalidBytes: true
+    );
 
     /// <summary>Reads UTF-8, or what the byte order mark names. Returns null for text in an old code page. It closes the stream.</summary>
     public static string? Read(Stream content)

@@ -20,7 +20,10 @@ internal sealed partial class ColumnExamples(SheetPlan plan, ListKind kind)
 
     /// <summary>The columns that have values, each with its meaning.</summary>
     public IEnumerable<ListColumn> Columns =>
-        from column in ColumnMeanings.Name(plan.Header.Titles, Array.FindLastIndex(values, list => list is not null) + 1)
+        from column in ColumnMeanings.Name(
+            plan.Header.Titles,
+            Array.FindLastIndex(values, list => list is not null) + 1
+        )
         where values[column.Position] is not null
         select column with
         {

@@ -120,7 +120,10 @@ internal static class ColumnTitles
                 + "Ngày kết nạp Chính thức|Vào Đảng Chính thức|Chính thức"
         ),
         (Field.DecisionDate, "Ngày quyết định kết nạp|Ngày QĐ kết nạp|Ngày quyết định|Ngày QĐ"),
-        (Field.State, "Trạng thái|Tình trạng|Loại đảng viên|Trạng thái đảng viên|Tình trạng sinh hoạt|Diện đảng viên|Tình trạng đảng viên|Trạng thái sinh hoạt"),
+        (
+            Field.State,
+            "Trạng thái|Tình trạng|Loại đảng viên|Trạng thái đảng viên|Tình trạng sinh hoạt|Diện đảng viên|Tình trạng đảng viên|Trạng thái sinh hoạt"
+        ),
         (
             Field.PersonalId,
             "Số định danh cá nhân|Số định danh|Mã định danh cá nhân|Số CCCD|CCCD|Số căn cước|Số căn cước công dân|Căn cước công dân|Căn cước|CMND/CCCD|Số CMND/CCCD|CCCD/CMND|Số CCCD/CMND|Số định danh cá nhân/CCCD|"

@@ -60,7 +60,9 @@ internal static partial class FileKinds
         var content = File.ReadAllBytes(path);
         if (HasPart("EncryptedPackage"))
             throw new UnreadableException(ReadRefusals.Locked);
-        return HasPart("Workbook") || HasPart("Book") ? new XlsFile(path) : throw new UnreadableException(ReadRefusals.NoTable);
+        return HasPart("Workbook") || HasPart("Book")
+            ? new XlsFile(path)
+            : throw new UnreadableException(ReadRefusals.NoTable);
 
         bool HasPart(string name) => content.AsSpan().IndexOf(Encoding.Unicode.GetBytes(name)) >= 0;
     }

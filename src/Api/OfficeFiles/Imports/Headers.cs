@@ -96,14 +96,24 @@ internal static class Headers
         // if two columns mean the same, the other one is left without a meaning
         var meanings = claims
             .OrderBy(claim => claim.Rank)
-            .DistinctBy(claim => claim.Meaning is ColumnMeanings.Own or ColumnMeanings.Ignore ? $"{claim.Position}" : claim.Meaning)
+            .DistinctBy(claim =>
+                claim.Meaning is ColumnMeanings.Own or ColumnMeanings.Ignore ? $"{claim.Position}" : claim.Meaning
+            )
             .ToImmutableDictionary(claim => claim.Position, claim => claim.Meaning);
         var fields =
             from column in meanings
             let field = ColumnMeanings.FieldOf(column.Value, kind)
             where field != Field.Unknown
             select KeyValuePair.Create(field, column.Key);
-        return new(rows[first].Number, rows[last].Number, fields.ToImmutableSortedDictionary(), meanings, encoding, known, titles);
+        return new(
+            rows[first].Number,
+            rows[last].Number,
+            fields.ToImmutableSortedDictionary(),
+            meanings,
+            encoding,
+            known,
+            titles
+        );
     }
 
     /// <summary>

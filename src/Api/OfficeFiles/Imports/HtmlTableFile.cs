@@ -28,7 +28,10 @@ internal sealed class HtmlTableFile : TableFile
         (this.path, this.reading) = (path, reading);
         Sheets = [new(fileName, false)];
         var sizes = AllRows().CountBy(table => table.Number).ToArray();
-        largest = sizes.Length > 0 ? sizes.MaxBy(size => size.Value).Key : throw new UnreadableException(ReadRefusals.NoTable);
+        largest =
+            sizes.Length > 0
+                ? sizes.MaxBy(size => size.Value).Key
+                : throw new UnreadableException(ReadRefusals.NoTable);
     }
 
     public override IReadOnlyList<SheetName> Sheets { get; }
@@ -84,11 +87,15 @@ internal sealed class HtmlTableFile : TableFile
     private IEnumerable<HtmlToken> Tokens()
     {
         using var page = reading.Open(path);
-        using var tokenizer = new HtmlTokenizer(new TextSource(new StringTextSource(page.ReadToEnd())), HtmlEntityProvider.Resolver)
+        using var tokenizer = new HtmlTokenizer(
+            new TextSource(new StringTextSource(page.ReadToEnd())),
+            HtmlEntityProvider.Resolver
+        )
         {
             SkipComments = true,
             SkipRawText = true,
-            ShouldEmitAttribute = (ref StructHtmlToken tag, ReadOnlyMemory<char> _) => tag.Attributes.Count < MaxAttributes,
+            ShouldEmitAttribute = (ref StructHtmlToken tag, ReadOnlyMemory<char> _) =>
+                tag.Attributes.Count < MaxAttributes,
         };
         while (tokenizer.Get() is { Type: not HtmlTokenType.EndOfFile } token)
         {
@@ -132,7 +139,12 @@ internal sealed class HtmlTableFile : TableFile
                 column++;
             var down = Math.Max(NumberAt(tag, "rowspan") - 1, NumberAt(tag, "ss:mergedown"));
             var across = Math.Max(NumberAt(tag, "colspan") - 1, NumberAt(tag, "ss:mergeacross"));
-            span = new(Row.Number, column, Row.Number + Math.Min(down, MaxRowSpan), column + Math.Min(across, TableFileRow.MaxColumns));
+            span = new(
+                Row.Number,
+                column,
+                Row.Number + Math.Min(down, MaxRowSpan),
+                column + Math.Min(across, TableFileRow.MaxColumns)
+            );
             Cell = new();
         }
 

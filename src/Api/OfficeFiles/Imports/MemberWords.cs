@@ -85,10 +85,7 @@ internal static class MemberWords
             return new(null, [], true);
         string?[] marks =
         [
-            Has("mien sinh hoat")
-            || Has("mien cong tac")
-            || Has("duoc mien")
-            || key is "mien" or "mien sh" or "mien ct"
+            Has("mien sinh hoat") || Has("mien cong tac") || Has("duoc mien") || key is "mien" or "mien sh" or "mien ct"
                 ? "exempt"
                 : null,
             Has("dinh chi") || Has("khong tinh theo quy dinh") ? "suspended" : null,

@@ -77,11 +77,14 @@ public sealed partial class MissingCells
         Organisation Begin(MissingCell cell)
         {
             var parent = directory.Get(
-                cell.Committee == directory.Root ? new(int.Parse(answer!, CultureInfo.InvariantCulture)) : cell.Committee
+                cell.Committee == directory.Root
+                    ? new(int.Parse(answer!, CultureInfo.InvariantCulture))
+                    : cell.Committee
             );
-            var own = cell.Code is { } typed && (OrganisationNames.Code(typed) ?? typed) is var code && codes.Add(code)
-                ? code
-                : null;
+            var own =
+                cell.Code is { } typed && (OrganisationNames.Code(typed) ?? typed) is var code && codes.Add(code)
+                    ? code
+                    : null;
             var listed = new ListedOrganisation(
                 own ?? OrganisationReader.ProvisionalCode(++lastProvisional),
                 Provisional: own is null,

@@ -43,11 +43,7 @@ internal sealed class OrganisationReader(
             {
                 rows[i] = rows[i] with
                 {
-                    Line = rows[i].Line with
-                    {
-                        Code = ProvisionalCode(++lastNumber),
-                        Provisional = true,
-                    },
+                    Line = rows[i].Line with { Code = ProvisionalCode(++lastNumber), Provisional = true },
                 };
                 findings.Provisional.Add();
             }

@@ -34,7 +34,12 @@ internal static class OrganisationRowReader
         if (font != FontEncoding.Unicode)
             findings.AddOldFont(font, name);
         if (fonts.Length != 1)
-            AddFault("unclear-font", "name", "Không rõ phông chữ. Đề nghị gõ lại tên.", "The font is unclear. Type the name again.");
+            AddFault(
+                "unclear-font",
+                "name",
+                "Không rõ phông chữ. Đề nghị gõ lại tên.",
+                "The font is unclear. Type the name again."
+            );
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
         var code = Text(Field.Code) is { } typedCode

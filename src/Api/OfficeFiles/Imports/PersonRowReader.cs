@@ -126,7 +126,10 @@ internal sealed class PersonRowReader(
             if (cell.Kind == CellKind.Error || plan.Printed(cell, font) is not { Length: > 0 } text)
                 continue;
             // Excel drops the first digit of a phone number
-            details = details.Add(id, id == MemberDetails.Phone && cell.Kind == CellKind.Number && text.Length == 9 ? $"0{text}" : text);
+            details = details.Add(
+                id,
+                id == MemberDetails.Phone && cell.Kind == CellKind.Number && text.Length == 9 ? $"0{text}" : text
+            );
         }
         return details;
     }

@@ -26,7 +26,12 @@ internal static partial class VietnameseWords
 
     /// <summary>One point for each word that is spelled as a Vietnamese syllable, and another if it is common in names.</summary>
     public static int Score(string text) =>
-        Words(text).Sum(word => !IsSyllable(word) ? 0 : Common.Contains(word.ToLowerInvariant()) ? 2 : 1);
+        Words(text)
+            .Sum(word =>
+                !IsSyllable(word) ? 0
+                : Common.Contains(word.ToLowerInvariant()) ? 2
+                : 1
+            );
 
     public static bool AreAllSyllables(string text) => Words(text).All(IsSyllable);
 

@@ -67,7 +67,11 @@ public sealed class ColumnChoiceTests : IDisposable
     [InlineData("Trạng thái", "Bỏ sinh hoạt", "gone")]
     [InlineData("Ghi chú", "Từ trần năm 2024", "as-written")]
     [InlineData("Hiện nay", "Khai trừ", "as-written")]
-    public void A_status_that_is_not_certain_holds_its_row_until_it_is_answered(string title, string words, string answer)
+    public void A_status_that_is_not_certain_holds_its_row_until_it_is_answered(
+        string title,
+        string words,
+        string answer
+    )
     {
         var text = $"{Head},{title}\n{Person},{words}";
         var file = list.Read(text);

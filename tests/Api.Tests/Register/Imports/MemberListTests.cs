@@ -156,7 +156,19 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
     public async Task A_list_that_is_imported_and_exported_again_has_lost_no_value()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        string[] values = ["Hà Văn Thử", "0912 345 678", "Xã Mẫu", "Nông dân", "12/12", "Sơ cấp", "Không", "Tổ 2", "=1+1", "Thương binh"];
+        string[] values =
+        [
+            "Hà Văn Thử",
+            "0912 345 678",
+            "Xã Mẫu",
+            "Nông dân",
+            "12/12",
+            "Sơ cấp",
+            "Không",
+            "Tổ 2",
+            "=1+1",
+            "Thương binh",
+        ];
         var list = $"""
             Mã chi bộ,Ngày sinh,Ngày vào Đảng,Ngày chính thức,Họ tên đang dùng,SĐT,Quê quán,Nghề nghiệp,Học vấn,LLCT,Tôn giáo,Tổ đảng,Ghi chú
             52.202.001,12/03/1970,03/02/2005,03/02/2006,{string.Join(',', values)}

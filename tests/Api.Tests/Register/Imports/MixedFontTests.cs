@@ -36,10 +36,10 @@ public sealed class MixedFontTests : IDisposable
 
         var answered = Read(InTcvn3, "Cao Anh Lù", (question.Id, question.Choices.Single(Reads("Cao Anh Lự")).Id));
 
-        answered.Members().Last().ShouldSatisfyAllConditions(
-            line => line.Name.ShouldBe("Cao Anh Lự"),
-            line => line.Faults.ShouldBeEmpty()
-        );
+        answered
+            .Members()
+            .Last()
+            .ShouldSatisfyAllConditions(line => line.Name.ShouldBe("Cao Anh Lự"), line => line.Faults.ShouldBeEmpty());
 
         static Func<ReadChoice, bool> Reads(string name) => choice => choice.Words.Vi == name;
     }

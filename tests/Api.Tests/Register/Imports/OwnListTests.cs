@@ -40,7 +40,9 @@ public sealed class OwnListTests(Installations installations) : IClassFixture<In
 
         var cell = (await office.MembersAsync())["Lê Thị Thử"].Cell;
         office.Directory.NameOf(cell).ShouldBe("Chi bộ thôn Tây");
-        office.Directory.NameOf(office.Directory.ParentAt(cell, Samples.Today)!.Value).ShouldBe("Đảng bộ phường Mẫu 202");
+        office
+            .Directory.NameOf(office.Directory.ParentAt(cell, Samples.Today)!.Value)
+            .ShouldBe("Đảng bộ phường Mẫu 202");
     }
 
     [Fact]

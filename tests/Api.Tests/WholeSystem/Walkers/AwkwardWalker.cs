@@ -229,7 +229,12 @@ internal sealed class AwkwardWalker
             return await TryAsync(work, new(Vote.NotReached) { Change = FormVariant.VoteAgainstAsync });
         if (work.Step is not Meeting || work.Item.Part == Meeting.Convene || !troubledSteps.Add(work.Item.Step))
             return false;
-        if (!await TryAsync(work, new(Meeting.Postpone) { Outcome = Meeting.Postpone, Change = page => PostponeAsync(page, work) }))
+        if (
+            !await TryAsync(
+                work,
+                new(Meeting.Postpone) { Outcome = Meeting.Postpone, Change = page => PostponeAsync(page, work) }
+            )
+        )
             return false;
         var after = (await office.ReadAsync(work.Case.Id)).State;
         string[] ofMeeting =

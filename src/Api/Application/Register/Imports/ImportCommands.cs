@@ -94,7 +94,15 @@ public sealed class ImportCommands(
                 var answers = (await imports.LastAnswersAsync(kind, reach)).Where(IsRemembered).ToDictionary();
                 if (encoding is not null)
                     answers[EncodingQuestion.Id] = encoding;
-                var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today, answers);
+                var number = await imports.AddAsync(
+                    kind,
+                    file,
+                    viewer.Person,
+                    viewer.Name,
+                    reach,
+                    clock.Today,
+                    answers
+                );
                 service.Wake();
                 return number;
             case UploadResult.Saved { File: var empty }:
@@ -149,11 +157,15 @@ public sealed class ImportCommands(
         if (version is { } seen && seen != import.Version)
             return OutOfDate;
         var isAboutFile = newAnswers.Any(pair =>
-            pair.Key == "header-row" || columns.ContainsKey(pair.Key) || (import.Head?.Questions ?? []).Any(question => question.Id == pair.Key)
+            pair.Key == "header-row"
+            || columns.ContainsKey(pair.Key)
+            || (import.Head?.Questions ?? []).Any(question => question.Id == pair.Key)
         );
         // a meaning that moves to another column leaves the one that had it
         var replaced = newAnswers
-            .Where(pair => columns.ContainsKey(pair.Key) && pair.Value is not (ColumnMeanings.Own or ColumnMeanings.Ignore))
+            .Where(pair =>
+                columns.ContainsKey(pair.Key) && pair.Value is not (ColumnMeanings.Own or ColumnMeanings.Ignore)
+            )
             .SelectMany(pair => columns.Where(column => column.Value == pair.Value), (_, column) => column.Key);
         var all = import.Answers.RemoveRange(replaced).SetItems(newAnswers);
         if (!await imports.AnswerAsync(import, all, again: isAboutFile))
@@ -363,7 +375,14 @@ public sealed class ImportCommands(
     private async Task ApplyChoicesAsync(Import import, KeyValuePair<string, string>[] newAnswers)
     {
         await numbers.LoadAsync();
-        var matcher = new MemberLineMatcher(referenceData.Current, numbers, import.Head!.NewCells, import.Reach, import.AsOf, clock.Today);
+        var matcher = new MemberLineMatcher(
+            referenceData.Current,
+            numbers,
+            import.Head!.NewCells,
+            import.Reach,
+            import.AsOf,
+            clock.Today
+        );
         var calls = new List<Call>();
         foreach (var (place, chosen) in newAnswers.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
             if (

@@ -236,11 +236,21 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         {
             Columns =
             [
-                .. columns.Select(column => new ImportColumnView(column.Id, column.Title, column.Examples, column.Meaning)),
+                .. columns.Select(column => new ImportColumnView(
+                    column.Id,
+                    column.Title,
+                    column.Examples,
+                    column.Meaning
+                )),
             ],
             Meanings = columns.IsEmpty
                 ? []
-                : [.. ColumnMeanings.ChoicesFor(import.Kind).Select(choice => ChoiceOf(choice.Id, choice.Words, context))],
+                :
+                [
+                    .. ColumnMeanings
+                        .ChoicesFor(import.Kind)
+                        .Select(choice => ChoiceOf(choice.Id, choice.Words, context)),
+                ],
             NewCells = [.. OrEmpty(head?.NewCells).Select(cell => cell.Name)],
         };
 
@@ -271,7 +281,12 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         return context.Organisations.Find(at) is null ? null : context.Organisation(at);
     }
 
-    private static ImportRowView View(ImportLine line, Import import, OrganisationDirectory directory, ViewContext context)
+    private static ImportRowView View(
+        ImportLine line,
+        Import import,
+        OrganisationDirectory directory,
+        ViewContext context
+    )
     {
         var place = line.At.ToString();
         return new(

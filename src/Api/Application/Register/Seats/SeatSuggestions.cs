@@ -44,7 +44,10 @@ public sealed class SeatSuggestions(ListedTitleStore lists, PersonStore register
         var listedPosts = titles.ToLookup(title => title.Meaning.Post, title => title.Holder);
         var deputies = titles
             .Where(title => title.Meaning is { Seat: not null, Title.IsDeputySecretary: true })
-            .ToLookup(title => new Seat(title.Meaning.Seat!.Value.Organisation, Bodies.StandingCommittee), title => title.Holder);
+            .ToLookup(
+                title => new Seat(title.Meaning.Seat!.Value.Organisation, Bodies.StandingCommittee),
+                title => title.Holder
+            );
         SuggestedBodyView[] bodies =
         [
             .. from title in titles

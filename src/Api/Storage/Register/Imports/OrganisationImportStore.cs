@@ -140,7 +140,12 @@ public static class OrganisationImportStore
                 calls.Add(Keep.With(import.Number, number));
                 continue;
             }
-            after[id] = isNew ? Removed(organisation, import) : previous! with { FormerNames = organisation.FormerNames };
+            after[id] = isNew
+                ? Removed(organisation, import)
+                : previous! with
+                {
+                    FormerNames = organisation.FormerNames,
+                };
             calls.AddRange(OrganisationRows.Of(after[id]));
             undoneCount++;
         }
