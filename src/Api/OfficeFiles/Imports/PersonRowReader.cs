@@ -145,9 +145,19 @@ internal sealed class PersonRowReader(
         return written;
     }
 
+    private string? ReadSex()
+    {
+        if (Text(Field.Sex) is not { } text)
+            return null;
+        var sex = MemberWords.Sex(text);
+        if (sex is null)
+            AddFault("unknown-sex", "sex", $"Không hiểu giới tính “{text}”.", $"The sex “{text}” was not recognised.");
+        return sex;
+    }
+
     private (KnownDay?, string? Sex) ReadBirth()
     {
-        var sex = Text(Field.Sex) is { } sexText ? MemberWords.Sex(sexText) : null;
+        var sex = ReadSex();
         var days = ImmutableArray<KnownDay>.Empty;
         foreach (var (field, impliedSex) in ((Field, string)[])[(Field.Female, "female"), (Field.Male, "male")])
         {

@@ -22,8 +22,14 @@ internal static class RowFont
             return [expected];
 
         var best = BestFonts(name, expected);
-        if (best.Contains(expected) && (ofCells is not null || isPlainlyUnicode))
-            return [expected];
+        var isProven = best.Contains(expected) && (ofCells is not null || isPlainlyUnicode);
+        if (isProven)
+            best = [expected];
+        // a name of a minority language is not all Vietnamese, so only one without any such word is held
+        if (best is [not FontEncoding.Unicode and var old] && VietnameseWords.HasNoSyllable(OldFonts.Decode(name, old)))
+            return [FontEncoding.Unicode, old];
+        if (isProven)
+            return best;
         // a name of a minority language is no reason to leave Unicode without asking
         var mayBeUnicode = ofSheet == FontEncoding.Unicode && !VietnameseWords.HasForeignLetter(name);
         return mayBeUnicode ? [.. best.Prepend(FontEncoding.Unicode).Distinct()] : best;

@@ -13,6 +13,8 @@ internal static partial class VietnameseWords
         "¡¢£¤¥¦§¨©ª«¬\u00AD®µ¶·¸¹»¼½¾ÄÅÆÇËÎÏÖ×ØÛÜÞßäåæçëîïö÷øûüþ"
     );
 
+    private static readonly char[] Separators = [' ', ',', '.', '-', '(', ')'];
+
     /// <summary>Common words of names that are also valid words when they are read in another font, or that such a reading gives.</summary>
     private static readonly FrozenSet<string> Common = (
         "lê ngô tô lý lò võ vũ bùi phùng nông sùng tùng hùng dũng hòa hoà tâm vân công thúy thùy thụy tú phú phúc cúc trúc bình "
@@ -35,9 +37,11 @@ internal static partial class VietnameseWords
 
     public static bool AreAllSyllables(string text) => Words(text).All(IsSyllable);
 
+    public static bool HasNoSyllable(string text) => !text.Split(Separators).Any(IsSyllable);
+
     /// <summary>Words of plain letters read the same in every font.</summary>
     private static IEnumerable<string> Words(string text) =>
-        text.Split([' ', ',', '.', '-', '(', ')'], StringSplitOptions.RemoveEmptyEntries)
+        text.Split(Separators, StringSplitOptions.RemoveEmptyEntries)
             .Where(word => !Ascii.IsValid(word));
 
     private static bool IsSyllable(string word)

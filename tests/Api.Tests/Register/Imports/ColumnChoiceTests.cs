@@ -40,6 +40,17 @@ public sealed class ColumnChoiceTests : IDisposable
             );
 
     [Fact]
+    public void A_sex_that_is_not_understood_is_left_out_with_a_fault() =>
+        list.Read($"{Head},Giới tính\n{Person},Nan").Members().Single().Faults.Single().Code.ShouldBe("unknown-sex");
+
+    [Fact]
+    public void A_name_that_an_old_font_would_turn_into_nonsense_is_held() =>
+        list.Read($"{Head}\n52.202.001,Zoë Lefèvre-Gäß,12/03/1970")
+            .Members()
+            .Single()
+            .Faults.ShouldContain(fault => fault.Code == "unclear-font");
+
+    [Fact]
     public void An_answer_wins_over_the_title_of_another_column()
     {
         var file = list.Read($"{Head},Sinh thật\n{Person},13/04/1971", ("column/sinh thật", "birthDate"));
