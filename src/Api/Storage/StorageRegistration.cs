@@ -123,6 +123,7 @@ public static class StorageRegistration
         services.AddSingleton<DueWorkStore>();
         services.AddSingleton<DigestStore>();
         services.AddSingleton<MorningStore>();
+        services.AddSingleton<MovedWorkStore>();
         services.AddSingleton<DeliveryStore>();
         services.AddSingleton<MailSourceStore>();
         services.AddSingleton<CalendarStore>();

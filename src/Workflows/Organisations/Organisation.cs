@@ -129,6 +129,9 @@ public sealed record Absence(
     string? SubstituteName = null
 )
 {
+    /// <summary>The ids of the posts that the substitute held when named; null: not recorded.</summary>
+    public IReadOnlyList<int>? SubstitutePosts { get; init; }
+
     public bool Covers(DateOnly on) => From <= on && on <= To;
 }
 

@@ -197,11 +197,7 @@ public sealed partial class OrganisationDirectory
     {
         var visited = new HashSet<PersonId> { person };
         var at = person;
-        while (
-            absences.TryGetValue(at, out var away)
-            && away.FirstOrDefault(absence => absence.Covers(on) && absence.Substitute is not null)
-                is { Substitute: { } next }
-        )
+        while (AbsenceOf(at, on) is { Substitute: { } next } absence && !HasLostSubstitute(absence, on))
         {
             if (!visited.Add(next) || excluding?.Contains(next) == true)
                 return null;
@@ -210,6 +206,33 @@ public sealed partial class OrganisationDirectory
             at = next;
         }
         return null;
+    }
+
+    /// <summary>A substitution ends when the substitute has lost all the posts that they held when they were named.</summary>
+    public bool HasLostSubstitute(Absence absence, DateOnly on) =>
+        absence.Substitute is { } substitute && HasLostAll(AllPostsOf(substitute), absence, on);
+
+    /// <summary>Returns the absences that would lose their substitute if this post ended on <paramref name="last"/>.</summary>
+    public IEnumerable<Absence> SubstitutionsEndingWith(Position post, DateOnly last, DateOnly today)
+    {
+        var after = AllPostsOf(post.Person).Replace(post, post with { To = last });
+        return AllAbsences.Where(absence =>
+            absence.Substitute == post.Person
+            && absence.To >= today
+            && !HasLostSubstitute(absence, absence.To)
+            && HasLostAll(after, absence, absence.To)
+        );
+    }
+
+    private static bool HasLostAll(ImmutableArray<Position> ofSubstitute, Absence absence, DateOnly on)
+    {
+        var whenNamed = ofSubstitute.Where(post =>
+            absence.SubstitutePosts?.Contains(post.Id) ?? post.Covers(absence.From)
+        );
+        return whenNamed.Any() && whenNamed.All(post => post.To < on && !IsRenewed(post));
+
+        bool IsRenewed(Position ended) =>
+            ofSubstitute.Any(post => post.Covers(on) && post.Role == ended.Role && post.Organisation == ended.Organisation);
     }
 
     /// <summary>Who holds a post of an organisation on that day, present or not.</summary>

@@ -89,6 +89,9 @@ public sealed partial class OrganisationDirectory
     public Roles Roles => Known.Roles;
     public Bodies Bodies => Known.Bodies;
 
+    /// <summary>The holders of posts who cannot sign in.</summary>
+    public IReadOnlySet<PersonId> WithoutAccount { get; init; } = ImmutableHashSet<PersonId>.Empty;
+
     public IEnumerable<Organisation> All =>
         field ??= organisations.Values.OrderBy(organisation => organisation.Id).ToImmutableArray();
 
@@ -266,11 +269,19 @@ public sealed partial class OrganisationDirectory
 
     /// <summary>Returns the same tree with other kinds of posts and bodies.</summary>
     public OrganisationDirectory Knowing(PostBook known) =>
-        known == Known ? this : new(Version, organisations.Values, AllPosts, AllAbsences, AllSeats, known);
+        known == Known
+            ? this
+            : new(Version, organisations.Values, AllPosts, AllAbsences, AllSeats, known)
+            {
+                WithoutAccount = WithoutAccount,
+            };
 
     /// <summary>Returns the same tree with other posts or absences, as it will be after a change is stored.</summary>
     public OrganisationDirectory With(IEnumerable<Position>? posts = null, IEnumerable<Absence>? absences = null) =>
-        new(Version, organisations.Values, posts ?? AllPosts, absences ?? AllAbsences, AllSeats, Known);
+        new(Version, organisations.Values, posts ?? AllPosts, absences ?? AllAbsences, AllSeats, Known)
+        {
+            WithoutAccount = WithoutAccount,
+        };
 
     /// <summary>Returns the same tree in which these organisations and posts replace those with the same ids.</summary>
     public OrganisationDirectory Replacing(
@@ -291,7 +302,10 @@ public sealed partial class OrganisationDirectory
             AllAbsences,
             AllSeats.Where(seat => !seats.Contains(SeatKey(seat))).Concat(change.Seats),
             Known
-        );
+        )
+        {
+            WithoutAccount = WithoutAccount,
+        };
     }
 
     private static (OrganisationId, string, PersonId, DateOnly) SeatKey(BodyMember seat) =>

@@ -27,7 +27,7 @@ public sealed record RoutingChange(
 
 public enum RoutingChangeKind
 {
-    /// <summary>The organisation's posts: work that its people have, and work below it that waits with an officer on behalf.</summary>
+    /// <summary>The organisation's posts: work that its people have, and work below it that has or needs a stand-in.</summary>
     Posts,
 
     /// <summary>The organisation's place in the tree, its type or its flags: all open work below it.</summary>

@@ -221,6 +221,9 @@ public abstract partial record HumanStep
     /// <summary>A person or a body judges here. The page shows who asks, the facts and what others said.</summary>
     public virtual bool NeedsFacts => Decides || Question is not null;
 
+    /// <summary>The form holds one person's own words or judgement, and not the record of what a body did.</summary>
+    public bool IsPersonal => IsForConcerned || (NeedsFacts && !IsConfirmed);
+
     /// <summary>The label of the submit button; null: "Send", and the outcome.</summary>
     public virtual Text? Act => null;
 

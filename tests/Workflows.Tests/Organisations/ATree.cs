@@ -20,8 +20,9 @@ internal static class ATree
     public static OrganisationDirectory Directory(
         IEnumerable<Position>? positions = null,
         IEnumerable<Absence>? absences = null,
-        IEnumerable<BodyMember>? bodies = null
-    ) => new(1, Units, positions ?? Posts, absences ?? [], bodies ?? []);
+        IEnumerable<BodyMember>? bodies = null,
+        ImmutableHashSet<PersonId>? withoutAccount = null
+    ) => new(1, Units, positions ?? Posts, absences ?? [], bodies ?? []) { WithoutAccount = withoutAccount ?? [] };
 
     private static readonly Lazy<CompetenceTable> ShippedCompetences = new(() =>
         CompetenceTable.Load(File.ReadAllText(RulesFile("competence.json")))

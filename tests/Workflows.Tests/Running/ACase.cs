@@ -102,6 +102,9 @@ internal sealed class ACase
             )),
     ];
 
+    /// <summary>The holders of posts whom the directory knows to have no account.</summary>
+    public ImmutableHashSet<PersonId> WithoutAccount { get; set; } = [];
+
     /// <summary>Who sits in the bodies of the tree.</summary>
     public IEnumerable<BodyMember>? Seats { get; set; }
 
@@ -250,7 +253,7 @@ internal sealed class ACase
     public Decision Decide(Command command, CaseState? state = null)
     {
         var facts = new Facts(
-            ATree.Directory(posts, absences, Seats),
+            ATree.Directory(posts, absences, Seats, WithoutAccount),
             ATree.Competences(),
             Rules,
             Calendars.Of(ShippedRules.Calendar)
@@ -274,7 +277,7 @@ internal sealed class ACase
     public Offer Preview(string step, string typed)
     {
         var facts = new Facts(
-            ATree.Directory(posts, absences, Seats),
+            ATree.Directory(posts, absences, Seats, WithoutAccount),
             ATree.Competences(),
             Rules,
             Calendars.Of(ShippedRules.Calendar)

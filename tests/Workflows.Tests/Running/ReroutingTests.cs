@@ -93,6 +93,47 @@ public sealed class ReroutingTests
         (@case.Item("a").ClaimedBy, AssigneesOf(@case)).ShouldBe((Secretary.Person, "101 holder"));
     }
 
+    [Theory]
+    [InlineData(new[] { 101 }, "101 holder, 102 deputy")]
+    [InlineData(new[] { 101, 102 }, "101 holder, 106 on-behalf")]
+    public void Work_of_a_holder_without_an_account_also_goes_to_the_next_in_line_until_there_is_one(
+        int[] withoutAccount,
+        string assignees
+    )
+    {
+        var @case = Of(Procedure);
+        @case.Does(new Claim(@case.Item("a").Id) { By = Secretary });
+
+        @case.WithoutAccount = [.. withoutAccount.Select(id => new PersonId(id))];
+        Reroutes(@case);
+        (@case.Item("a").ClaimedBy, AssigneesOf(@case)).ShouldBe((null, assignees));
+
+        @case.WithoutAccount = [];
+        Reroutes(@case);
+        AssigneesOf(@case).ShouldBe("101 holder");
+    }
+
+    [Fact]
+    public void The_administrator_does_not_get_the_work_of_an_office_without_accounts()
+    {
+        var @case = Of(Procedure);
+        @case.WithoutAccount = [.. ATree.Posts.Where(post => post.Role != Roles.Administrator).Select(post => post.Person)];
+        Reroutes(@case).ShouldBeFalse();
+    }
+
+    [Theory]
+    [InlineData(false, "102 deputy")]
+    [InlineData(true, "120 substitute")]
+    public void A_substitution_ends_with_the_substitutes_post_unless_that_is_renewed(bool isRenewed, string assignees)
+    {
+        var ended = ATree.Post(20, 120, 6, Roles.Teller, to: new(2026, 3, 2));
+        Position[] renewed = isRenewed ? [ATree.Post(21, 120, 6, Roles.Teller, Start)] : [];
+        var absence = new Absence(Secretary.Person!.Value, Start, End, Newcomer.Person) { SubstitutePosts = [ended.Id] };
+        var @case = Of(Procedure, [.. ATree.Posts, ended, .. renewed], [absence]);
+        Reroutes(@case.On("03-03-2026"));
+        AssigneesOf(@case).ShouldBe(assignees);
+    }
+
     [Fact]
     public void A_task_claimed_by_a_substitute_returns_after_the_absence()
     {

@@ -8,4553 +8,4597 @@ using Procedures.Api.Storage.Schema;
 
 #nullable disable
 
-namespace Procedures.Api.Storage.Schema.Migrations.Postgres
+namespace Procedures.Api.Storage.Schema.Migrations.Postgres;
+
+[DbContext(typeof(PostgresDb))]
+partial class PostgresDbModelSnapshot : ModelSnapshot
 {
-    [DbContext(typeof(PostgresDb))]
-    partial class PostgresDbModelSnapshot : ModelSnapshot
+    protected override void BuildModel(ModelBuilder modelBuilder)
     {
-        protected override void BuildModel(ModelBuilder modelBuilder)
-        {
 #pragma warning disable 612, 618
-            modelBuilder
-                .HasAnnotation("ProductVersion", "10.0.15")
-                .HasAnnotation("Relational:MaxIdentifierLength", 63);
-
-            NpgsqlModelBuilderExtensions.UseIdentityByDefaultColumns(modelBuilder);
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AbsenceRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("date")
-                        .HasColumnName("last_day");
-
-                    b.Property<int?>("Substitute")
-                        .HasColumnType("integer")
-                        .HasColumnName("substitute");
-
-                    b.HasKey("Person", "FirstDay")
-                        .HasName("pk_absences");
-
-                    b.ToTable("absences", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<long>("FirstAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("first_at");
-
-                    b.Property<byte[]>("Hash")
-                        .HasColumnType("bytea")
-                        .HasColumnName("hash");
-
-                    b.Property<long>("Hour")
-                        .HasColumnType("bigint")
-                        .HasColumnName("hour");
-
-                    b.Property<long>("LastAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("last_at");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<int>("Times")
-                        .HasColumnType("integer")
-                        .HasColumnName("times");
-
-                    b.HasKey("Number")
-                        .HasName("pk_looks");
-
-                    b.HasIndex("CaseId", "Hour")
-                        .HasDatabaseName("ix_looks_case_id_hour");
-
-                    b.ToTable("looks", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessRequestRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("act")
-                        .UseCollation("C");
-
-                    b.Property<long?>("AnsweredAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("answered_at");
-
-                    b.Property<string>("AnsweredByName")
-                        .HasColumnType("text")
-                        .HasColumnName("answered_by_name")
-                        .UseCollation("C");
-
-                    b.Property<int>("AskedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("asked_by");
-
-                    b.Property<string>("AskedByName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("asked_by_name")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("Summary")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("summary")
-                        .UseCollation("C");
-
-                    b.HasKey("Number")
-                        .HasName("pk_access_requests");
-
-                    b.HasIndex("AnsweredAt")
-                        .HasDatabaseName("ix_access_requests_answered_at");
-
-                    b.ToTable("access_requests", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
-                {
-                    b.Property<string>("UserName")
-                        .HasColumnType("text")
-                        .HasColumnName("user_name")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Enabled")
-                        .HasColumnType("boolean")
-                        .HasColumnName("enabled");
-
-                    b.Property<string>("Issuer")
-                        .HasColumnType("text")
-                        .HasColumnName("issuer")
-                        .UseCollation("C");
-
-                    b.Property<bool>("OneTime")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("boolean")
-                        .HasDefaultValue(false)
-                        .HasColumnName("one_time");
-
-                    b.Property<long?>("OneTimeUntil")
-                        .HasColumnType("bigint")
-                        .HasColumnName("one_time_until");
-
-                    b.Property<string>("PasswordHash")
-                        .HasColumnType("text")
-                        .HasColumnName("password_hash")
-                        .UseCollation("C");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<int>("Place")
-                        .HasColumnType("integer")
-                        .HasColumnName("place");
-
-                    b.Property<string>("RecoveryAddress")
-                        .HasColumnType("text")
-                        .HasColumnName("recovery_address")
-                        .UseCollation("C");
-
-                    b.Property<string>("RecoveryHashes")
-                        .HasColumnType("text")
-                        .HasColumnName("recovery_hashes")
-                        .UseCollation("C");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("text")
-                        .HasDefaultValue("")
-                        .HasColumnName("stamp")
-                        .UseCollation("C");
-
-                    b.Property<string>("Sub")
-                        .HasColumnType("text")
-                        .HasColumnName("sub")
-                        .UseCollation("C");
-
-                    b.Property<string>("TotpSecret")
-                        .HasColumnType("text")
-                        .HasColumnName("totp_secret")
-                        .UseCollation("C");
-
-                    b.Property<long?>("TotpStep")
-                        .HasColumnType("bigint")
-                        .HasColumnName("totp_step");
-
-                    b.Property<string>("Unconfirmed")
-                        .HasColumnType("text")
-                        .HasColumnName("unconfirmed")
-                        .UseCollation("C");
-
-                    b.HasKey("UserName")
-                        .HasName("pk_accounts");
-
-                    b.HasIndex("Place")
-                        .HasDatabaseName("ix_accounts_place")
-                        .HasFilter("place > 0");
-
-                    b.HasIndex("Issuer", "Sub")
-                        .IsUnique()
-                        .HasDatabaseName("ix_accounts_issuer_sub");
-
-                    b.HasIndex("Person", "UserName")
-                        .IsUnique()
-                        .HasDatabaseName("ix_accounts_person_user_name");
-
-                    b.ToTable("accounts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AdministrationActRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("act")
-                        .UseCollation("C");
-
-                    b.Property<int?>("ActedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("acted_by");
-
-                    b.Property<string>("ActedByName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("acted_by_name")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<string>("BodyHash")
-                        .HasColumnType("text")
-                        .HasColumnName("body_hash")
-                        .UseCollation("C");
-
-                    b.Property<string>("Detail")
-                        .HasColumnType("text")
-                        .HasColumnName("detail")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.Property<byte[]>("Hash")
-                        .HasColumnType("bytea")
-                        .HasColumnName("hash");
-
-                    b.Property<string>("Key")
-                        .HasColumnType("text")
-                        .HasColumnName("key")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("LastDay")
-                        .HasColumnType("date")
-                        .HasColumnName("last_day");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("OtherName")
-                        .HasColumnType("text")
-                        .HasColumnName("other_name")
-                        .UseCollation("C");
-
-                    b.Property<int?>("People")
-                        .HasColumnType("integer")
-                        .HasColumnName("people");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("PersonName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("person_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<string>("Role")
-                        .HasColumnType("text")
-                        .HasColumnName("role")
-                        .UseCollation("C");
-
-                    b.Property<string>("Route")
-                        .HasColumnType("text")
-                        .HasColumnName("route")
-                        .UseCollation("C");
-
-                    b.Property<string>("UserName")
-                        .HasColumnType("text")
-                        .HasColumnName("user_name")
-                        .UseCollation("C");
-
-                    b.HasKey("Number")
-                        .HasName("pk_administration_acts");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_administration_acts_at")
-                        .HasFilter("people is not null");
-
-                    b.HasIndex("Act", "Number")
-                        .HasDatabaseName("ix_administration_acts_act_number");
-
-                    b.HasIndex("Organisation", "Number")
-                        .HasDatabaseName("ix_administration_acts_organisation_number")
-                        .HasFilter("person = 0");
-
-                    b.HasIndex("Person", "Number")
-                        .HasDatabaseName("ix_administration_acts_person_number");
-
-                    b.HasIndex("ActedBy", "Route", "Key")
-                        .IsUnique()
-                        .HasDatabaseName("ix_administration_acts_acted_by_route_key")
-                        .HasFilter("key is not null");
-
-                    b.ToTable("administration_acts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AnchorRow", b =>
-                {
-                    b.Property<long>("Until")
-                        .HasColumnType("bigint")
-                        .HasColumnName("until");
-
-                    b.Property<int>("AccessLogEnd")
-                        .HasColumnType("integer")
-                        .HasColumnName("access_log_end");
-
-                    b.Property<int>("AuditLogEnd")
-                        .HasColumnType("integer")
-                        .HasColumnName("audit_log_end");
-
-                    b.Property<int>("Cases")
-                        .HasColumnType("integer")
-                        .HasColumnName("cases");
-
-                    b.Property<int>("Entries")
-                        .HasColumnType("integer")
-                        .HasColumnName("entries");
-
-                    b.Property<byte[]>("Hash")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("hash");
-
-                    b.HasKey("Until")
-                        .HasName("pk_anchors");
-
-                    b.ToTable("anchors", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.BodyMemberRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Body")
-                        .HasColumnType("text")
-                        .HasColumnName("body")
-                        .UseCollation("C");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "Body", "Person", "ValidFrom")
-                        .HasName("pk_body_members");
-
-                    b.ToTable("body_members", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarChangeRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("date")
-                        .HasColumnName("day");
-
-                    b.Property<string>("En")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("en")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<int>("Recounted")
-                        .HasColumnType("integer")
-                        .HasColumnName("recounted");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<int>("Total")
-                        .HasColumnType("integer")
-                        .HasColumnName("total");
-
-                    b.Property<string>("Vi")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("vi")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_calendar_changes");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_calendar_changes_at");
-
-                    b.HasIndex("State")
-                        .HasDatabaseName("ix_calendar_changes_state")
-                        .HasFilter("state = 'running'");
-
-                    b.ToTable("calendar_changes", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarDayRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("date")
-                        .HasColumnName("day");
-
-                    b.Property<DateOnly?>("DocumentDate")
-                        .HasColumnType("date")
-                        .HasColumnName("document_date");
-
-                    b.Property<string>("DocumentType")
-                        .HasColumnType("text")
-                        .HasColumnName("document_type")
-                        .UseCollation("C");
-
-                    b.Property<string>("En")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("en")
-                        .UseCollation("C");
-
-                    b.Property<string>("Issuer")
-                        .HasColumnType("text")
-                        .HasColumnName("issuer")
-                        .UseCollation("C");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("Number")
-                        .HasColumnType("text")
-                        .HasColumnName("number")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Provisional")
-                        .HasColumnType("boolean")
-                        .HasColumnName("provisional");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("source")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("Vi")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("vi")
-                        .UseCollation("C");
-
-                    b.HasKey("Organisation", "Day")
-                        .HasName("pk_calendar_days");
-
-                    b.ToTable("calendar_days", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarFeedRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("stamp")
-                        .UseCollation("C");
-
-                    b.Property<string>("TokenHash")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("token_hash")
-                        .UseCollation("C");
-
-                    b.HasKey("Person")
-                        .HasName("pk_calendar_feeds");
-
-                    b.HasIndex("TokenHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_calendar_feeds_token_hash");
-
-                    b.ToTable("calendar_feeds", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CampaignRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("integer")
-                        .HasColumnName("class");
-
-                    b.Property<string>("DefinitionVersion")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("definition_version")
-                        .UseCollation("C");
-
-                    b.Property<string>("Launch")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("launch")
-                        .UseCollation("C");
-
-                    b.Property<long>("LaunchedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("launched_at");
-
-                    b.Property<int>("Moves")
-                        .HasColumnType("integer")
-                        .HasColumnName("moves");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<int>("Told")
-                        .HasColumnType("integer")
-                        .HasColumnName("told");
-
-                    b.Property<int>("Total")
-                        .HasColumnType("integer")
-                        .HasColumnName("total");
-
-                    b.HasKey("CaseId", "Step")
-                        .HasName("pk_campaigns");
-
-                    b.HasIndex("LaunchedAt", "CaseId")
-                        .HasDatabaseName("ix_campaigns_launched_at_case_id");
-
-                    b.ToTable("campaigns", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseEventRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<byte[]>("Digest")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("digest");
-
-                    b.Property<DateOnly>("EventDate")
-                        .HasColumnType("date")
-                        .HasColumnName("event_date");
-
-                    b.Property<int>("Format")
-                        .HasColumnType("integer")
-                        .HasColumnName("format");
-
-                    b.Property<byte[]>("Hash")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("hash");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<byte[]>("Payload")
-                        .HasColumnType("bytea")
-                        .HasColumnName("payload");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("PersonName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("person_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Role")
-                        .HasColumnType("text")
-                        .HasColumnName("role")
-                        .UseCollation("C");
-
-                    b.HasKey("CaseId", "Number")
-                        .HasName("pk_case_events");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_case_events_at");
-
-                    NpgsqlIndexBuilderExtensions.HasMethod(b.HasIndex("At"), "brin");
-
-                    b.ToTable("case_events", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseNumberRow", b =>
-                {
-                    b.Property<string>("Prefix")
-                        .HasColumnType("text")
-                        .HasColumnName("prefix")
-                        .UseCollation("C");
-
-                    b.Property<int>("Year")
-                        .HasColumnType("integer")
-                        .HasColumnName("year");
-
-                    b.Property<int>("Last")
-                        .HasColumnType("integer")
-                        .HasColumnName("last");
-
-                    b.HasKey("Prefix", "Year")
-                        .HasName("pk_case_numbers");
-
-                    b.ToTable("case_numbers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseRow", b =>
-                {
-                    b.Property<Guid>("Id")
-                        .HasColumnType("uuid")
-                        .HasColumnName("id");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("integer")
-                        .HasColumnName("class");
-
-                    b.Property<long?>("ClosedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("closed_at");
-
-                    b.Property<string>("DefinitionVersion")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("definition_version")
-                        .UseCollation("C");
-
-                    b.Property<int>("Faults")
-                        .HasColumnType("integer")
-                        .HasColumnName("faults");
-
-                    b.Property<byte[]>("Head")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("head");
-
-                    b.Property<string>("Number")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("number")
-                        .UseCollation("C");
-
-                    b.Property<long>("OpenedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("opened_at");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("text")
-                        .HasColumnName("outcome")
-                        .UseCollation("C");
-
-                    b.Property<Guid?>("Parent")
-                        .HasColumnType("uuid")
-                        .HasColumnName("parent");
-
-                    b.Property<long?>("ParentRow")
-                        .HasColumnType("bigint")
-                        .HasColumnName("parent_row");
-
-                    b.Property<string>("Period")
-                        .HasColumnType("text")
-                        .HasColumnName("period")
-                        .UseCollation("C");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<string>("Search")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("search")
-                        .UseCollation("C");
-
-                    b.Property<byte[]>("State")
-                        .HasColumnType("bytea")
-                        .HasColumnName("state");
-
-                    b.Property<byte[]>("StateDigest")
-                        .HasColumnType("bytea")
-                        .HasColumnName("state_digest");
-
-                    b.Property<string>("Status")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("status");
-
-                    b.Property<string>("SubjectKind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("subject_kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("SubjectName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("subject_name")
-                        .UseCollation("C");
-
-                    b.Property<int?>("SubjectPerson")
-                        .HasColumnType("integer")
-                        .HasColumnName("subject_person");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("unit_path")
-                        .UseCollation("C");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_cases");
-
-                    b.HasIndex("Faults")
-                        .HasDatabaseName("ix_cases_faults")
-                        .HasFilter("faults > 0");
-
-                    b.HasIndex("Number")
-                        .IsUnique()
-                        .HasDatabaseName("ix_cases_number");
-
-                    b.HasIndex("Organisation")
-                        .HasDatabaseName("ix_cases_organisation");
-
-                    b.HasIndex("Parent")
-                        .HasDatabaseName("ix_cases_parent")
-                        .HasFilter("parent is not null");
-
-                    b.HasIndex("SubjectPerson")
-                        .HasDatabaseName("ix_cases_subject_person");
-
-                    b.HasIndex("OpenedAt", "Number")
-                        .HasDatabaseName("ix_cases_opened_at_number");
-
-                    b.HasIndex("Search", "Id")
-                        .HasDatabaseName("ix_cases_search_id")
-                        .HasFilter("period is null");
-
-                    b.HasIndex("Status", "OpenedAt")
-                        .HasDatabaseName("ix_cases_status_opened_at")
-                        .HasFilter("status <> 'running'");
-
-                    b.HasIndex("DefinitionVersion", "Status", "OpenedAt")
-                        .HasDatabaseName("ix_cases_definition_version_status_opened_at");
-
-                    b.HasIndex("UnitPath", "OpenedAt", "Number")
-                        .HasDatabaseName("ix_cases_unit_path_opened_at_number");
-
-                    b.HasIndex("Procedure", "Status", "OpenedAt", "Number")
-                        .HasDatabaseName("ix_cases_procedure_status_opened_at_number");
-
-                    b.HasIndex("Procedure", "Period", "UnitPath", "Outcome", "Class")
-                        .HasDatabaseName("ix_cases_procedure_period_unit_path_outcome_class")
-                        .HasFilter("period is not null");
-
-                    b.ToTable("cases", (string)null);
-
-                    b.HasAnnotation("Npgsql:StorageParameter:fillfactor", 80);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DataProtectionKeyRow", b =>
-                {
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Xml")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("xml")
-                        .UseCollation("C");
-
-                    b.HasKey("Name")
-                        .HasName("pk_data_protection_keys");
-
-                    b.ToTable("data_protection_keys", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DeadlineRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Deadline")
-                        .HasColumnType("integer")
-                        .HasColumnName("deadline");
-
-                    b.Property<long?>("ClaimedUntil")
-                        .HasColumnType("bigint")
-                        .HasColumnName("claimed_until");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("integer")
-                        .HasColumnName("class");
-
-                    b.Property<DateOnly>("Due")
-                        .HasColumnType("date")
-                        .HasColumnName("due");
-
-                    b.Property<DateOnly?>("ExcusedUntil")
-                        .HasColumnType("date")
-                        .HasColumnName("excused_until");
-
-                    b.Property<int>("ExtendedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("extended_by");
-
-                    b.Property<bool>("IsReminder")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_reminder");
-
-                    b.Property<bool>("IsSpan")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_span");
-
-                    b.Property<bool>("IsWait")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_wait");
-
-                    b.Property<long?>("NextAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("next_at");
-
-                    b.Property<string>("Of")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("of")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Passed")
-                        .HasColumnType("boolean")
-                        .HasColumnName("passed");
-
-                    b.Property<bool>("Resting")
-                        .HasColumnType("boolean")
-                        .HasColumnName("resting");
-
-                    b.Property<DateOnly>("Start")
-                        .HasColumnType("date")
-                        .HasColumnName("start");
-
-                    b.Property<bool>("Statutory")
-                        .HasColumnType("boolean")
-                        .HasColumnName("statutory");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("unit_path")
-                        .UseCollation("C");
-
-                    b.Property<int?>("WorkItem")
-                        .HasColumnType("integer")
-                        .HasColumnName("work_item");
-
-                    b.Property<int?>("WorkingDays")
-                        .HasColumnType("integer")
-                        .HasColumnName("working_days");
-
-                    b.HasKey("CaseId", "Deadline")
-                        .HasName("pk_deadlines");
-
-                    b.HasIndex("NextAt")
-                        .HasDatabaseName("ix_deadlines_next_at")
-                        .HasFilter("next_at is not null");
-
-                    b.HasIndex("Due", "CaseId")
-                        .HasDatabaseName("ix_deadlines_due_case_id");
-
-                    b.HasIndex("Due", "Start")
-                        .HasDatabaseName("ix_deadlines_due_start")
-                        .HasFilter("working_days is not null");
-
-                    b.ToTable("deadlines", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionLockRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<long>("Until")
-                        .HasColumnType("bigint")
-                        .HasColumnName("until");
-
-                    b.HasKey("Procedure")
-                        .HasName("pk_definition_locks");
-
-                    b.ToTable("definition_locks", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionRow", b =>
-                {
-                    b.Property<string>("VersionId")
-                        .HasColumnType("text")
-                        .HasColumnName("version_id")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Author")
-                        .HasColumnType("integer")
-                        .HasColumnName("author");
-
-                    b.Property<string>("AuthorName")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("text")
-                        .HasDefaultValue("")
-                        .HasColumnName("author_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("BeforeMerge")
-                        .HasColumnType("text")
-                        .HasColumnName("before_merge")
-                        .UseCollation("C");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("created_at");
-
-                    b.Property<string>("Json")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("json")
-                        .UseCollation("C");
-
-                    b.Property<string>("MergedFrom")
-                        .HasColumnType("text")
-                        .HasColumnName("merged_from")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("text")
-                        .HasDefaultValue("")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Origin")
-                        .HasColumnType("text")
-                        .HasColumnName("origin")
-                        .UseCollation("C");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Published")
-                        .HasColumnType("boolean")
-                        .HasColumnName("published");
-
-                    b.Property<long?>("PublishedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("published_at");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<int>("Revision")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("integer")
-                        .HasDefaultValue(1)
-                        .HasColumnName("revision");
-
-                    b.Property<long>("SavedAt")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasDefaultValue(0L)
-                        .HasColumnName("saved_at");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("VersionId")
-                        .HasName("pk_definitions");
-
-                    b.HasIndex("Procedure", "Version")
-                        .IsUnique()
-                        .HasDatabaseName("ix_definitions_procedure_version");
-
-                    b.ToTable("definitions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestLineRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Deadline")
-                        .HasColumnType("integer")
-                        .HasColumnName("deadline");
-
-                    b.Property<string>("Consequence")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("consequence")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("Due")
-                        .HasColumnType("date")
-                        .HasColumnName("due");
-
-                    b.Property<DateOnly>("ToldOn")
-                        .HasColumnType("date")
-                        .HasColumnName("told_on");
-
-                    b.HasKey("Person", "CaseId", "Deadline")
-                        .HasName("pk_digest_lines");
-
-                    b.ToTable("digest_lines", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestOffRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.HasKey("Person")
-                        .HasName("pk_digests_off");
-
-                    b.ToTable("digests_off", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DraftRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("integer")
-                        .HasColumnName("item");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("data")
-                        .UseCollation("C");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("CaseId", "Item", "Person")
-                        .HasName("pk_drafts");
-
-                    b.ToTable("drafts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureEntryRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<int>("By")
-                        .HasColumnType("integer")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Figure")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("figure")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("date")
-                        .HasColumnName("last_day");
-
-                    b.Property<long?>("Number")
-                        .HasColumnType("bigint")
-                        .HasColumnName("number");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("source")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_figure_entries");
-
-                    b.HasIndex("Organisation", "Figure", "FirstDay")
-                        .HasDatabaseName("ix_figure_entries_organisation_figure_first_day");
-
-                    b.ToTable("figure_entries", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureLockRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<int>("By")
-                        .HasColumnType("integer")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Figures")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("figures")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("date")
-                        .HasColumnName("last_day");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<long?>("UndoneAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("undone_at");
-
-                    b.Property<int?>("UndoneBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("undone_by");
-
-                    b.HasKey("Id")
-                        .HasName("pk_figure_locks");
-
-                    b.HasIndex("FirstDay", "LastDay", "Organisation")
-                        .HasDatabaseName("ix_figure_locks_first_day_last_day_organisation");
-
-                    b.ToTable("figure_locks", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FilePartRow", b =>
-                {
-                    b.Property<string>("FileId")
-                        .HasColumnType("text")
-                        .HasColumnName("file_id")
-                        .UseCollation("C");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<byte[]>("Content")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("content");
-
-                    b.HasKey("FileId", "Number")
-                        .HasName("pk_file_parts");
-
-                    b.ToTable("file_parts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FileRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<Guid?>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("integer")
-                        .HasColumnName("class");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Sha256")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("sha256")
-                        .UseCollation("C");
-
-                    b.Property<long>("Size")
-                        .HasColumnType("bigint")
-                        .HasColumnName("size");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("type")
-                        .UseCollation("C");
-
-                    b.Property<long>("UploadedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("uploaded_at");
-
-                    b.Property<int>("UploadedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("uploaded_by");
-
-                    b.HasKey("Id")
-                        .HasName("pk_files");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_files_case_id");
-
-                    b.HasIndex("UploadedAt")
-                        .HasDatabaseName("ix_files_uploaded_at")
-                        .HasFilter("case_id is null");
-
-                    b.ToTable("files", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FirstDayRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.HasKey("Procedure")
-                        .HasName("pk_first_days");
-
-                    b.ToTable("first_days", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FrozenPaperRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("text")
-                        .HasColumnName("paper")
-                        .UseCollation("C");
-
-                    b.Property<int>("Listed")
-                        .HasColumnType("integer")
-                        .HasColumnName("listed");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<byte[]>("Content")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("content");
-
-                    b.Property<bool>("IsOpen")
-                        .HasColumnType("boolean")
-                        .HasColumnName("is_open");
-
-                    b.Property<byte[]>("Seal")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("seal");
-
-                    b.HasKey("CaseId", "Paper", "Listed")
-                        .HasName("pk_frozen_papers");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_frozen_papers_at");
-
-                    b.ToTable("frozen_papers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.HeldNumberRow", b =>
-                {
-                    b.Property<string>("Kind")
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("Number")
-                        .HasColumnType("text")
-                        .HasColumnName("number")
-                        .UseCollation("C");
-
-                    b.Property<int>("Sharer")
-                        .HasColumnType("integer")
-                        .HasColumnName("sharer");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.HasKey("Kind", "Number", "Sharer")
-                        .HasName("pk_held_numbers");
-
-                    b.HasIndex("Sharer")
-                        .HasDatabaseName("ix_held_numbers_sharer")
-                        .HasFilter("sharer <> 0");
-
-                    b.HasIndex("Person", "Kind")
-                        .HasDatabaseName("ix_held_numbers_person_kind");
-
-                    b.ToTable("held_numbers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.IdempotencyRow", b =>
-                {
-                    b.Property<byte[]>("Request")
-                        .HasColumnType("bytea")
-                        .HasColumnName("request");
-
-                    b.Property<string>("Answer")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("answer")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<byte[]>("Body")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("body");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("integer")
-                        .HasColumnName("entry");
-
-                    b.HasKey("Request")
-                        .HasName("pk_idempotency");
-
-                    b.ToTable("idempotency", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportLineRow", b =>
-                {
-                    b.Property<int>("Import")
-                        .HasColumnType("integer")
-                        .HasColumnName("import");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<DateOnly?>("BirthDate")
-                        .HasColumnType("date")
-                        .HasColumnName("birth_date");
-
-                    b.Property<int?>("BirthKnown")
-                        .HasColumnType("integer")
-                        .HasColumnName("birth_known");
-
-                    b.Property<string>("Card")
-                        .HasColumnType("text")
-                        .HasColumnName("card")
-                        .UseCollation("C");
-
-                    b.Property<long?>("CardKey")
-                        .HasColumnType("bigint")
-                        .HasColumnName("card_key");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("text")
-                        .HasColumnName("email")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("JoinDate")
-                        .HasColumnType("date")
-                        .HasColumnName("join_date");
-
-                    b.Property<int?>("JoinKnown")
-                        .HasColumnType("integer")
-                        .HasColumnName("join_known");
-
-                    b.Property<bool>("Kept")
-                        .HasColumnType("boolean")
-                        .HasColumnName("kept");
-
-                    b.Property<string>("Line")
-                        .HasColumnType("text")
-                        .HasColumnName("line")
-                        .UseCollation("C");
-
-                    b.Property<string>("MemberState")
-                        .HasColumnType("text")
-                        .HasColumnName("member_state")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<long?>("PersonalKey")
-                        .HasColumnType("bigint")
-                        .HasColumnName("personal_key");
-
-                    b.Property<string>("Post")
-                        .HasColumnType("text")
-                        .HasColumnName("post")
-                        .UseCollation("C");
-
-                    b.Property<int?>("PostAt")
-                        .HasColumnType("integer")
-                        .HasColumnName("post_at");
-
-                    b.Property<string>("PostWords")
-                        .HasColumnType("text")
-                        .HasColumnName("post_words")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("ProbationEnd")
-                        .HasColumnType("date")
-                        .HasColumnName("probation_end");
-
-                    b.Property<string>("Record")
-                        .HasColumnType("text")
-                        .HasColumnName("record")
-                        .UseCollation("C");
-
-                    b.Property<int>("Row")
-                        .HasColumnType("integer")
-                        .HasColumnName("row");
-
-                    b.Property<string>("Search")
-                        .HasColumnType("text")
-                        .HasColumnName("search")
-                        .UseCollation("C");
-
-                    b.Property<long?>("Seen")
-                        .HasColumnType("bigint")
-                        .HasColumnName("seen");
-
-                    b.Property<string>("Sheet")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("sheet")
-                        .UseCollation("C");
-
-                    b.Property<string>("Sorted")
-                        .HasColumnType("text")
-                        .HasColumnName("sorted")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("Told")
-                        .HasColumnType("text")
-                        .HasColumnName("told")
-                        .UseCollation("C");
-
-                    b.Property<string>("UnitPath")
-                        .HasColumnType("text")
-                        .HasColumnName("unit_path")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("VotingFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("voting_from");
-
-                    b.HasKey("Import", "Number")
-                        .HasName("pk_import_rows");
-
-                    b.HasIndex("PostAt")
-                        .HasDatabaseName("ix_import_rows_post_at")
-                        .HasFilter("post is not null");
-
-                    b.HasIndex("Import", "State", "Number")
-                        .HasDatabaseName("ix_import_rows_import_state_number");
-
-                    b.ToTable("import_rows", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Answers")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("answers")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("AsOf")
-                        .HasColumnType("date")
-                        .HasColumnName("as_of");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<int?>("ConfirmedAct")
-                        .HasColumnType("integer")
-                        .HasColumnName("confirmed_act");
-
-                    b.Property<string>("Counts")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("counts")
-                        .UseCollation("C");
-
-                    b.Property<string>("File")
-                        .HasColumnType("text")
-                        .HasColumnName("file")
-                        .UseCollation("C");
-
-                    b.Property<string>("FileName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("file_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Head")
-                        .HasColumnType("text")
-                        .HasColumnName("head")
-                        .UseCollation("C");
-
-                    b.Property<int>("ImportedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("imported_by");
-
-                    b.Property<string>("ImportedByName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("imported_by_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("text")
-                        .HasColumnName("outcome")
-                        .UseCollation("C");
-
-                    b.Property<int>("Progress")
-                        .HasColumnType("integer")
-                        .HasColumnName("progress");
-
-                    b.Property<int>("Reach")
-                        .HasColumnType("integer")
-                        .HasColumnName("reach");
-
-                    b.Property<string>("ReadBy")
-                        .HasColumnType("text")
-                        .HasColumnName("read_by")
-                        .UseCollation("C");
-
-                    b.Property<long?>("ReadUntil")
-                        .HasColumnType("bigint")
-                        .HasColumnName("read_until");
-
-                    b.Property<int>("Scope")
-                        .HasColumnType("integer")
-                        .HasColumnName("scope");
-
-                    b.Property<long>("Seen")
-                        .HasColumnType("bigint")
-                        .HasColumnName("seen");
-
-                    b.Property<string>("Sha256")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("sha256")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<int?>("UndoneAct")
-                        .HasColumnType("integer")
-                        .HasColumnName("undone_act");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("Number")
-                        .HasName("pk_imports");
-
-                    b.HasIndex("File")
-                        .HasDatabaseName("ix_imports_file")
-                        .HasFilter("file is not null");
-
-                    b.HasIndex("State")
-                        .HasDatabaseName("ix_imports_state")
-                        .HasFilter("state in ('reading', 'read')");
-
-                    b.ToTable("imports", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KeptValueRow", b =>
-                {
-                    b.Property<string>("Regulation")
-                        .HasColumnType("text")
-                        .HasColumnName("regulation")
-                        .UseCollation("C");
-
-                    b.Property<string>("Item")
-                        .HasColumnType("text")
-                        .HasColumnName("item")
-                        .UseCollation("C");
-
-                    b.HasKey("Regulation", "Item")
-                        .HasName("pk_kept_values");
-
-                    b.ToTable("kept_values", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KnowerRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<string>("By")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("by")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Part")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("part")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("role")
-                        .UseCollation("C");
-
-                    b.Property<long>("Since")
-                        .HasColumnType("bigint")
-                        .HasColumnName("since");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.Property<long?>("Until")
-                        .HasColumnType("bigint")
-                        .HasColumnName("until");
-
-                    b.Property<string>("Why")
-                        .HasColumnType("text")
-                        .HasColumnName("why")
-                        .UseCollation("C");
-
-                    b.HasKey("CaseId", "Number")
-                        .HasName("pk_circle");
-
-                    b.HasIndex("Organisation")
-                        .HasDatabaseName("ix_circle_organisation")
-                        .HasFilter("person is null");
-
-                    b.HasIndex("Person", "Until")
-                        .HasDatabaseName("ix_circle_person_until");
-
-                    b.ToTable("circle", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MailChoiceRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Phone")
-                        .HasColumnType("text")
-                        .HasColumnName("phone")
-                        .UseCollation("C");
-
-                    b.Property<string>("Rhythm")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("rhythm")
-                        .UseCollation("C");
-
-                    b.HasKey("Person")
-                        .HasName("pk_mail_choices");
-
-                    b.ToTable("mail_choices", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Body")
-                        .HasColumnType("text")
-                        .HasColumnName("body")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("date")
-                        .HasColumnName("day");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("integer")
-                        .HasColumnName("entry");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("integer")
-                        .HasColumnName("class");
-
-                    b.Property<string>("Sheet")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("sheet")
-                        .UseCollation("C");
-
-                    b.HasKey("Organisation", "Body", "Day", "CaseId", "Entry")
-                        .HasName("pk_meetings");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_meetings_case_id");
-
-                    b.ToTable("meetings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MemberHistoryRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<string>("Cause")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("cause")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Host")
-                        .HasColumnType("integer")
-                        .HasColumnName("host");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Record")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("record")
-                        .UseCollation("C");
-
-                    b.Property<long>("RecordedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("recorded_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.Property<DateOnly?>("VotingFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("voting_from");
-
-                    b.HasKey("Id")
-                        .HasName("pk_member_rows");
-
-                    b.HasIndex("Cause")
-                        .HasDatabaseName("ix_member_rows_cause")
-                        .HasFilter("cause <> 'import'");
-
-                    b.HasIndex("Host")
-                        .HasDatabaseName("ix_member_rows_host")
-                        .HasFilter("host is not null");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_member_rows_person");
-
-                    b.HasIndex("Organisation", "ValidFrom")
-                        .HasDatabaseName("ix_member_rows_organisation_valid_from");
-
-                    b.ToTable("member_rows", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("integer")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Mail")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("mail")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("ToldOn")
-                        .HasColumnType("date")
-                        .HasColumnName("told_on");
-
-                    b.HasKey("Person", "CaseId", "Item")
-                        .HasName("pk_told_work");
-
-                    b.ToTable("told_work", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpenSubjectRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<byte[]>("SubjectKey")
-                        .HasColumnType("bytea")
-                        .HasColumnName("subject_key");
-
-                    b.Property<int>("Another")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("integer")
-                        .HasDefaultValue(0)
-                        .HasColumnName("another");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.HasKey("Procedure", "SubjectKey", "Another")
-                        .HasName("pk_open_subjects");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_open_subjects_case_id");
-
-                    b.ToTable("open_subjects", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpeningRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<byte[]>("SubjectKey")
-                        .HasColumnType("bytea")
-                        .HasColumnName("subject_key");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Period")
-                        .HasColumnType("text")
-                        .HasColumnName("period")
-                        .UseCollation("C");
-
-                    b.HasKey("Procedure", "SubjectKey")
-                        .HasName("pk_openings");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_openings_case_id");
-
-                    b.ToTable("openings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationFlagRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Flag")
-                        .HasColumnType("text")
-                        .HasColumnName("flag")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "Flag", "ValidFrom")
-                        .HasName("pk_organisation_flags");
-
-                    b.ToTable("organisation_flags", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationNameRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<long>("Until")
-                        .HasColumnType("bigint")
-                        .HasColumnName("until");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<string>("NameEn")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name_en")
-                        .UseCollation("C");
-
-                    b.Property<string>("Place")
-                        .HasColumnType("text")
-                        .HasColumnName("place")
-                        .UseCollation("C");
-
-                    b.HasKey("Organisation", "Until")
-                        .HasName("pk_organisation_names");
-
-                    b.ToTable("organisation_names", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationParentRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<int?>("Parent")
-                        .HasColumnType("integer")
-                        .HasColumnName("parent");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "ValidFrom")
-                        .HasName("pk_organisation_parents");
-
-                    b.ToTable("organisation_parents", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("integer")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Area")
-                        .HasColumnType("text")
-                        .HasColumnName("area")
-                        .UseCollation("C");
-
-                    b.Property<string>("Code")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("code")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("Dissolved")
-                        .HasColumnType("date")
-                        .HasColumnName("dissolved");
-
-                    b.Property<DateOnly>("Founded")
-                        .HasColumnType("date")
-                        .HasColumnName("founded");
-
-                    b.Property<string>("Kind")
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<string>("NameEn")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name_en")
-                        .UseCollation("C");
-
-                    b.Property<string>("Place")
-                        .HasColumnType("text")
-                        .HasColumnName("place")
-                        .UseCollation("C");
-
-                    b.Property<bool>("ProvisionalCode")
-                        .HasColumnType("boolean")
-                        .HasColumnName("provisional_code");
-
-                    b.Property<string>("Search")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("search")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Successor")
-                        .HasColumnType("integer")
-                        .HasColumnName("successor");
-
-                    b.Property<string>("Symbol")
-                        .HasColumnType("text")
-                        .HasColumnName("symbol")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("TermFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("term_from");
-
-                    b.Property<string>("TermName")
-                        .HasColumnType("text")
-                        .HasColumnName("term_name")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_organisations");
-
-                    b.HasIndex("Code")
-                        .IsUnique()
-                        .HasDatabaseName("ix_organisations_code");
-
-                    b.ToTable("organisations", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationTypeRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("type")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "ValidFrom")
-                        .HasName("pk_organisation_types");
-
-                    b.ToTable("organisation_types", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OutboxRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<string>("Address")
-                        .HasColumnType("text")
-                        .HasColumnName("address")
-                        .UseCollation("C");
-
-                    b.Property<int>("Attempts")
-                        .HasColumnType("integer")
-                        .HasColumnName("attempts");
-
-                    b.Property<Guid?>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("integer")
-                        .HasColumnName("class");
-
-                    b.Property<long>("DueAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("due_at");
-
-                    b.Property<int?>("Entry")
-                        .HasColumnType("integer")
-                        .HasColumnName("entry");
-
-                    b.Property<string>("IncludedIn")
-                        .HasColumnType("text")
-                        .HasColumnName("included_in")
-                        .UseCollation("C");
-
-                    b.Property<string>("Key")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("key")
-                        .UseCollation("C");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("LastAnswer")
-                        .HasColumnType("text")
-                        .HasColumnName("last_answer")
-                        .UseCollation("C");
-
-                    b.Property<string>("MessageId")
-                        .HasColumnType("text")
-                        .HasColumnName("message_id")
-                        .UseCollation("C");
-
-                    b.Property<string>("Model")
-                        .HasColumnType("text")
-                        .HasColumnName("model")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<long>("QueuedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("queued_at");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<long?>("SentAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("sent_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_outbox");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_outbox_case_id");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_outbox_due_at")
-                        .HasFilter("state = 'queued'");
-
-                    b.HasIndex("IncludedIn")
-                        .HasDatabaseName("ix_outbox_included_in")
-                        .HasFilter("included_in is not null");
-
-                    b.HasIndex("Key")
-                        .IsUnique()
-                        .HasDatabaseName("ix_outbox_key");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_outbox_person")
-                        .HasFilter("state = 'gathering'");
-
-                    b.HasIndex("Person", "QueuedAt")
-                        .HasDatabaseName("ix_outbox_person_queued_at")
-                        .HasFilter("kind = 'invitation'");
-
-                    b.ToTable("outbox", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OverrideRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Basis")
-                        .HasColumnType("text")
-                        .HasColumnName("basis")
-                        .UseCollation("C");
-
-                    b.Property<string>("Content")
-                        .HasColumnType("text")
-                        .HasColumnName("content")
-                        .UseCollation("C");
-
-                    b.Property<int>("EnteredBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("entered_by");
-
-                    b.Property<string>("EnteredByName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("entered_by_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Key")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("key")
-                        .UseCollation("C");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("OverShipped")
-                        .HasColumnType("text")
-                        .HasColumnName("over_shipped")
-                        .UseCollation("C");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Number")
-                        .HasName("pk_own_entries");
-
-                    b.ToTable("own_entries", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperBookRow", b =>
-                {
-                    b.Property<int>("Issuer")
-                        .HasColumnType("integer")
-                        .HasColumnName("issuer");
-
-                    b.Property<string>("Series")
-                        .HasColumnType("text")
-                        .HasColumnName("series")
-                        .UseCollation("C");
-
-                    b.Property<int>("Book")
-                        .HasColumnType("integer")
-                        .HasColumnName("book");
-
-                    b.Property<long?>("ClosedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("closed_at");
-
-                    b.Property<string>("ClosedBy")
-                        .HasColumnType("text")
-                        .HasColumnName("closed_by")
-                        .UseCollation("C");
-
-                    b.Property<int>("Last")
-                        .HasColumnType("integer")
-                        .HasColumnName("last");
-
-                    b.HasKey("Issuer", "Series", "Book")
-                        .HasName("pk_paper_books");
-
-                    b.ToTable("paper_books", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperRow", b =>
-                {
-                    b.Property<int>("Issuer")
-                        .HasColumnType("integer")
-                        .HasColumnName("issuer");
-
-                    b.Property<string>("Series")
-                        .HasColumnType("text")
-                        .HasColumnName("series")
-                        .UseCollation("C");
-
-                    b.Property<int>("Book")
-                        .HasColumnType("integer")
-                        .HasColumnName("book");
-
-                    b.Property<string>("Number")
-                        .HasColumnType("text")
-                        .HasColumnName("number")
-                        .UseCollation("C");
-
-                    b.Property<string>("About")
-                        .HasColumnType("text")
-                        .HasColumnName("about")
-                        .UseCollation("C");
-
-                    b.Property<Guid?>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Code")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("code")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Entry")
-                        .HasColumnType("integer")
-                        .HasColumnName("entry");
-
-                    b.Property<string>("File")
-                        .HasColumnType("text")
-                        .HasColumnName("file")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("HeldUntil")
-                        .HasColumnType("date")
-                        .HasColumnName("held_until");
-
-                    b.Property<string>("KeptAt")
-                        .HasColumnType("text")
-                        .HasColumnName("kept_at")
-                        .UseCollation("C");
-
-                    b.Property<string>("Kind")
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Lapsed")
-                        .HasColumnType("boolean")
-                        .HasColumnName("lapsed");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("text")
-                        .HasColumnName("paper")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("PaperDate")
-                        .HasColumnType("date")
-                        .HasColumnName("paper_date");
-
-                    b.Property<string>("Recipients")
-                        .HasColumnType("text")
-                        .HasColumnName("recipients")
-                        .UseCollation("C");
-
-                    b.Property<string>("Remark")
-                        .HasColumnType("text")
-                        .HasColumnName("remark")
-                        .UseCollation("C");
-
-                    b.Property<string>("RevokedBy")
-                        .HasColumnType("text")
-                        .HasColumnName("revoked_by")
-                        .UseCollation("C");
-
-                    b.Property<string>("Revokes")
-                        .HasColumnType("text")
-                        .HasColumnName("revokes")
-                        .UseCollation("C");
-
-                    b.Property<string>("Search")
-                        .HasColumnType("text")
-                        .HasColumnName("search")
-                        .UseCollation("C");
-
-                    b.Property<int>("Serial")
-                        .HasColumnType("integer")
-                        .HasColumnName("serial");
-
-                    b.Property<string>("Signer")
-                        .HasColumnType("text")
-                        .HasColumnName("signer")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("Step")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.HasKey("Issuer", "Series", "Book", "Number")
-                        .HasName("pk_papers");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_papers_case_id");
-
-                    b.HasIndex("File")
-                        .HasDatabaseName("ix_papers_file")
-                        .HasFilter("file is not null");
-
-                    b.HasIndex("Serial")
-                        .HasDatabaseName("ix_papers_serial");
-
-                    b.HasIndex("Issuer", "Series", "Book", "Serial")
-                        .HasDatabaseName("ix_papers_issuer_series_book_serial");
-
-                    b.ToTable("papers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperToFreezeRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("integer")
-                        .HasColumnName("entry");
-
-                    b.HasKey("CaseId", "Entry")
-                        .HasName("pk_papers_to_freeze");
-
-                    b.ToTable("papers_to_freeze", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PasskeyRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<long>("AddedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("added_at");
-
-                    b.Property<long>("ChallengedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("challenged_at");
-
-                    b.Property<string>("Device")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("device")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Lost")
-                        .HasColumnType("boolean")
-                        .HasColumnName("lost");
-
-                    b.Property<string>("PublicKey")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("public_key")
-                        .UseCollation("C");
-
-                    b.Property<long>("SignCount")
-                        .HasColumnType("bigint")
-                        .HasColumnName("sign_count");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("stamp")
-                        .UseCollation("C");
-
-                    b.Property<string>("UserHandle")
-                        .HasColumnType("text")
-                        .HasColumnName("user_handle")
-                        .UseCollation("C");
-
-                    b.Property<string>("UserName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("user_name")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_passkeys");
-
-                    b.HasIndex("UserName")
-                        .HasDatabaseName("ix_passkeys_user_name");
-
-                    b.ToTable("passkeys", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("integer")
-                        .HasColumnName("id");
-
-                    b.Property<DateOnly?>("BirthDate")
-                        .HasColumnType("date")
-                        .HasColumnName("birth_date");
-
-                    b.Property<int>("BirthKnown")
-                        .HasColumnType("integer")
-                        .HasColumnName("birth_known");
-
-                    b.Property<int>("Cell")
-                        .HasColumnType("integer")
-                        .HasColumnName("cell");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("text")
-                        .HasColumnName("email")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("JoinDate")
-                        .HasColumnType("date")
-                        .HasColumnName("join_date");
-
-                    b.Property<int>("JoinKnown")
-                        .HasColumnType("integer")
-                        .HasColumnName("join_known");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<string>("PrivateId")
-                        .HasColumnType("text")
-                        .HasColumnName("private_id")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("ProbationEnd")
-                        .HasColumnType("date")
-                        .HasColumnName("probation_end");
-
-                    b.Property<string>("Search")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("search")
-                        .UseCollation("C");
-
-                    b.Property<string>("Sorted")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("text")
-                        .HasDefaultValue("")
-                        .HasColumnName("sorted")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("unit_path")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_persons");
-
-                    b.HasIndex("Sorted")
-                        .HasDatabaseName("ix_persons_sorted")
-                        .HasFilter("length(name) > length(search)");
-
-                    b.HasIndex("Cell", "State")
-                        .HasDatabaseName("ix_persons_cell_state");
-
-                    b.HasIndex("Search", "BirthDate")
-                        .HasDatabaseName("ix_persons_search_birth_date");
-
-                    b.HasIndex("Sorted", "Id")
-                        .HasDatabaseName("ix_persons_sorted_id");
-
-                    b.HasIndex("State", "ProbationEnd")
-                        .HasDatabaseName("ix_persons_state_probation_end");
-
-                    b.HasIndex("UnitPath", "Search")
-                        .HasDatabaseName("ix_persons_unit_path_search");
-
-                    b.ToTable("persons", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PositionRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("integer")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<bool>("OnPaper")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("boolean")
-                        .HasDefaultValue(false)
-                        .HasColumnName("on_paper");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("role")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Id")
-                        .HasName("pk_positions");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_positions_person");
-
-                    b.ToTable("positions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ProposalRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("act")
-                        .UseCollation("C");
-
-                    b.Property<string>("Answer")
-                        .HasColumnType("text")
-                        .HasColumnName("answer")
-                        .UseCollation("C");
-
-                    b.Property<long?>("AnsweredAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("answered_at");
-
-                    b.Property<int?>("AnsweredBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("answered_by");
-
-                    b.Property<string>("AnsweredByName")
-                        .HasColumnType("text")
-                        .HasColumnName("answered_by_name")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<int>("ProposedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("proposed_by");
-
-                    b.Property<string>("ProposedByName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("proposed_by_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("Words")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("words")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_proposals");
-
-                    b.HasIndex("Organisation")
-                        .HasDatabaseName("ix_proposals_organisation")
-                        .HasFilter("state = 'open'");
-
-                    b.HasIndex("ProposedBy", "At")
-                        .HasDatabaseName("ix_proposals_proposed_by_at");
-
-                    b.ToTable("proposals", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PublicationRow", b =>
-                {
-                    b.Property<string>("VersionId")
-                        .HasColumnType("text")
-                        .HasColumnName("version_id")
-                        .UseCollation("C");
-
-                    b.Property<string>("Asked")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("asked")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Failed")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("failed")
-                        .UseCollation("C");
-
-                    b.Property<int>("Moved")
-                        .HasColumnType("integer")
-                        .HasColumnName("moved");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Previous")
-                        .HasColumnType("text")
-                        .HasColumnName("previous")
-                        .UseCollation("C");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<long?>("UndoneAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("undone_at");
-
-                    b.HasKey("VersionId")
-                        .HasName("pk_publications");
-
-                    b.HasIndex("Procedure", "At")
-                        .HasDatabaseName("ix_publications_procedure_at");
-
-                    b.ToTable("publications", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordImportRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<long>("ImportedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("imported_at");
-
-                    b.Property<int>("ImportedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("imported_by");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<int>("Records")
-                        .HasColumnType("integer")
-                        .HasColumnName("records");
-
-                    b.Property<int?>("Undone")
-                        .HasColumnType("integer")
-                        .HasColumnName("undone");
-
-                    b.HasKey("Number")
-                        .HasName("pk_record_imports");
-
-                    b.ToTable("record_imports", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<long?>("CardKey")
-                        .HasColumnType("bigint")
-                        .HasColumnName("card_key");
-
-                    b.Property<string>("Cause")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("cause")
-                        .UseCollation("C");
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("data")
-                        .UseCollation("C");
-
-                    b.Property<string>("Grade")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("text")
-                        .HasColumnName("grade")
-                        .HasComputedColumnSql("coalesce(data::json ->> 'grade', data::json ->> 'notRated')", true)
-                        .UseCollation("C");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<string>("Number")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("text")
-                        .HasColumnName("number")
-                        .HasComputedColumnSql("(data::json ->> 'number')", true)
-                        .UseCollation("C");
-
-                    b.Property<string>("Object")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("text")
-                        .HasColumnName("object")
-                        .HasComputedColumnSql("(data::json ->> 'object')", true)
-                        .UseCollation("C");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<long?>("PersonalKey")
-                        .HasColumnType("bigint")
-                        .HasColumnName("personal_key");
-
-                    b.Property<long>("RecordedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("recorded_at");
-
-                    b.Property<long?>("Replaces")
-                        .HasColumnType("bigint")
-                        .HasColumnName("replaces");
-
-                    b.Property<string>("State")
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("unit_path")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("date")
-                        .HasColumnName("valid_to");
-
-                    b.Property<int?>("Year")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("integer")
-                        .HasColumnName("year")
-                        .HasComputedColumnSql("(data::json ->> 'year')::numeric::integer", true);
-
-                    b.HasKey("Id")
-                        .HasName("pk_records");
-
-                    b.HasIndex("CardKey")
-                        .HasDatabaseName("ix_records_card_key")
-                        .HasFilter("card_key is not null");
-
-                    b.HasIndex("PersonalKey")
-                        .HasDatabaseName("ix_records_personal_key")
-                        .HasFilter("personal_key is not null");
-
-                    b.HasIndex("Replaces")
-                        .HasDatabaseName("ix_records_replaces")
-                        .HasFilter("replaces is not null");
-
-                    b.HasIndex("Kind", "Number")
-                        .HasDatabaseName("ix_records_kind_number")
-                        .HasFilter("number is not null");
-
-                    b.HasIndex("Organisation", "Kind")
-                        .HasDatabaseName("ix_records_organisation_kind")
-                        .HasFilter("organisation is not null");
-
-                    b.HasIndex("Person", "Kind")
-                        .HasDatabaseName("ix_records_person_kind");
-
-                    b.HasIndex("Kind", "ValidFrom", "UnitPath")
-                        .HasDatabaseName("ix_records_kind_valid_from_unit_path")
-                        .HasFilter("kind <> 'card'");
-
-                    b.HasIndex("Kind", "Year", "UnitPath")
-                        .HasDatabaseName("ix_records_kind_year_unit_path")
-                        .HasFilter("year is not null");
-
-                    b.ToTable("records", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegisterVersionRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("integer")
-                        .HasColumnName("id");
-
-                    b.Property<long>("Version")
-                        .HasColumnType("bigint")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_register_version");
-
-                    b.ToTable("register_version", (string)null);
-
-                    b.HasData(
-                        new
-                        {
-                            Id = 1,
-                            Version = 1L
-                        });
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegulationRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<int>("BlankPages")
-                        .HasColumnType("integer")
-                        .HasColumnName("blank_pages");
-
-                    b.Property<string>("Clauses")
-                        .HasColumnType("text")
-                        .HasColumnName("clauses")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.Property<DateOnly>("IssuedOn")
-                        .HasColumnType("date")
-                        .HasColumnName("issued_on");
-
-                    b.Property<string>("Issuer")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("issuer")
-                        .UseCollation("C");
-
-                    b.Property<string>("Number")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("number")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Pages")
-                        .HasColumnType("integer")
-                        .HasColumnName("pages");
-
-                    b.Property<int>("PagesRead")
-                        .HasColumnType("integer")
-                        .HasColumnName("pages_read");
-
-                    b.Property<DateOnly?>("ReplacesDate")
-                        .HasColumnType("date")
-                        .HasColumnName("replaces_date");
-
-                    b.Property<string>("ReplacesNumber")
-                        .HasColumnType("text")
-                        .HasColumnName("replaces_number")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("type")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_regulations");
-
-                    b.ToTable("regulations", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ReroutingRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("kind")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("People")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("people")
-                        .UseCollation("C");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_reroutings");
-
-                    b.ToTable("reroutings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewChoiceRow", b =>
-                {
-                    b.Property<string>("ViewId")
-                        .HasColumnType("text")
-                        .HasColumnName("view_id")
-                        .UseCollation("C");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<bool>("InBrief")
-                        .HasColumnType("boolean")
-                        .HasColumnName("in_brief");
-
-                    b.Property<bool>("OnDashboard")
-                        .HasColumnType("boolean")
-                        .HasColumnName("on_dashboard");
-
-                    b.HasKey("ViewId", "Person")
-                        .HasName("pk_saved_view_choices");
-
-                    b.ToTable("saved_view_choices", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<string>("Content")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("content")
-                        .UseCollation("C");
-
-                    b.Property<bool>("InBrief")
-                        .HasColumnType("boolean")
-                        .HasColumnName("in_brief");
-
-                    b.Property<bool>("OnDashboard")
-                        .HasColumnType("boolean")
-                        .HasColumnName("on_dashboard");
-
-                    b.Property<int>("Owner")
-                        .HasColumnType("integer")
-                        .HasColumnName("owner");
-
-                    b.Property<long>("SavedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("saved_at");
-
-                    b.Property<string>("SharedRole")
-                        .HasColumnType("text")
-                        .HasColumnName("shared_role")
-                        .UseCollation("C");
-
-                    b.Property<int?>("SharedWithin")
-                        .HasColumnType("integer")
-                        .HasColumnName("shared_within");
-
-                    b.HasKey("Id")
-                        .HasName("pk_saved_views");
-
-                    b.ToTable("saved_views", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScenarioRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Author")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("author")
-                        .UseCollation("C");
-
-                    b.Property<string>("Json")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("json")
-                        .UseCollation("C");
-
-                    b.HasKey("Procedure", "Name")
-                        .HasName("pk_scenarios");
-
-                    b.ToTable("scenarios", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScheduleRow", b =>
-                {
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<long>("NextDue")
-                        .HasColumnType("bigint")
-                        .HasColumnName("next_due");
-
-                    b.HasKey("Name")
-                        .HasName("pk_schedules");
-
-                    b.ToTable("schedules", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ServiceAccountRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("date")
-                        .HasColumnName("last_day");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Rights")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("rights")
-                        .UseCollation("C");
-
-                    b.Property<string>("TokenHash")
-                        .HasColumnType("text")
-                        .HasColumnName("token_hash")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_service_accounts");
-
-                    b.HasIndex("TokenHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_service_accounts_token_hash");
-
-                    b.ToTable("service_accounts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SessionRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<string>("Address")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("address")
-                        .UseCollation("C");
-
-                    b.Property<int>("AuditEntry")
-                        .HasColumnType("integer")
-                        .HasColumnName("audit_entry");
-
-                    b.Property<long>("BeganAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("began_at");
-
-                    b.Property<string>("Device")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("device")
-                        .UseCollation("C");
-
-                    b.Property<long>("EndsAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("ends_at");
-
-                    b.Property<string>("IdToken")
-                        .HasColumnType("text")
-                        .HasColumnName("id_token")
-                        .UseCollation("C");
-
-                    b.Property<int>("Kind")
-                        .HasColumnType("integer")
-                        .HasColumnName("kind");
-
-                    b.Property<bool>("OwnDevice")
-                        .HasColumnType("boolean")
-                        .HasColumnName("own_device");
-
-                    b.Property<string>("Passkey")
-                        .HasColumnType("text")
-                        .HasColumnName("passkey")
-                        .UseCollation("C");
-
-                    b.Property<bool>("SecondFactor")
-                        .HasColumnType("boolean")
-                        .HasColumnName("second_factor");
-
-                    b.Property<long>("SeenAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("seen_at");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("stamp")
-                        .UseCollation("C");
-
-                    b.Property<string>("UserName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("user_name")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_sessions");
-
-                    b.HasIndex("EndsAt")
-                        .HasDatabaseName("ix_sessions_ends_at");
-
-                    b.HasIndex("UserName")
-                        .HasDatabaseName("ix_sessions_user_name");
-
-                    b.ToTable("sessions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SettingRow", b =>
-                {
-                    b.Property<string>("Name")
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Value")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("value")
-                        .UseCollation("C");
-
-                    b.HasKey("Name")
-                        .HasName("pk_settings");
-
-                    b.ToTable("settings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SheetDraftRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("SheetGroup")
-                        .HasColumnType("text")
-                        .HasColumnName("sheet_group")
-                        .UseCollation("C");
-
-                    b.Property<long>("At")
-                        .HasColumnType("bigint")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("data")
-                        .UseCollation("C");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("Person", "SheetGroup")
-                        .HasName("pk_sheet_drafts");
-
-                    b.ToTable("sheet_drafts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ShippedVersionRow", b =>
-                {
-                    b.Property<string>("VersionId")
-                        .HasColumnType("text")
-                        .HasColumnName("version_id")
-                        .UseCollation("C");
-
-                    b.Property<long>("ArrivedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("arrived_at");
-
-                    b.Property<byte[]>("PackedJson")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("packed_json");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("VersionId")
-                        .HasName("pk_shipped_versions");
-
-                    b.ToTable("shipped_versions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SignedFileRow", b =>
-                {
-                    b.Property<string>("Paper")
-                        .HasColumnType("text")
-                        .HasColumnName("paper")
-                        .UseCollation("C");
-
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<byte[]>("Content")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("content");
-
-                    b.Property<string>("Report")
-                        .HasColumnType("text")
-                        .HasColumnName("report")
-                        .UseCollation("C");
-
-                    b.HasKey("Paper", "Id")
-                        .HasName("pk_signed_files");
-
-                    b.ToTable("signed_files", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningIssuerRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<bool>("IsNational")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("boolean")
-                        .HasDefaultValue(false)
-                        .HasColumnName("is_national");
-
-                    b.HasKey("Organisation")
-                        .HasName("pk_signing_issuers");
-
-                    b.ToTable("signing_issuers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningItemRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("integer")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Digest")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("digest")
-                        .UseCollation("C");
-
-                    b.Property<string>("Request")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("request")
-                        .UseCollation("C");
-
-                    b.HasKey("CaseId", "Item")
-                        .HasName("pk_signing_items");
-
-                    b.HasIndex("Request")
-                        .HasDatabaseName("ix_signing_items_request");
-
-                    b.ToTable("signing_items", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningRequestRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("text")
-                        .HasColumnName("id")
-                        .UseCollation("C");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Content")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("content")
-                        .UseCollation("C");
-
-                    b.Property<int>("Issuer")
-                        .HasColumnType("integer")
-                        .HasColumnName("issuer");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("integer")
-                        .HasColumnName("item");
-
-                    b.Property<int>("Signer")
-                        .HasColumnType("integer")
-                        .HasColumnName("signer");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_signing_requests");
-
-                    b.HasIndex("Signer", "State")
-                        .HasDatabaseName("ix_signing_requests_signer_state");
-
-                    b.ToTable("signing_requests", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseCountRow", b =>
-                {
-                    b.Property<Guid>("Parent")
-                        .HasColumnType("uuid")
-                        .HasColumnName("parent");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Counted")
-                        .HasColumnType("text")
-                        .HasColumnName("counted")
-                        .UseCollation("C");
-
-                    b.Property<int>("N")
-                        .HasColumnType("integer")
-                        .HasColumnName("n");
-
-                    b.HasKey("Parent", "Step", "Organisation", "Counted")
-                        .HasName("pk_sub_case_counts");
-
-                    b.ToTable("sub_case_counts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseRow", b =>
-                {
-                    b.Property<Guid>("Parent")
-                        .HasColumnType("uuid")
-                        .HasColumnName("parent");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.Property<long>("Row")
-                        .HasColumnType("bigint")
-                        .HasColumnName("row");
-
-                    b.Property<bool>("Added")
-                        .HasColumnType("boolean")
-                        .HasColumnName("added");
-
-                    b.Property<Guid?>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<DateOnly?>("DoneOn")
-                        .HasColumnType("date")
-                        .HasColumnName("done_on");
-
-                    b.Property<DateOnly?>("Due_1")
-                        .HasColumnType("date")
-                        .HasColumnName("due_1");
-
-                    b.Property<DateOnly?>("Due_2")
-                        .HasColumnType("date")
-                        .HasColumnName("due_2");
-
-                    b.Property<DateOnly?>("Due_3")
-                        .HasColumnType("date")
-                        .HasColumnName("due_3");
-
-                    b.Property<DateOnly?>("Due_4")
-                        .HasColumnType("date")
-                        .HasColumnName("due_4");
-
-                    b.Property<DateOnly?>("Due_5")
-                        .HasColumnType("date")
-                        .HasColumnName("due_5");
-
-                    b.Property<DateOnly?>("Due_6")
-                        .HasColumnType("date")
-                        .HasColumnName("due_6");
-
-                    b.Property<DateOnly?>("Due_7")
-                        .HasColumnType("date")
-                        .HasColumnName("due_7");
-
-                    b.Property<DateOnly?>("Due_8")
-                        .HasColumnType("date")
-                        .HasColumnName("due_8");
-
-                    b.Property<int>("Grassroots")
-                        .HasColumnType("integer")
-                        .HasColumnName("grassroots");
-
-                    b.Property<bool>("Late")
-                        .HasColumnType("boolean")
-                        .HasColumnName("late");
-
-                    b.Property<DateOnly?>("NextDue")
-                        .HasColumnType("date")
-                        .HasColumnName("next_due");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly?>("Reached_1")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_1");
-
-                    b.Property<DateOnly?>("Reached_2")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_2");
-
-                    b.Property<DateOnly?>("Reached_3")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_3");
-
-                    b.Property<DateOnly?>("Reached_4")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_4");
-
-                    b.Property<DateOnly?>("Reached_5")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_5");
-
-                    b.Property<DateOnly?>("Reached_6")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_6");
-
-                    b.Property<DateOnly?>("Reached_7")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_7");
-
-                    b.Property<DateOnly?>("Reached_8")
-                        .HasColumnType("date")
-                        .HasColumnName("reached_8");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("text")
-                        .HasColumnName("reason")
-                        .UseCollation("C");
-
-                    b.Property<string>("Result")
-                        .HasColumnType("text")
-                        .HasColumnName("result")
-                        .UseCollation("C");
-
-                    b.Property<string>("Shown")
-                        .HasColumnType("text")
-                        .HasColumnName("shown")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<int?>("Structure")
-                        .HasColumnType("integer")
-                        .HasColumnName("structure");
-
-                    b.Property<string>("UndoneBy")
-                        .HasColumnType("text")
-                        .HasColumnName("undone_by")
-                        .UseCollation("C");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("unit_path")
-                        .UseCollation("C");
-
-                    b.HasKey("Parent", "Step", "Row")
-                        .HasName("pk_sub_cases");
-
-                    b.HasIndex("CaseId")
-                        .IsUnique()
-                        .HasDatabaseName("ix_sub_cases_case_id");
-
-                    b.HasIndex("Parent", "NextDue")
-                        .HasDatabaseName("ix_sub_cases_parent_next_due")
-                        .HasFilter("next_due is not null");
-
-                    b.HasIndex("Parent", "UnitPath", "Row")
-                        .HasDatabaseName("ix_sub_cases_parent_unit_path_row");
-
-                    b.HasIndex("Parent", "Step", "UnitPath", "Row")
-                        .HasDatabaseName("ix_sub_cases_parent_step_unit_path_row")
-                        .HasFilter("state = 'done'");
-
-                    b.ToTable("sub_cases", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SuggestionRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("data")
-                        .UseCollation("C");
-
-                    b.Property<long?>("DismissedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("dismissed_at");
-
-                    b.Property<int?>("DismissedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("dismissed_by");
-
-                    b.Property<string>("En")
-                        .HasColumnType("text")
-                        .HasColumnName("en")
-                        .UseCollation("C");
-
-                    b.Property<string>("Occasion")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("occasion")
-                        .UseCollation("C");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<int>("Place")
-                        .HasColumnType("integer")
-                        .HasColumnName("place");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("procedure")
-                        .UseCollation("C");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("role")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("Seen")
-                        .HasColumnType("date")
-                        .HasColumnName("seen");
-
-                    b.Property<DateOnly>("Since")
-                        .HasColumnType("date")
-                        .HasColumnName("since");
-
-                    b.Property<byte[]>("SubjectKey")
-                        .IsRequired()
-                        .HasColumnType("bytea")
-                        .HasColumnName("subject_key");
-
-                    b.Property<string>("Vi")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("vi")
-                        .UseCollation("C");
-
-                    b.Property<string>("Why")
-                        .HasColumnType("text")
-                        .HasColumnName("why")
-                        .UseCollation("C");
-
-                    b.HasKey("Id")
-                        .HasName("pk_suggestions");
-
-                    b.HasIndex("Procedure", "SubjectKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_suggestions_procedure_subject_key");
-
-                    b.HasIndex("Organisation", "Role", "Id")
-                        .HasDatabaseName("ix_suggestions_organisation_role_id")
-                        .HasFilter("dismissed_at is null");
-
-                    b.ToTable("suggestions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.TermNameRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("name")
-                        .UseCollation("C");
-
-                    b.HasKey("Organisation", "FirstDay")
-                        .HasName("pk_term_names");
-
-                    b.ToTable("term_names", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("date")
-                        .HasColumnName("day");
-
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Deadline")
-                        .HasColumnType("integer")
-                        .HasColumnName("deadline");
-
-                    b.HasKey("Person", "Day", "CaseId", "Deadline")
-                        .HasName("pk_urged_work");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_urged_work_case_id");
-
-                    b.ToTable("urged_work", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("date")
-                        .HasColumnName("day");
-
-                    b.Property<string>("Answer")
-                        .HasColumnType("text")
-                        .HasColumnName("answer")
-                        .UseCollation("C");
-
-                    b.Property<string>("Asks")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("asks")
-                        .UseCollation("C");
-
-                    b.Property<string>("Figures")
-                        .HasColumnType("text")
-                        .HasColumnName("figures")
-                        .UseCollation("C");
-
-                    b.Property<string>("LeaderName")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("leader_name")
-                        .UseCollation("C");
-
-                    b.Property<string>("Message")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("message")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly?>("PromisedDay")
-                        .HasColumnType("date")
-                        .HasColumnName("promised_day");
-
-                    b.HasKey("Person", "Day")
-                        .HasName("pk_urgings");
-
-                    b.ToTable("urgings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.VoteBaseChangeRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("bigint")
-                        .HasColumnName("id");
-
-                    NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(b.Property<long>("Id"));
-
-                    b.Property<string>("Body")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("body")
-                        .UseCollation("C");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("date")
-                        .HasColumnName("first_day");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<long>("RecordedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("recorded_at");
-
-                    b.HasKey("Id")
-                        .HasName("pk_vote_base_changes");
-
-                    b.HasIndex("Organisation")
-                        .HasDatabaseName("ix_vote_base_changes_organisation");
-
-                    b.ToTable("vote_base_changes", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.HasKey("CaseId", "Step", "Person")
-                        .HasName("pk_waiting_corrections");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_waiting_corrections_person");
-
-                    b.ToTable("waiting_corrections", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingQuestionRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Question")
-                        .HasColumnType("text")
-                        .HasColumnName("question")
-                        .UseCollation("C");
-
-                    b.Property<bool>("AfterClosing")
-                        .HasColumnType("boolean")
-                        .HasColumnName("after_closing");
-
-                    b.Property<bool>("Answered")
-                        .HasColumnType("boolean")
-                        .HasColumnName("answered");
-
-                    b.Property<long>("AskedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("asked_at");
-
-                    b.Property<int>("Asker")
-                        .HasColumnType("integer")
-                        .HasColumnName("asker");
-
-                    b.Property<int>("Colleague")
-                        .HasColumnType("integer")
-                        .HasColumnName("colleague");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.HasKey("CaseId", "Question")
-                        .HasName("pk_waiting_questions");
-
-                    b.HasIndex("Asker")
-                        .HasDatabaseName("ix_waiting_questions_asker");
-
-                    b.HasIndex("Colleague")
-                        .HasDatabaseName("ix_waiting_questions_colleague");
-
-                    b.ToTable("waiting_questions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WebhookRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("integer")
-                        .HasColumnName("number");
-
-                    b.Property<int>("Attempts")
-                        .HasColumnType("integer")
-                        .HasColumnName("attempts");
-
-                    b.Property<string>("Connection")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("connection")
-                        .UseCollation("C");
-
-                    b.Property<long>("DueAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("due_at");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("integer")
-                        .HasColumnName("entry");
-
-                    b.Property<string>("LastAnswer")
-                        .HasColumnType("text")
-                        .HasColumnName("last_answer")
-                        .UseCollation("C");
-
-                    b.Property<long>("QueuedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("queued_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.HasKey("CaseId", "Number")
-                        .HasName("pk_webhook_outbox");
-
-                    b.HasIndex("State", "Connection", "DueAt")
-                        .HasDatabaseName("ix_webhook_outbox_state_connection_due_at");
-
-                    b.ToTable("webhook_outbox", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WeekFigureRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("date")
-                        .HasColumnName("day");
-
-                    b.Property<string>("Numbers")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("numbers")
-                        .UseCollation("C");
-
-                    b.HasKey("Organisation", "Day")
-                        .HasName("pk_week_figures");
-
-                    b.ToTable("week_figures", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("integer")
-                        .HasColumnName("item");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Box")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("box")
-                        .UseCollation("C");
-
-                    b.Property<string>("How")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("how")
-                        .UseCollation("C");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("integer")
-                        .HasColumnName("organisation");
-
-                    b.Property<bool>("Returned")
-                        .HasColumnType("boolean")
-                        .HasColumnName("returned");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("role")
-                        .UseCollation("C");
-
-                    b.HasKey("CaseId", "Item", "Person")
-                        .HasName("pk_work_item_assignees");
-
-                    b.HasIndex("Person", "Box")
-                        .HasDatabaseName("ix_work_item_assignees_person_box");
-
-                    b.ToTable("work_item_assignees", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("integer")
-                        .HasColumnName("item");
-
-                    b.Property<int?>("ClaimedBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("claimed_by");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("integer")
-                        .HasColumnName("class");
-
-                    b.Property<long?>("DoneAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("done_at");
-
-                    b.Property<int?>("DoneBy")
-                        .HasColumnType("integer")
-                        .HasColumnName("done_by");
-
-                    b.Property<DateOnly?>("Due")
-                        .HasColumnType("date")
-                        .HasColumnName("due");
-
-                    b.Property<long>("OpenedAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("opened_at");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("text")
-                        .HasColumnName("outcome")
-                        .UseCollation("C");
-
-                    b.Property<string>("Part")
-                        .HasColumnType("text")
-                        .HasColumnName("part")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Returned")
-                        .HasColumnType("boolean")
-                        .HasColumnName("returned");
-
-                    b.Property<string>("SheetGroup")
-                        .HasColumnType("text")
-                        .HasColumnName("sheet_group")
-                        .UseCollation("C");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("state")
-                        .UseCollation("C");
-
-                    b.Property<bool>("Statutory")
-                        .HasColumnType("boolean")
-                        .HasColumnName("statutory");
-
-                    b.Property<string>("Step")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("step")
-                        .UseCollation("C");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("unit_path")
-                        .UseCollation("C");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("integer")
-                        .HasColumnName("version");
-
-                    b.HasKey("CaseId", "Item")
-                        .HasName("pk_work_items");
-
-                    b.HasIndex("SheetGroup")
-                        .HasDatabaseName("ix_work_items_sheet_group")
-                        .HasFilter("sheet_group is not null and state = 'open'");
-
-                    b.HasIndex("DoneBy", "DoneAt")
-                        .HasDatabaseName("ix_work_items_done_by_done_at")
-                        .HasFilter("done_by is not null");
-
-                    b.ToTable("work_items", (string)null);
-                });
+        modelBuilder
+            .HasAnnotation("ProductVersion", "11.0.1")
+            .HasAnnotation("Relational:MaxIdentifierLength", 63);
+
+        NpgsqlModelBuilderExtensions.UseIdentityByDefaultColumns(modelBuilder);
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AbsenceRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("date")
+                    .HasColumnName("last_day");
+
+                b.Property<int?>("Substitute")
+                    .HasColumnType("integer")
+                    .HasColumnName("substitute");
+
+                b.Property<string>("SubstitutePosts")
+                    .HasColumnType("text")
+                    .HasColumnName("substitute_posts")
+                    .UseCollation("C");
+
+                b.HasKey("Person", "FirstDay")
+                    .HasName("pk_absences");
+
+                b.ToTable("absences");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<long>("FirstAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("first_at");
+
+                b.Property<byte[]>("Hash")
+                    .HasColumnType("bytea")
+                    .HasColumnName("hash");
+
+                b.Property<long>("Hour")
+                    .HasColumnType("bigint")
+                    .HasColumnName("hour");
+
+                b.Property<long>("LastAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("last_at");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<int>("Times")
+                    .HasColumnType("integer")
+                    .HasColumnName("times");
+
+                b.HasKey("Number")
+                    .HasName("pk_looks");
+
+                b.HasIndex("CaseId", "Hour")
+                    .HasDatabaseName("ix_looks_case_id_hour");
+
+                b.ToTable("looks");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessRequestRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("act")
+                    .UseCollation("C");
+
+                b.Property<long?>("AnsweredAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("answered_at");
+
+                b.Property<string>("AnsweredByName")
+                    .HasColumnType("text")
+                    .HasColumnName("answered_by_name")
+                    .UseCollation("C");
+
+                b.Property<int>("AskedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("asked_by");
+
+                b.Property<string>("AskedByName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("asked_by_name")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("Summary")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("summary")
+                    .UseCollation("C");
+
+                b.HasKey("Number")
+                    .HasName("pk_access_requests");
+
+                b.HasIndex("AnsweredAt")
+                    .HasDatabaseName("ix_access_requests_answered_at");
+
+                b.ToTable("access_requests");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
+            {
+                b.Property<string>("UserName")
+                    .HasColumnType("text")
+                    .HasColumnName("user_name")
+                    .UseCollation("C");
+
+                b.Property<bool>("Enabled")
+                    .HasColumnType("boolean")
+                    .HasColumnName("enabled");
+
+                b.Property<string>("Issuer")
+                    .HasColumnType("text")
+                    .HasColumnName("issuer")
+                    .UseCollation("C");
+
+                b.Property<bool>("OneTime")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("boolean")
+                    .HasDefaultValue(false)
+                    .HasColumnName("one_time");
+
+                b.Property<long?>("OneTimeUntil")
+                    .HasColumnType("bigint")
+                    .HasColumnName("one_time_until");
+
+                b.Property<string>("PasswordHash")
+                    .HasColumnType("text")
+                    .HasColumnName("password_hash")
+                    .UseCollation("C");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<int>("Place")
+                    .HasColumnType("integer")
+                    .HasColumnName("place");
+
+                b.Property<string>("RecoveryAddress")
+                    .HasColumnType("text")
+                    .HasColumnName("recovery_address")
+                    .UseCollation("C");
+
+                b.Property<string>("RecoveryHashes")
+                    .HasColumnType("text")
+                    .HasColumnName("recovery_hashes")
+                    .UseCollation("C");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("text")
+                    .HasDefaultValue("")
+                    .HasColumnName("stamp")
+                    .UseCollation("C");
+
+                b.Property<string>("Sub")
+                    .HasColumnType("text")
+                    .HasColumnName("sub")
+                    .UseCollation("C");
+
+                b.Property<string>("TotpSecret")
+                    .HasColumnType("text")
+                    .HasColumnName("totp_secret")
+                    .UseCollation("C");
+
+                b.Property<long?>("TotpStep")
+                    .HasColumnType("bigint")
+                    .HasColumnName("totp_step");
+
+                b.Property<string>("Unconfirmed")
+                    .HasColumnType("text")
+                    .HasColumnName("unconfirmed")
+                    .UseCollation("C");
+
+                b.HasKey("UserName")
+                    .HasName("pk_accounts");
+
+                b.HasIndex("Place")
+                    .HasDatabaseName("ix_accounts_place")
+                    .HasFilter("place > 0");
+
+                b.HasIndex("Issuer", "Sub")
+                    .IsUnique()
+                    .HasDatabaseName("ix_accounts_issuer_sub");
+
+                b.HasIndex("Person", "UserName")
+                    .IsUnique()
+                    .HasDatabaseName("ix_accounts_person_user_name");
+
+                b.ToTable("accounts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AdministrationActRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("act")
+                    .UseCollation("C");
+
+                b.Property<int?>("ActedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("acted_by");
+
+                b.Property<string>("ActedByName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("acted_by_name")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("BodyHash")
+                    .HasColumnType("text")
+                    .HasColumnName("body_hash")
+                    .UseCollation("C");
+
+                b.Property<string>("Detail")
+                    .HasColumnType("text")
+                    .HasColumnName("detail")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.Property<byte[]>("Hash")
+                    .HasColumnType("bytea")
+                    .HasColumnName("hash");
+
+                b.Property<string>("Key")
+                    .HasColumnType("text")
+                    .HasColumnName("key")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("LastDay")
+                    .HasColumnType("date")
+                    .HasColumnName("last_day");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("OtherName")
+                    .HasColumnType("text")
+                    .HasColumnName("other_name")
+                    .UseCollation("C");
+
+                b.Property<int?>("People")
+                    .HasColumnType("integer")
+                    .HasColumnName("people");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("PersonName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("person_name")
+                    .UseCollation("C");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<string>("Role")
+                    .HasColumnType("text")
+                    .HasColumnName("role")
+                    .UseCollation("C");
+
+                b.Property<string>("Route")
+                    .HasColumnType("text")
+                    .HasColumnName("route")
+                    .UseCollation("C");
+
+                b.Property<string>("UserName")
+                    .HasColumnType("text")
+                    .HasColumnName("user_name")
+                    .UseCollation("C");
+
+                b.HasKey("Number")
+                    .HasName("pk_administration_acts");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_administration_acts_at")
+                    .HasFilter("people is not null");
+
+                b.HasIndex("Act", "Number")
+                    .HasDatabaseName("ix_administration_acts_act_number");
+
+                b.HasIndex("Organisation", "Number")
+                    .HasDatabaseName("ix_administration_acts_organisation_number")
+                    .HasFilter("person = 0");
+
+                b.HasIndex("Person", "Number")
+                    .HasDatabaseName("ix_administration_acts_person_number");
+
+                b.HasIndex("ActedBy", "Route", "Key")
+                    .IsUnique()
+                    .HasDatabaseName("ix_administration_acts_acted_by_route_key")
+                    .HasFilter("key is not null");
+
+                b.ToTable("administration_acts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AnchorRow", b =>
+            {
+                b.Property<long>("Until")
+                    .HasColumnType("bigint")
+                    .HasColumnName("until");
+
+                b.Property<int>("AccessLogEnd")
+                    .HasColumnType("integer")
+                    .HasColumnName("access_log_end");
+
+                b.Property<int>("AuditLogEnd")
+                    .HasColumnType("integer")
+                    .HasColumnName("audit_log_end");
+
+                b.Property<int>("Cases")
+                    .HasColumnType("integer")
+                    .HasColumnName("cases");
+
+                b.Property<int>("Entries")
+                    .HasColumnType("integer")
+                    .HasColumnName("entries");
+
+                b.Property<byte[]>("Hash")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("hash");
+
+                b.HasKey("Until")
+                    .HasName("pk_anchors");
+
+                b.ToTable("anchors");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.BodyMemberRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Body")
+                    .HasColumnType("text")
+                    .HasColumnName("body")
+                    .UseCollation("C");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "Body", "Person", "ValidFrom")
+                    .HasName("pk_body_members");
+
+                b.ToTable("body_members");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarChangeRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("date")
+                    .HasColumnName("day");
+
+                b.Property<string>("En")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("en")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<int>("Recounted")
+                    .HasColumnType("integer")
+                    .HasColumnName("recounted");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<int>("Total")
+                    .HasColumnType("integer")
+                    .HasColumnName("total");
+
+                b.Property<string>("Vi")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("vi")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_calendar_changes");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_calendar_changes_at");
+
+                b.HasIndex("State")
+                    .HasDatabaseName("ix_calendar_changes_state")
+                    .HasFilter("state = 'running'");
+
+                b.ToTable("calendar_changes");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarDayRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("date")
+                    .HasColumnName("day");
+
+                b.Property<DateOnly?>("DocumentDate")
+                    .HasColumnType("date")
+                    .HasColumnName("document_date");
+
+                b.Property<string>("DocumentType")
+                    .HasColumnType("text")
+                    .HasColumnName("document_type")
+                    .UseCollation("C");
+
+                b.Property<string>("En")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("en")
+                    .UseCollation("C");
+
+                b.Property<string>("Issuer")
+                    .HasColumnType("text")
+                    .HasColumnName("issuer")
+                    .UseCollation("C");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<string>("Number")
+                    .HasColumnType("text")
+                    .HasColumnName("number")
+                    .UseCollation("C");
+
+                b.Property<bool>("Provisional")
+                    .HasColumnType("boolean")
+                    .HasColumnName("provisional");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("source")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("Vi")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("vi")
+                    .UseCollation("C");
+
+                b.HasKey("Organisation", "Day")
+                    .HasName("pk_calendar_days");
+
+                b.ToTable("calendar_days");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarFeedRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("stamp")
+                    .UseCollation("C");
+
+                b.Property<string>("TokenHash")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("token_hash")
+                    .UseCollation("C");
+
+                b.HasKey("Person")
+                    .HasName("pk_calendar_feeds");
+
+                b.HasIndex("TokenHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_calendar_feeds_token_hash");
+
+                b.ToTable("calendar_feeds");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CampaignRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Step")
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.Property<int>("Class")
+                    .HasColumnType("integer")
+                    .HasColumnName("class");
+
+                b.Property<string>("DefinitionVersion")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("definition_version")
+                    .UseCollation("C");
+
+                b.Property<string>("Launch")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("launch")
+                    .UseCollation("C");
+
+                b.Property<long>("LaunchedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("launched_at");
+
+                b.Property<int>("Moves")
+                    .HasColumnType("integer")
+                    .HasColumnName("moves");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<int>("Told")
+                    .HasColumnType("integer")
+                    .HasColumnName("told");
+
+                b.Property<int>("Total")
+                    .HasColumnType("integer")
+                    .HasColumnName("total");
+
+                b.HasKey("CaseId", "Step")
+                    .HasName("pk_campaigns");
+
+                b.HasIndex("LaunchedAt", "CaseId")
+                    .HasDatabaseName("ix_campaigns_launched_at_case_id");
+
+                b.ToTable("campaigns");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseEventRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<byte[]>("Digest")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("digest");
+
+                b.Property<DateOnly>("EventDate")
+                    .HasColumnType("date")
+                    .HasColumnName("event_date");
+
+                b.Property<int>("Format")
+                    .HasColumnType("integer")
+                    .HasColumnName("format");
+
+                b.Property<byte[]>("Hash")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("hash");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<byte[]>("Payload")
+                    .HasColumnType("bytea")
+                    .HasColumnName("payload");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("PersonName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("person_name")
+                    .UseCollation("C");
+
+                b.Property<string>("Role")
+                    .HasColumnType("text")
+                    .HasColumnName("role")
+                    .UseCollation("C");
+
+                b.HasKey("CaseId", "Number")
+                    .HasName("pk_case_events");
+
+                var index = b.HasIndex("At")
+                    .HasDatabaseName("ix_case_events_at");
+
+                NpgsqlIndexBuilderExtensions.HasMethod(index, "brin");
+
+                b.ToTable("case_events");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseNumberRow", b =>
+            {
+                b.Property<string>("Prefix")
+                    .HasColumnType("text")
+                    .HasColumnName("prefix")
+                    .UseCollation("C");
+
+                b.Property<int>("Year")
+                    .HasColumnType("integer")
+                    .HasColumnName("year");
+
+                b.Property<int>("Last")
+                    .HasColumnType("integer")
+                    .HasColumnName("last");
+
+                b.HasKey("Prefix", "Year")
+                    .HasName("pk_case_numbers");
+
+                b.ToTable("case_numbers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseRow", b =>
+            {
+                b.Property<Guid>("Id")
+                    .HasColumnType("uuid")
+                    .HasColumnName("id");
+
+                b.Property<int>("Class")
+                    .HasColumnType("integer")
+                    .HasColumnName("class");
+
+                b.Property<long?>("ClosedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("closed_at");
+
+                b.Property<string>("DefinitionVersion")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("definition_version")
+                    .UseCollation("C");
+
+                b.Property<int>("Faults")
+                    .HasColumnType("integer")
+                    .HasColumnName("faults");
+
+                b.Property<byte[]>("Head")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("head");
+
+                b.Property<string>("Number")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("number")
+                    .UseCollation("C");
+
+                b.Property<long>("OpenedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("opened_at");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("text")
+                    .HasColumnName("outcome")
+                    .UseCollation("C");
+
+                b.Property<Guid?>("Parent")
+                    .HasColumnType("uuid")
+                    .HasColumnName("parent");
+
+                b.Property<long?>("ParentRow")
+                    .HasColumnType("bigint")
+                    .HasColumnName("parent_row");
+
+                b.Property<string>("Period")
+                    .HasColumnType("text")
+                    .HasColumnName("period")
+                    .UseCollation("C");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<string>("Search")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("search")
+                    .UseCollation("C");
+
+                b.Property<byte[]>("State")
+                    .HasColumnType("bytea")
+                    .HasColumnName("state");
+
+                b.Property<byte[]>("StateDigest")
+                    .HasColumnType("bytea")
+                    .HasColumnName("state_digest");
+
+                b.Property<string>("Status")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("status");
+
+                b.Property<string>("SubjectKind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("subject_kind")
+                    .UseCollation("C");
+
+                b.Property<string>("SubjectName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("subject_name")
+                    .UseCollation("C");
+
+                b.Property<int?>("SubjectPerson")
+                    .HasColumnType("integer")
+                    .HasColumnName("subject_person");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("unit_path")
+                    .UseCollation("C");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_cases");
+
+                b.HasIndex("Faults")
+                    .HasDatabaseName("ix_cases_faults")
+                    .HasFilter("faults > 0");
+
+                b.HasIndex("Number")
+                    .IsUnique()
+                    .HasDatabaseName("ix_cases_number");
+
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_cases_organisation");
+
+                b.HasIndex("Parent")
+                    .HasDatabaseName("ix_cases_parent")
+                    .HasFilter("parent is not null");
+
+                b.HasIndex("SubjectPerson")
+                    .HasDatabaseName("ix_cases_subject_person");
+
+                b.HasIndex("OpenedAt", "Number")
+                    .HasDatabaseName("ix_cases_opened_at_number");
+
+                b.HasIndex("Search", "Id")
+                    .HasDatabaseName("ix_cases_search_id")
+                    .HasFilter("period is null");
+
+                b.HasIndex("Status", "OpenedAt")
+                    .HasDatabaseName("ix_cases_status_opened_at")
+                    .HasFilter("status <> 'running'");
+
+                b.HasIndex("DefinitionVersion", "Status", "OpenedAt")
+                    .HasDatabaseName("ix_cases_definition_version_status_opened_at");
+
+                b.HasIndex("UnitPath", "OpenedAt", "Number")
+                    .HasDatabaseName("ix_cases_unit_path_opened_at_number");
+
+                b.HasIndex("Procedure", "Status", "OpenedAt", "Number")
+                    .HasDatabaseName("ix_cases_procedure_status_opened_at_number");
+
+                b.HasIndex("Procedure", "Period", "UnitPath", "Outcome", "Class")
+                    .HasDatabaseName("ix_cases_procedure_period_unit_path_outcome_class")
+                    .HasFilter("period is not null");
+
+                b.ToTable("cases");
+
+                b.HasAnnotation("Npgsql:StorageParameter:fillfactor", 80);
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DataProtectionKeyRow", b =>
+            {
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<string>("Xml")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("xml")
+                    .UseCollation("C");
+
+                b.HasKey("Name")
+                    .HasName("pk_data_protection_keys");
+
+                b.ToTable("data_protection_keys");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DeadlineRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Deadline")
+                    .HasColumnType("integer")
+                    .HasColumnName("deadline");
+
+                b.Property<long?>("ClaimedUntil")
+                    .HasColumnType("bigint")
+                    .HasColumnName("claimed_until");
+
+                b.Property<int>("Class")
+                    .HasColumnType("integer")
+                    .HasColumnName("class");
+
+                b.Property<DateOnly>("Due")
+                    .HasColumnType("date")
+                    .HasColumnName("due");
+
+                b.Property<DateOnly?>("ExcusedUntil")
+                    .HasColumnType("date")
+                    .HasColumnName("excused_until");
+
+                b.Property<int>("ExtendedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("extended_by");
+
+                b.Property<bool>("IsReminder")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_reminder");
+
+                b.Property<bool>("IsSpan")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_span");
+
+                b.Property<bool>("IsWait")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_wait");
+
+                b.Property<long?>("NextAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("next_at");
+
+                b.Property<string>("Of")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("of")
+                    .UseCollation("C");
+
+                b.Property<bool>("Passed")
+                    .HasColumnType("boolean")
+                    .HasColumnName("passed");
+
+                b.Property<bool>("Resting")
+                    .HasColumnType("boolean")
+                    .HasColumnName("resting");
+
+                b.Property<DateOnly>("Start")
+                    .HasColumnType("date")
+                    .HasColumnName("start");
+
+                b.Property<bool>("Statutory")
+                    .HasColumnType("boolean")
+                    .HasColumnName("statutory");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("unit_path")
+                    .UseCollation("C");
+
+                b.Property<int?>("WorkItem")
+                    .HasColumnType("integer")
+                    .HasColumnName("work_item");
+
+                b.Property<int?>("WorkingDays")
+                    .HasColumnType("integer")
+                    .HasColumnName("working_days");
+
+                b.HasKey("CaseId", "Deadline")
+                    .HasName("pk_deadlines");
+
+                b.HasIndex("NextAt")
+                    .HasDatabaseName("ix_deadlines_next_at")
+                    .HasFilter("next_at is not null");
+
+                b.HasIndex("Due", "CaseId")
+                    .HasDatabaseName("ix_deadlines_due_case_id");
+
+                b.HasIndex("Due", "Start")
+                    .HasDatabaseName("ix_deadlines_due_start")
+                    .HasFilter("working_days is not null");
+
+                b.ToTable("deadlines");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionLockRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<long>("Until")
+                    .HasColumnType("bigint")
+                    .HasColumnName("until");
+
+                b.HasKey("Procedure")
+                    .HasName("pk_definition_locks");
+
+                b.ToTable("definition_locks");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionRow", b =>
+            {
+                b.Property<string>("VersionId")
+                    .HasColumnType("text")
+                    .HasColumnName("version_id")
+                    .UseCollation("C");
+
+                b.Property<int?>("Author")
+                    .HasColumnType("integer")
+                    .HasColumnName("author");
+
+                b.Property<string>("AuthorName")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("text")
+                    .HasDefaultValue("")
+                    .HasColumnName("author_name")
+                    .UseCollation("C");
+
+                b.Property<string>("BeforeMerge")
+                    .HasColumnType("text")
+                    .HasColumnName("before_merge")
+                    .UseCollation("C");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("created_at");
+
+                b.Property<string>("Json")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("json")
+                    .UseCollation("C");
+
+                b.Property<string>("MergedFrom")
+                    .HasColumnType("text")
+                    .HasColumnName("merged_from")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("text")
+                    .HasDefaultValue("")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<string>("Origin")
+                    .HasColumnType("text")
+                    .HasColumnName("origin")
+                    .UseCollation("C");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<bool>("Published")
+                    .HasColumnType("boolean")
+                    .HasColumnName("published");
+
+                b.Property<long?>("PublishedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("published_at");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<int>("Revision")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("integer")
+                    .HasDefaultValue(1)
+                    .HasColumnName("revision");
+
+                b.Property<long>("SavedAt")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasDefaultValue(0L)
+                    .HasColumnName("saved_at");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("VersionId")
+                    .HasName("pk_definitions");
+
+                b.HasIndex("Procedure", "Version")
+                    .IsUnique()
+                    .HasDatabaseName("ix_definitions_procedure_version");
+
+                b.ToTable("definitions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestLineRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Deadline")
+                    .HasColumnType("integer")
+                    .HasColumnName("deadline");
+
+                b.Property<string>("Consequence")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("consequence")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("Due")
+                    .HasColumnType("date")
+                    .HasColumnName("due");
+
+                b.Property<DateOnly>("ToldOn")
+                    .HasColumnType("date")
+                    .HasColumnName("told_on");
+
+                b.HasKey("Person", "CaseId", "Deadline")
+                    .HasName("pk_digest_lines");
+
+                b.ToTable("digest_lines");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestOffRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.HasKey("Person")
+                    .HasName("pk_digests_off");
+
+                b.ToTable("digests_off");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DraftRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("integer")
+                    .HasColumnName("item");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("data")
+                    .UseCollation("C");
+
+                b.Property<int?>("LeftBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("left_by");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("CaseId", "Item", "Person")
+                    .HasName("pk_drafts");
+
+                b.ToTable("drafts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureEntryRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<int>("By")
+                    .HasColumnType("integer")
+                    .HasColumnName("by");
+
+                b.Property<string>("Figure")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("figure")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("date")
+                    .HasColumnName("last_day");
+
+                b.Property<long?>("Number")
+                    .HasColumnType("bigint")
+                    .HasColumnName("number");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("source")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_figure_entries");
+
+                b.HasIndex("Organisation", "Figure", "FirstDay")
+                    .HasDatabaseName("ix_figure_entries_organisation_figure_first_day");
+
+                b.ToTable("figure_entries");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureLockRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<int>("By")
+                    .HasColumnType("integer")
+                    .HasColumnName("by");
+
+                b.Property<string>("Figures")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("figures")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("date")
+                    .HasColumnName("last_day");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<long?>("UndoneAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("undone_at");
+
+                b.Property<int?>("UndoneBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("undone_by");
+
+                b.HasKey("Id")
+                    .HasName("pk_figure_locks");
+
+                b.HasIndex("FirstDay", "LastDay", "Organisation")
+                    .HasDatabaseName("ix_figure_locks_first_day_last_day_organisation");
+
+                b.ToTable("figure_locks");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FilePartRow", b =>
+            {
+                b.Property<string>("FileId")
+                    .HasColumnType("text")
+                    .HasColumnName("file_id")
+                    .UseCollation("C");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<byte[]>("Content")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("content");
+
+                b.HasKey("FileId", "Number")
+                    .HasName("pk_file_parts");
+
+                b.ToTable("file_parts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FileRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<Guid?>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Class")
+                    .HasColumnType("integer")
+                    .HasColumnName("class");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<string>("Sha256")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("sha256")
+                    .UseCollation("C");
+
+                b.Property<long>("Size")
+                    .HasColumnType("bigint")
+                    .HasColumnName("size");
+
+                b.Property<string>("Step")
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.Property<string>("Type")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("type")
+                    .UseCollation("C");
+
+                b.Property<long>("UploadedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("uploaded_at");
+
+                b.Property<int>("UploadedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("uploaded_by");
+
+                b.HasKey("Id")
+                    .HasName("pk_files");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_files_case_id");
+
+                b.HasIndex("UploadedAt")
+                    .HasDatabaseName("ix_files_uploaded_at")
+                    .HasFilter("case_id is null");
+
+                b.ToTable("files");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FirstDayRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.HasKey("Procedure")
+                    .HasName("pk_first_days");
+
+                b.ToTable("first_days");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FrozenPaperRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("text")
+                    .HasColumnName("paper")
+                    .UseCollation("C");
+
+                b.Property<int>("Listed")
+                    .HasColumnType("integer")
+                    .HasColumnName("listed");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<byte[]>("Content")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("content");
+
+                b.Property<bool>("IsOpen")
+                    .HasColumnType("boolean")
+                    .HasColumnName("is_open");
+
+                b.Property<byte[]>("Seal")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("seal");
+
+                b.HasKey("CaseId", "Paper", "Listed")
+                    .HasName("pk_frozen_papers");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_frozen_papers_at");
+
+                b.ToTable("frozen_papers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.HeldNumberRow", b =>
+            {
+                b.Property<string>("Kind")
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<string>("Number")
+                    .HasColumnType("text")
+                    .HasColumnName("number")
+                    .UseCollation("C");
+
+                b.Property<int>("Sharer")
+                    .HasColumnType("integer")
+                    .HasColumnName("sharer");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.HasKey("Kind", "Number", "Sharer")
+                    .HasName("pk_held_numbers");
+
+                b.HasIndex("Sharer")
+                    .HasDatabaseName("ix_held_numbers_sharer")
+                    .HasFilter("sharer <> 0");
+
+                b.HasIndex("Person", "Kind")
+                    .HasDatabaseName("ix_held_numbers_person_kind");
+
+                b.ToTable("held_numbers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.IdempotencyRow", b =>
+            {
+                b.Property<byte[]>("Request")
+                    .HasColumnType("bytea")
+                    .HasColumnName("request");
+
+                b.Property<string>("Answer")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("answer")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<byte[]>("Body")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("body");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("integer")
+                    .HasColumnName("entry");
+
+                b.HasKey("Request")
+                    .HasName("pk_idempotency");
+
+                b.ToTable("idempotency");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportLineRow", b =>
+            {
+                b.Property<int>("Import")
+                    .HasColumnType("integer")
+                    .HasColumnName("import");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<DateOnly?>("BirthDate")
+                    .HasColumnType("date")
+                    .HasColumnName("birth_date");
+
+                b.Property<int?>("BirthKnown")
+                    .HasColumnType("integer")
+                    .HasColumnName("birth_known");
+
+                b.Property<string>("Card")
+                    .HasColumnType("text")
+                    .HasColumnName("card")
+                    .UseCollation("C");
+
+                b.Property<long?>("CardKey")
+                    .HasColumnType("bigint")
+                    .HasColumnName("card_key");
+
+                b.Property<string>("Email")
+                    .HasColumnType("text")
+                    .HasColumnName("email")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("JoinDate")
+                    .HasColumnType("date")
+                    .HasColumnName("join_date");
+
+                b.Property<int?>("JoinKnown")
+                    .HasColumnType("integer")
+                    .HasColumnName("join_known");
+
+                b.Property<bool>("Kept")
+                    .HasColumnType("boolean")
+                    .HasColumnName("kept");
+
+                b.Property<string>("Line")
+                    .HasColumnType("text")
+                    .HasColumnName("line")
+                    .UseCollation("C");
+
+                b.Property<string>("MemberState")
+                    .HasColumnType("text")
+                    .HasColumnName("member_state")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<long?>("PersonalKey")
+                    .HasColumnType("bigint")
+                    .HasColumnName("personal_key");
+
+                b.Property<string>("Post")
+                    .HasColumnType("text")
+                    .HasColumnName("post")
+                    .UseCollation("C");
+
+                b.Property<int?>("PostAt")
+                    .HasColumnType("integer")
+                    .HasColumnName("post_at");
+
+                b.Property<string>("PostWords")
+                    .HasColumnType("text")
+                    .HasColumnName("post_words")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("ProbationEnd")
+                    .HasColumnType("date")
+                    .HasColumnName("probation_end");
+
+                b.Property<string>("Record")
+                    .HasColumnType("text")
+                    .HasColumnName("record")
+                    .UseCollation("C");
+
+                b.Property<int>("Row")
+                    .HasColumnType("integer")
+                    .HasColumnName("row");
+
+                b.Property<string>("Search")
+                    .HasColumnType("text")
+                    .HasColumnName("search")
+                    .UseCollation("C");
+
+                b.Property<long?>("Seen")
+                    .HasColumnType("bigint")
+                    .HasColumnName("seen");
+
+                b.Property<string>("Sheet")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("sheet")
+                    .UseCollation("C");
+
+                b.Property<string>("Sorted")
+                    .HasColumnType("text")
+                    .HasColumnName("sorted")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("Told")
+                    .HasColumnType("text")
+                    .HasColumnName("told")
+                    .UseCollation("C");
+
+                b.Property<string>("UnitPath")
+                    .HasColumnType("text")
+                    .HasColumnName("unit_path")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("VotingFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("voting_from");
+
+                b.HasKey("Import", "Number")
+                    .HasName("pk_import_rows");
+
+                b.HasIndex("PostAt")
+                    .HasDatabaseName("ix_import_rows_post_at")
+                    .HasFilter("post is not null");
+
+                b.HasIndex("Import", "State", "Number")
+                    .HasDatabaseName("ix_import_rows_import_state_number");
+
+                b.ToTable("import_rows");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("Answers")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("answers")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("AsOf")
+                    .HasColumnType("date")
+                    .HasColumnName("as_of");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<int?>("ConfirmedAct")
+                    .HasColumnType("integer")
+                    .HasColumnName("confirmed_act");
+
+                b.Property<string>("Counts")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("counts")
+                    .UseCollation("C");
+
+                b.Property<string>("File")
+                    .HasColumnType("text")
+                    .HasColumnName("file")
+                    .UseCollation("C");
+
+                b.Property<string>("FileName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("file_name")
+                    .UseCollation("C");
+
+                b.Property<string>("Head")
+                    .HasColumnType("text")
+                    .HasColumnName("head")
+                    .UseCollation("C");
+
+                b.Property<int>("ImportedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("imported_by");
+
+                b.Property<string>("ImportedByName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("imported_by_name")
+                    .UseCollation("C");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("text")
+                    .HasColumnName("outcome")
+                    .UseCollation("C");
+
+                b.Property<int>("Progress")
+                    .HasColumnType("integer")
+                    .HasColumnName("progress");
+
+                b.Property<int>("Reach")
+                    .HasColumnType("integer")
+                    .HasColumnName("reach");
+
+                b.Property<string>("ReadBy")
+                    .HasColumnType("text")
+                    .HasColumnName("read_by")
+                    .UseCollation("C");
+
+                b.Property<long?>("ReadUntil")
+                    .HasColumnType("bigint")
+                    .HasColumnName("read_until");
+
+                b.Property<int>("Scope")
+                    .HasColumnType("integer")
+                    .HasColumnName("scope");
+
+                b.Property<long>("Seen")
+                    .HasColumnType("bigint")
+                    .HasColumnName("seen");
+
+                b.Property<string>("Sha256")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("sha256")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<int?>("UndoneAct")
+                    .HasColumnType("integer")
+                    .HasColumnName("undone_act");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("Number")
+                    .HasName("pk_imports");
+
+                b.HasIndex("File")
+                    .HasDatabaseName("ix_imports_file")
+                    .HasFilter("file is not null");
+
+                b.HasIndex("State")
+                    .HasDatabaseName("ix_imports_state")
+                    .HasFilter("state in ('reading', 'read')");
+
+                b.ToTable("imports");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KeptValueRow", b =>
+            {
+                b.Property<string>("Regulation")
+                    .HasColumnType("text")
+                    .HasColumnName("regulation")
+                    .UseCollation("C");
+
+                b.Property<string>("Item")
+                    .HasColumnType("text")
+                    .HasColumnName("item")
+                    .UseCollation("C");
+
+                b.HasKey("Regulation", "Item")
+                    .HasName("pk_kept_values");
+
+                b.ToTable("kept_values");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KnowerRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<string>("By")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("by")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Part")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("part")
+                    .UseCollation("C");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("role")
+                    .UseCollation("C");
+
+                b.Property<long>("Since")
+                    .HasColumnType("bigint")
+                    .HasColumnName("since");
+
+                b.Property<string>("Step")
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.Property<long?>("Until")
+                    .HasColumnType("bigint")
+                    .HasColumnName("until");
+
+                b.Property<string>("Why")
+                    .HasColumnType("text")
+                    .HasColumnName("why")
+                    .UseCollation("C");
+
+                b.HasKey("CaseId", "Number")
+                    .HasName("pk_circle");
+
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_circle_organisation")
+                    .HasFilter("person is null");
+
+                b.HasIndex("Person", "Until")
+                    .HasDatabaseName("ix_circle_person_until");
+
+                b.ToTable("circle");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MailChoiceRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Phone")
+                    .HasColumnType("text")
+                    .HasColumnName("phone")
+                    .UseCollation("C");
+
+                b.Property<string>("Rhythm")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("rhythm")
+                    .UseCollation("C");
+
+                b.HasKey("Person")
+                    .HasName("pk_mail_choices");
+
+                b.ToTable("mail_choices");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Body")
+                    .HasColumnType("text")
+                    .HasColumnName("body")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("date")
+                    .HasColumnName("day");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("integer")
+                    .HasColumnName("entry");
+
+                b.Property<int>("Class")
+                    .HasColumnType("integer")
+                    .HasColumnName("class");
+
+                b.Property<string>("Sheet")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("sheet")
+                    .UseCollation("C");
+
+                b.HasKey("Organisation", "Body", "Day", "CaseId", "Entry")
+                    .HasName("pk_meetings");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_meetings_case_id");
+
+                b.ToTable("meetings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MemberHistoryRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<string>("Cause")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("cause")
+                    .UseCollation("C");
+
+                b.Property<int?>("Host")
+                    .HasColumnType("integer")
+                    .HasColumnName("host");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Record")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("record")
+                    .UseCollation("C");
+
+                b.Property<long>("RecordedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("recorded_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.Property<DateOnly?>("VotingFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("voting_from");
+
+                b.HasKey("Id")
+                    .HasName("pk_member_rows");
+
+                b.HasIndex("Cause")
+                    .HasDatabaseName("ix_member_rows_cause")
+                    .HasFilter("cause <> 'import'");
+
+                b.HasIndex("Host")
+                    .HasDatabaseName("ix_member_rows_host")
+                    .HasFilter("host is not null");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_member_rows_person");
+
+                b.HasIndex("Organisation", "ValidFrom")
+                    .HasDatabaseName("ix_member_rows_organisation_valid_from");
+
+                b.ToTable("member_rows");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MovedWorkRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("integer")
+                    .HasColumnName("item");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("integer")
+                    .HasColumnName("entry");
+
+                b.Property<bool>("Had")
+                    .HasColumnType("boolean")
+                    .HasColumnName("had");
+
+                b.Property<long?>("MovedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("moved_at");
+
+                b.HasKey("Person", "CaseId", "Item")
+                    .HasName("pk_moved_work");
+
+                b.ToTable("moved_work");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("integer")
+                    .HasColumnName("item");
+
+                b.Property<string>("Mail")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("mail")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("ToldOn")
+                    .HasColumnType("date")
+                    .HasColumnName("told_on");
+
+                b.HasKey("Person", "CaseId", "Item")
+                    .HasName("pk_told_work");
+
+                b.ToTable("told_work");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpenSubjectRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<byte[]>("SubjectKey")
+                    .HasColumnType("bytea")
+                    .HasColumnName("subject_key");
+
+                b.Property<int>("Another")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("integer")
+                    .HasDefaultValue(0)
+                    .HasColumnName("another");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.HasKey("Procedure", "SubjectKey", "Another")
+                    .HasName("pk_open_subjects");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_open_subjects_case_id");
+
+                b.ToTable("open_subjects");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpeningRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<byte[]>("SubjectKey")
+                    .HasColumnType("bytea")
+                    .HasColumnName("subject_key");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Period")
+                    .HasColumnType("text")
+                    .HasColumnName("period")
+                    .UseCollation("C");
+
+                b.HasKey("Procedure", "SubjectKey")
+                    .HasName("pk_openings");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_openings_case_id");
+
+                b.ToTable("openings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationFlagRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Flag")
+                    .HasColumnType("text")
+                    .HasColumnName("flag")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "Flag", "ValidFrom")
+                    .HasName("pk_organisation_flags");
+
+                b.ToTable("organisation_flags");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationNameRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<long>("Until")
+                    .HasColumnType("bigint")
+                    .HasColumnName("until");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<string>("NameEn")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name_en")
+                    .UseCollation("C");
+
+                b.Property<string>("Place")
+                    .HasColumnType("text")
+                    .HasColumnName("place")
+                    .UseCollation("C");
+
+                b.HasKey("Organisation", "Until")
+                    .HasName("pk_organisation_names");
+
+                b.ToTable("organisation_names");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationParentRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<int?>("Parent")
+                    .HasColumnType("integer")
+                    .HasColumnName("parent");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "ValidFrom")
+                    .HasName("pk_organisation_parents");
+
+                b.ToTable("organisation_parents");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("integer")
+                    .HasColumnName("id");
+
+                b.Property<string>("Area")
+                    .HasColumnType("text")
+                    .HasColumnName("area")
+                    .UseCollation("C");
+
+                b.Property<string>("Code")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("code")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("Dissolved")
+                    .HasColumnType("date")
+                    .HasColumnName("dissolved");
+
+                b.Property<DateOnly>("Founded")
+                    .HasColumnType("date")
+                    .HasColumnName("founded");
+
+                b.Property<string>("Kind")
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<string>("NameEn")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name_en")
+                    .UseCollation("C");
+
+                b.Property<string>("Place")
+                    .HasColumnType("text")
+                    .HasColumnName("place")
+                    .UseCollation("C");
+
+                b.Property<bool>("ProvisionalCode")
+                    .HasColumnType("boolean")
+                    .HasColumnName("provisional_code");
+
+                b.Property<string>("Search")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("search")
+                    .UseCollation("C");
+
+                b.Property<int?>("Successor")
+                    .HasColumnType("integer")
+                    .HasColumnName("successor");
+
+                b.Property<string>("Symbol")
+                    .HasColumnType("text")
+                    .HasColumnName("symbol")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("TermFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("term_from");
+
+                b.Property<string>("TermName")
+                    .HasColumnType("text")
+                    .HasColumnName("term_name")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_organisations");
+
+                b.HasIndex("Code")
+                    .IsUnique()
+                    .HasDatabaseName("ix_organisations_code");
+
+                b.ToTable("organisations");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationTypeRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<string>("Type")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("type")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "ValidFrom")
+                    .HasName("pk_organisation_types");
+
+                b.ToTable("organisation_types");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OutboxRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<string>("Address")
+                    .HasColumnType("text")
+                    .HasColumnName("address")
+                    .UseCollation("C");
+
+                b.Property<int>("Attempts")
+                    .HasColumnType("integer")
+                    .HasColumnName("attempts");
+
+                b.Property<Guid?>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Class")
+                    .HasColumnType("integer")
+                    .HasColumnName("class");
+
+                b.Property<long>("DueAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("due_at");
+
+                b.Property<int?>("Entry")
+                    .HasColumnType("integer")
+                    .HasColumnName("entry");
+
+                b.Property<string>("IncludedIn")
+                    .HasColumnType("text")
+                    .HasColumnName("included_in")
+                    .UseCollation("C");
+
+                b.Property<string>("Key")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("key")
+                    .UseCollation("C");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<string>("LastAnswer")
+                    .HasColumnType("text")
+                    .HasColumnName("last_answer")
+                    .UseCollation("C");
+
+                b.Property<string>("MessageId")
+                    .HasColumnType("text")
+                    .HasColumnName("message_id")
+                    .UseCollation("C");
+
+                b.Property<string>("Model")
+                    .HasColumnType("text")
+                    .HasColumnName("model")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<long>("QueuedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("queued_at");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<long?>("SentAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("sent_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_outbox");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_outbox_case_id");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_outbox_due_at")
+                    .HasFilter("state = 'queued'");
+
+                b.HasIndex("IncludedIn")
+                    .HasDatabaseName("ix_outbox_included_in")
+                    .HasFilter("included_in is not null");
+
+                b.HasIndex("Key")
+                    .IsUnique()
+                    .HasDatabaseName("ix_outbox_key");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_outbox_person")
+                    .HasFilter("state = 'gathering'");
+
+                b.HasIndex("Person", "QueuedAt")
+                    .HasDatabaseName("ix_outbox_person_queued_at")
+                    .HasFilter("kind = 'invitation'");
+
+                b.ToTable("outbox");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OverrideRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("Basis")
+                    .HasColumnType("text")
+                    .HasColumnName("basis")
+                    .UseCollation("C");
+
+                b.Property<string>("Content")
+                    .HasColumnType("text")
+                    .HasColumnName("content")
+                    .UseCollation("C");
+
+                b.Property<int>("EnteredBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("entered_by");
+
+                b.Property<string>("EnteredByName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("entered_by_name")
+                    .UseCollation("C");
+
+                b.Property<string>("Key")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("key")
+                    .UseCollation("C");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<string>("OverShipped")
+                    .HasColumnType("text")
+                    .HasColumnName("over_shipped")
+                    .UseCollation("C");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Number")
+                    .HasName("pk_own_entries");
+
+                b.ToTable("own_entries");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperBookRow", b =>
+            {
+                b.Property<int>("Issuer")
+                    .HasColumnType("integer")
+                    .HasColumnName("issuer");
+
+                b.Property<string>("Series")
+                    .HasColumnType("text")
+                    .HasColumnName("series")
+                    .UseCollation("C");
+
+                b.Property<int>("Book")
+                    .HasColumnType("integer")
+                    .HasColumnName("book");
+
+                b.Property<long?>("ClosedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("closed_at");
+
+                b.Property<string>("ClosedBy")
+                    .HasColumnType("text")
+                    .HasColumnName("closed_by")
+                    .UseCollation("C");
+
+                b.Property<int>("Last")
+                    .HasColumnType("integer")
+                    .HasColumnName("last");
+
+                b.HasKey("Issuer", "Series", "Book")
+                    .HasName("pk_paper_books");
+
+                b.ToTable("paper_books");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperRow", b =>
+            {
+                b.Property<int>("Issuer")
+                    .HasColumnType("integer")
+                    .HasColumnName("issuer");
+
+                b.Property<string>("Series")
+                    .HasColumnType("text")
+                    .HasColumnName("series")
+                    .UseCollation("C");
+
+                b.Property<int>("Book")
+                    .HasColumnType("integer")
+                    .HasColumnName("book");
+
+                b.Property<string>("Number")
+                    .HasColumnType("text")
+                    .HasColumnName("number")
+                    .UseCollation("C");
+
+                b.Property<string>("About")
+                    .HasColumnType("text")
+                    .HasColumnName("about")
+                    .UseCollation("C");
+
+                b.Property<Guid?>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Code")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("code")
+                    .UseCollation("C");
+
+                b.Property<int?>("Entry")
+                    .HasColumnType("integer")
+                    .HasColumnName("entry");
+
+                b.Property<string>("File")
+                    .HasColumnType("text")
+                    .HasColumnName("file")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("HeldUntil")
+                    .HasColumnType("date")
+                    .HasColumnName("held_until");
+
+                b.Property<string>("KeptAt")
+                    .HasColumnType("text")
+                    .HasColumnName("kept_at")
+                    .UseCollation("C");
+
+                b.Property<string>("Kind")
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<bool>("Lapsed")
+                    .HasColumnType("boolean")
+                    .HasColumnName("lapsed");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("text")
+                    .HasColumnName("paper")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("PaperDate")
+                    .HasColumnType("date")
+                    .HasColumnName("paper_date");
+
+                b.Property<string>("Recipients")
+                    .HasColumnType("text")
+                    .HasColumnName("recipients")
+                    .UseCollation("C");
+
+                b.Property<string>("Remark")
+                    .HasColumnType("text")
+                    .HasColumnName("remark")
+                    .UseCollation("C");
+
+                b.Property<string>("RevokedBy")
+                    .HasColumnType("text")
+                    .HasColumnName("revoked_by")
+                    .UseCollation("C");
+
+                b.Property<string>("Revokes")
+                    .HasColumnType("text")
+                    .HasColumnName("revokes")
+                    .UseCollation("C");
+
+                b.Property<string>("Search")
+                    .HasColumnType("text")
+                    .HasColumnName("search")
+                    .UseCollation("C");
+
+                b.Property<int>("Serial")
+                    .HasColumnType("integer")
+                    .HasColumnName("serial");
+
+                b.Property<string>("Signer")
+                    .HasColumnType("text")
+                    .HasColumnName("signer")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.HasKey("Issuer", "Series", "Book", "Number")
+                    .HasName("pk_papers");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_papers_case_id");
+
+                b.HasIndex("File")
+                    .HasDatabaseName("ix_papers_file")
+                    .HasFilter("file is not null");
+
+                b.HasIndex("Serial")
+                    .HasDatabaseName("ix_papers_serial");
+
+                b.HasIndex("Issuer", "Series", "Book", "Serial")
+                    .HasDatabaseName("ix_papers_issuer_series_book_serial");
+
+                b.ToTable("papers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperToFreezeRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("integer")
+                    .HasColumnName("entry");
+
+                b.HasKey("CaseId", "Entry")
+                    .HasName("pk_papers_to_freeze");
+
+                b.ToTable("papers_to_freeze");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PasskeyRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<long>("AddedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("added_at");
+
+                b.Property<long>("ChallengedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("challenged_at");
+
+                b.Property<string>("Device")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("device")
+                    .UseCollation("C");
+
+                b.Property<bool>("Lost")
+                    .HasColumnType("boolean")
+                    .HasColumnName("lost");
+
+                b.Property<string>("PublicKey")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("public_key")
+                    .UseCollation("C");
+
+                b.Property<long>("SignCount")
+                    .HasColumnType("bigint")
+                    .HasColumnName("sign_count");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("stamp")
+                    .UseCollation("C");
+
+                b.Property<string>("UserHandle")
+                    .HasColumnType("text")
+                    .HasColumnName("user_handle")
+                    .UseCollation("C");
+
+                b.Property<string>("UserName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("user_name")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_passkeys");
+
+                b.HasIndex("UserName")
+                    .HasDatabaseName("ix_passkeys_user_name");
+
+                b.ToTable("passkeys");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("integer")
+                    .HasColumnName("id");
+
+                b.Property<DateOnly?>("BirthDate")
+                    .HasColumnType("date")
+                    .HasColumnName("birth_date");
+
+                b.Property<int>("BirthKnown")
+                    .HasColumnType("integer")
+                    .HasColumnName("birth_known");
+
+                b.Property<int>("Cell")
+                    .HasColumnType("integer")
+                    .HasColumnName("cell");
+
+                b.Property<string>("Email")
+                    .HasColumnType("text")
+                    .HasColumnName("email")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("JoinDate")
+                    .HasColumnType("date")
+                    .HasColumnName("join_date");
+
+                b.Property<int>("JoinKnown")
+                    .HasColumnType("integer")
+                    .HasColumnName("join_known");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<string>("PrivateId")
+                    .HasColumnType("text")
+                    .HasColumnName("private_id")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("ProbationEnd")
+                    .HasColumnType("date")
+                    .HasColumnName("probation_end");
+
+                b.Property<string>("Search")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("search")
+                    .UseCollation("C");
+
+                b.Property<string>("Sorted")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("text")
+                    .HasDefaultValue("")
+                    .HasColumnName("sorted")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("unit_path")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_persons");
+
+                b.HasIndex("Sorted")
+                    .HasDatabaseName("ix_persons_sorted")
+                    .HasFilter("length(name) > length(search)");
+
+                b.HasIndex("Cell", "State")
+                    .HasDatabaseName("ix_persons_cell_state");
+
+                b.HasIndex("Search", "BirthDate")
+                    .HasDatabaseName("ix_persons_search_birth_date");
+
+                b.HasIndex("Sorted", "Id")
+                    .HasDatabaseName("ix_persons_sorted_id");
+
+                b.HasIndex("State", "ProbationEnd")
+                    .HasDatabaseName("ix_persons_state_probation_end");
+
+                b.HasIndex("UnitPath", "Search")
+                    .HasDatabaseName("ix_persons_unit_path_search");
+
+                b.ToTable("persons");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PositionRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("integer")
+                    .HasColumnName("id");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<bool>("OnPaper")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("boolean")
+                    .HasDefaultValue(false)
+                    .HasColumnName("on_paper");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("role")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Id")
+                    .HasName("pk_positions");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_positions_person");
+
+                b.ToTable("positions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ProposalRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("act")
+                    .UseCollation("C");
+
+                b.Property<string>("Answer")
+                    .HasColumnType("text")
+                    .HasColumnName("answer")
+                    .UseCollation("C");
+
+                b.Property<long?>("AnsweredAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("answered_at");
+
+                b.Property<int?>("AnsweredBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("answered_by");
+
+                b.Property<string>("AnsweredByName")
+                    .HasColumnType("text")
+                    .HasColumnName("answered_by_name")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<int>("ProposedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("proposed_by");
+
+                b.Property<string>("ProposedByName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("proposed_by_name")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("Words")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("words")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_proposals");
+
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_proposals_organisation")
+                    .HasFilter("state = 'open'");
+
+                b.HasIndex("ProposedBy", "At")
+                    .HasDatabaseName("ix_proposals_proposed_by_at");
+
+                b.ToTable("proposals");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PublicationRow", b =>
+            {
+                b.Property<string>("VersionId")
+                    .HasColumnType("text")
+                    .HasColumnName("version_id")
+                    .UseCollation("C");
+
+                b.Property<string>("Asked")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("asked")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("Failed")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("failed")
+                    .UseCollation("C");
+
+                b.Property<int>("Moved")
+                    .HasColumnType("integer")
+                    .HasColumnName("moved");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Previous")
+                    .HasColumnType("text")
+                    .HasColumnName("previous")
+                    .UseCollation("C");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<long?>("UndoneAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("undone_at");
+
+                b.HasKey("VersionId")
+                    .HasName("pk_publications");
+
+                b.HasIndex("Procedure", "At")
+                    .HasDatabaseName("ix_publications_procedure_at");
+
+                b.ToTable("publications");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordImportRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<long>("ImportedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("imported_at");
+
+                b.Property<int>("ImportedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("imported_by");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<int>("Records")
+                    .HasColumnType("integer")
+                    .HasColumnName("records");
+
+                b.Property<int?>("Undone")
+                    .HasColumnType("integer")
+                    .HasColumnName("undone");
+
+                b.HasKey("Number")
+                    .HasName("pk_record_imports");
+
+                b.ToTable("record_imports");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<long?>("CardKey")
+                    .HasColumnType("bigint")
+                    .HasColumnName("card_key");
+
+                b.Property<string>("Cause")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("cause")
+                    .UseCollation("C");
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("data")
+                    .UseCollation("C");
+
+                b.Property<string>("Grade")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("text")
+                    .HasColumnName("grade")
+                    .HasComputedColumnSql("coalesce(data::json ->> 'grade', data::json ->> 'notRated')", true)
+                    .UseCollation("C");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<string>("Number")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("text")
+                    .HasColumnName("number")
+                    .HasComputedColumnSql("(data::json ->> 'number')", true)
+                    .UseCollation("C");
+
+                b.Property<string>("Object")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("text")
+                    .HasColumnName("object")
+                    .HasComputedColumnSql("(data::json ->> 'object')", true)
+                    .UseCollation("C");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<long?>("PersonalKey")
+                    .HasColumnType("bigint")
+                    .HasColumnName("personal_key");
+
+                b.Property<long>("RecordedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("recorded_at");
+
+                b.Property<long?>("Replaces")
+                    .HasColumnType("bigint")
+                    .HasColumnName("replaces");
+
+                b.Property<string>("State")
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("unit_path")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("date")
+                    .HasColumnName("valid_to");
+
+                b.Property<int?>("Year")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("integer")
+                    .HasColumnName("year")
+                    .HasComputedColumnSql("(data::json ->> 'year')::numeric::integer", true);
+
+                b.HasKey("Id")
+                    .HasName("pk_records");
+
+                b.HasIndex("CardKey")
+                    .HasDatabaseName("ix_records_card_key")
+                    .HasFilter("card_key is not null");
+
+                b.HasIndex("PersonalKey")
+                    .HasDatabaseName("ix_records_personal_key")
+                    .HasFilter("personal_key is not null");
+
+                b.HasIndex("Replaces")
+                    .HasDatabaseName("ix_records_replaces")
+                    .HasFilter("replaces is not null");
+
+                b.HasIndex("Kind", "Number")
+                    .HasDatabaseName("ix_records_kind_number")
+                    .HasFilter("number is not null");
+
+                b.HasIndex("Organisation", "Kind")
+                    .HasDatabaseName("ix_records_organisation_kind")
+                    .HasFilter("organisation is not null");
+
+                b.HasIndex("Person", "Kind")
+                    .HasDatabaseName("ix_records_person_kind");
+
+                b.HasIndex("Kind", "ValidFrom", "UnitPath")
+                    .HasDatabaseName("ix_records_kind_valid_from_unit_path")
+                    .HasFilter("kind <> 'card'");
+
+                b.HasIndex("Kind", "Year", "UnitPath")
+                    .HasDatabaseName("ix_records_kind_year_unit_path")
+                    .HasFilter("year is not null");
+
+                b.ToTable("records");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegisterVersionRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("integer")
+                    .HasColumnName("id");
+
+                b.Property<long>("Version")
+                    .HasColumnType("bigint")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_register_version");
+
+                b.ToTable("register_version");
+
+                b.HasData(
+                    new
+                    {
+                        Id = 1,
+                        Version = 1L
+                    });
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegulationRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<int>("BlankPages")
+                    .HasColumnType("integer")
+                    .HasColumnName("blank_pages");
+
+                b.Property<string>("Clauses")
+                    .HasColumnType("text")
+                    .HasColumnName("clauses")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.Property<DateOnly>("IssuedOn")
+                    .HasColumnType("date")
+                    .HasColumnName("issued_on");
+
+                b.Property<string>("Issuer")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("issuer")
+                    .UseCollation("C");
+
+                b.Property<string>("Number")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("number")
+                    .UseCollation("C");
+
+                b.Property<int?>("Pages")
+                    .HasColumnType("integer")
+                    .HasColumnName("pages");
+
+                b.Property<int>("PagesRead")
+                    .HasColumnType("integer")
+                    .HasColumnName("pages_read");
+
+                b.Property<DateOnly?>("ReplacesDate")
+                    .HasColumnType("date")
+                    .HasColumnName("replaces_date");
+
+                b.Property<string>("ReplacesNumber")
+                    .HasColumnType("text")
+                    .HasColumnName("replaces_number")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<string>("Type")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("type")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_regulations");
+
+                b.ToTable("regulations");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ReroutingRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("kind")
+                    .UseCollation("C");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("People")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("people")
+                    .UseCollation("C");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_reroutings");
+
+                b.ToTable("reroutings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewChoiceRow", b =>
+            {
+                b.Property<string>("ViewId")
+                    .HasColumnType("text")
+                    .HasColumnName("view_id")
+                    .UseCollation("C");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<bool>("InBrief")
+                    .HasColumnType("boolean")
+                    .HasColumnName("in_brief");
+
+                b.Property<bool>("OnDashboard")
+                    .HasColumnType("boolean")
+                    .HasColumnName("on_dashboard");
+
+                b.HasKey("ViewId", "Person")
+                    .HasName("pk_saved_view_choices");
+
+                b.ToTable("saved_view_choices");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<string>("Content")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("content")
+                    .UseCollation("C");
+
+                b.Property<bool>("InBrief")
+                    .HasColumnType("boolean")
+                    .HasColumnName("in_brief");
+
+                b.Property<bool>("OnDashboard")
+                    .HasColumnType("boolean")
+                    .HasColumnName("on_dashboard");
+
+                b.Property<int>("Owner")
+                    .HasColumnType("integer")
+                    .HasColumnName("owner");
+
+                b.Property<long>("SavedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("saved_at");
+
+                b.Property<string>("SharedRole")
+                    .HasColumnType("text")
+                    .HasColumnName("shared_role")
+                    .UseCollation("C");
+
+                b.Property<int?>("SharedWithin")
+                    .HasColumnType("integer")
+                    .HasColumnName("shared_within");
+
+                b.HasKey("Id")
+                    .HasName("pk_saved_views");
+
+                b.ToTable("saved_views");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScenarioRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("Author")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("author")
+                    .UseCollation("C");
+
+                b.Property<string>("Json")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("json")
+                    .UseCollation("C");
+
+                b.HasKey("Procedure", "Name")
+                    .HasName("pk_scenarios");
+
+                b.ToTable("scenarios");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScheduleRow", b =>
+            {
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<long>("NextDue")
+                    .HasColumnType("bigint")
+                    .HasColumnName("next_due");
+
+                b.HasKey("Name")
+                    .HasName("pk_schedules");
+
+                b.ToTable("schedules");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ServiceAccountRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("date")
+                    .HasColumnName("last_day");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Rights")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("rights")
+                    .UseCollation("C");
+
+                b.Property<string>("TokenHash")
+                    .HasColumnType("text")
+                    .HasColumnName("token_hash")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_service_accounts");
+
+                b.HasIndex("TokenHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_service_accounts_token_hash");
+
+                b.ToTable("service_accounts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SessionRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<string>("Address")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("address")
+                    .UseCollation("C");
+
+                b.Property<int>("AuditEntry")
+                    .HasColumnType("integer")
+                    .HasColumnName("audit_entry");
+
+                b.Property<long>("BeganAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("began_at");
+
+                b.Property<string>("Device")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("device")
+                    .UseCollation("C");
+
+                b.Property<long>("EndsAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("ends_at");
+
+                b.Property<string>("IdToken")
+                    .HasColumnType("text")
+                    .HasColumnName("id_token")
+                    .UseCollation("C");
+
+                b.Property<int>("Kind")
+                    .HasColumnType("integer")
+                    .HasColumnName("kind");
+
+                b.Property<bool>("OwnDevice")
+                    .HasColumnType("boolean")
+                    .HasColumnName("own_device");
+
+                b.Property<string>("Passkey")
+                    .HasColumnType("text")
+                    .HasColumnName("passkey")
+                    .UseCollation("C");
+
+                b.Property<bool>("SecondFactor")
+                    .HasColumnType("boolean")
+                    .HasColumnName("second_factor");
+
+                b.Property<long>("SeenAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("seen_at");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("stamp")
+                    .UseCollation("C");
+
+                b.Property<string>("UserName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("user_name")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_sessions");
+
+                b.HasIndex("EndsAt")
+                    .HasDatabaseName("ix_sessions_ends_at");
+
+                b.HasIndex("UserName")
+                    .HasDatabaseName("ix_sessions_user_name");
+
+                b.ToTable("sessions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SettingRow", b =>
+            {
+                b.Property<string>("Name")
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.Property<string>("Value")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("value")
+                    .UseCollation("C");
+
+                b.HasKey("Name")
+                    .HasName("pk_settings");
+
+                b.ToTable("settings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SheetDraftRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("SheetGroup")
+                    .HasColumnType("text")
+                    .HasColumnName("sheet_group")
+                    .UseCollation("C");
+
+                b.Property<long>("At")
+                    .HasColumnType("bigint")
+                    .HasColumnName("at");
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("data")
+                    .UseCollation("C");
+
+                b.Property<int?>("LeftBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("left_by");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("Person", "SheetGroup")
+                    .HasName("pk_sheet_drafts");
+
+                b.ToTable("sheet_drafts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ShippedVersionRow", b =>
+            {
+                b.Property<string>("VersionId")
+                    .HasColumnType("text")
+                    .HasColumnName("version_id")
+                    .UseCollation("C");
+
+                b.Property<long>("ArrivedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("arrived_at");
+
+                b.Property<byte[]>("PackedJson")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("packed_json");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("VersionId")
+                    .HasName("pk_shipped_versions");
+
+                b.ToTable("shipped_versions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SignedFileRow", b =>
+            {
+                b.Property<string>("Paper")
+                    .HasColumnType("text")
+                    .HasColumnName("paper")
+                    .UseCollation("C");
+
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<byte[]>("Content")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("content");
+
+                b.Property<string>("Report")
+                    .HasColumnType("text")
+                    .HasColumnName("report")
+                    .UseCollation("C");
+
+                b.HasKey("Paper", "Id")
+                    .HasName("pk_signed_files");
+
+                b.ToTable("signed_files");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningIssuerRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<bool>("IsNational")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("boolean")
+                    .HasDefaultValue(false)
+                    .HasColumnName("is_national");
+
+                b.HasKey("Organisation")
+                    .HasName("pk_signing_issuers");
+
+                b.ToTable("signing_issuers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningItemRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("integer")
+                    .HasColumnName("item");
+
+                b.Property<string>("Digest")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("digest")
+                    .UseCollation("C");
+
+                b.Property<string>("Request")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("request")
+                    .UseCollation("C");
+
+                b.HasKey("CaseId", "Item")
+                    .HasName("pk_signing_items");
+
+                b.HasIndex("Request")
+                    .HasDatabaseName("ix_signing_items_request");
+
+                b.ToTable("signing_items");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningRequestRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("text")
+                    .HasColumnName("id")
+                    .UseCollation("C");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Content")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("content")
+                    .UseCollation("C");
+
+                b.Property<int>("Issuer")
+                    .HasColumnType("integer")
+                    .HasColumnName("issuer");
+
+                b.Property<int>("Item")
+                    .HasColumnType("integer")
+                    .HasColumnName("item");
+
+                b.Property<int>("Signer")
+                    .HasColumnType("integer")
+                    .HasColumnName("signer");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_signing_requests");
+
+                b.HasIndex("Signer", "State")
+                    .HasDatabaseName("ix_signing_requests_signer_state");
+
+                b.ToTable("signing_requests");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseCountRow", b =>
+            {
+                b.Property<Guid>("Parent")
+                    .HasColumnType("uuid")
+                    .HasColumnName("parent");
+
+                b.Property<string>("Step")
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Counted")
+                    .HasColumnType("text")
+                    .HasColumnName("counted")
+                    .UseCollation("C");
+
+                b.Property<int>("N")
+                    .HasColumnType("integer")
+                    .HasColumnName("n");
+
+                b.HasKey("Parent", "Step", "Organisation", "Counted")
+                    .HasName("pk_sub_case_counts");
+
+                b.ToTable("sub_case_counts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseRow", b =>
+            {
+                b.Property<Guid>("Parent")
+                    .HasColumnType("uuid")
+                    .HasColumnName("parent");
+
+                b.Property<string>("Step")
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.Property<long>("Row")
+                    .HasColumnType("bigint")
+                    .HasColumnName("row");
+
+                b.Property<bool>("Added")
+                    .HasColumnType("boolean")
+                    .HasColumnName("added");
+
+                b.Property<Guid?>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<DateOnly?>("DoneOn")
+                    .HasColumnType("date")
+                    .HasColumnName("done_on");
+
+                b.Property<DateOnly?>("Due_1")
+                    .HasColumnType("date")
+                    .HasColumnName("due_1");
+
+                b.Property<DateOnly?>("Due_2")
+                    .HasColumnType("date")
+                    .HasColumnName("due_2");
+
+                b.Property<DateOnly?>("Due_3")
+                    .HasColumnType("date")
+                    .HasColumnName("due_3");
+
+                b.Property<DateOnly?>("Due_4")
+                    .HasColumnType("date")
+                    .HasColumnName("due_4");
+
+                b.Property<DateOnly?>("Due_5")
+                    .HasColumnType("date")
+                    .HasColumnName("due_5");
+
+                b.Property<DateOnly?>("Due_6")
+                    .HasColumnType("date")
+                    .HasColumnName("due_6");
+
+                b.Property<DateOnly?>("Due_7")
+                    .HasColumnType("date")
+                    .HasColumnName("due_7");
+
+                b.Property<DateOnly?>("Due_8")
+                    .HasColumnType("date")
+                    .HasColumnName("due_8");
+
+                b.Property<int>("Grassroots")
+                    .HasColumnType("integer")
+                    .HasColumnName("grassroots");
+
+                b.Property<bool>("Late")
+                    .HasColumnType("boolean")
+                    .HasColumnName("late");
+
+                b.Property<DateOnly?>("NextDue")
+                    .HasColumnType("date")
+                    .HasColumnName("next_due");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly?>("Reached_1")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_1");
+
+                b.Property<DateOnly?>("Reached_2")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_2");
+
+                b.Property<DateOnly?>("Reached_3")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_3");
+
+                b.Property<DateOnly?>("Reached_4")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_4");
+
+                b.Property<DateOnly?>("Reached_5")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_5");
+
+                b.Property<DateOnly?>("Reached_6")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_6");
+
+                b.Property<DateOnly?>("Reached_7")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_7");
+
+                b.Property<DateOnly?>("Reached_8")
+                    .HasColumnType("date")
+                    .HasColumnName("reached_8");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("text")
+                    .HasColumnName("reason")
+                    .UseCollation("C");
+
+                b.Property<string>("Result")
+                    .HasColumnType("text")
+                    .HasColumnName("result")
+                    .UseCollation("C");
+
+                b.Property<string>("Shown")
+                    .HasColumnType("text")
+                    .HasColumnName("shown")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<int?>("Structure")
+                    .HasColumnType("integer")
+                    .HasColumnName("structure");
+
+                b.Property<string>("UndoneBy")
+                    .HasColumnType("text")
+                    .HasColumnName("undone_by")
+                    .UseCollation("C");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("unit_path")
+                    .UseCollation("C");
+
+                b.HasKey("Parent", "Step", "Row")
+                    .HasName("pk_sub_cases");
+
+                b.HasIndex("CaseId")
+                    .IsUnique()
+                    .HasDatabaseName("ix_sub_cases_case_id");
+
+                b.HasIndex("Parent", "NextDue")
+                    .HasDatabaseName("ix_sub_cases_parent_next_due")
+                    .HasFilter("next_due is not null");
+
+                b.HasIndex("Parent", "UnitPath", "Row")
+                    .HasDatabaseName("ix_sub_cases_parent_unit_path_row");
+
+                b.HasIndex("Parent", "Step", "UnitPath", "Row")
+                    .HasDatabaseName("ix_sub_cases_parent_step_unit_path_row")
+                    .HasFilter("state = 'done'");
+
+                b.ToTable("sub_cases");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SuggestionRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("data")
+                    .UseCollation("C");
+
+                b.Property<long?>("DismissedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("dismissed_at");
+
+                b.Property<int?>("DismissedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("dismissed_by");
+
+                b.Property<string>("En")
+                    .HasColumnType("text")
+                    .HasColumnName("en")
+                    .UseCollation("C");
+
+                b.Property<string>("Occasion")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("occasion")
+                    .UseCollation("C");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<int>("Place")
+                    .HasColumnType("integer")
+                    .HasColumnName("place");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("procedure")
+                    .UseCollation("C");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("role")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("Seen")
+                    .HasColumnType("date")
+                    .HasColumnName("seen");
+
+                b.Property<DateOnly>("Since")
+                    .HasColumnType("date")
+                    .HasColumnName("since");
+
+                b.Property<byte[]>("SubjectKey")
+                    .IsRequired()
+                    .HasColumnType("bytea")
+                    .HasColumnName("subject_key");
+
+                b.Property<string>("Vi")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("vi")
+                    .UseCollation("C");
+
+                b.Property<string>("Why")
+                    .HasColumnType("text")
+                    .HasColumnName("why")
+                    .UseCollation("C");
+
+                b.HasKey("Id")
+                    .HasName("pk_suggestions");
+
+                b.HasIndex("Procedure", "SubjectKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_suggestions_procedure_subject_key");
+
+                b.HasIndex("Organisation", "Role", "Id")
+                    .HasDatabaseName("ix_suggestions_organisation_role_id")
+                    .HasFilter("dismissed_at is null");
+
+                b.ToTable("suggestions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.TermNameRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("name")
+                    .UseCollation("C");
+
+                b.HasKey("Organisation", "FirstDay")
+                    .HasName("pk_term_names");
+
+                b.ToTable("term_names");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("date")
+                    .HasColumnName("day");
+
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Deadline")
+                    .HasColumnType("integer")
+                    .HasColumnName("deadline");
+
+                b.HasKey("Person", "Day", "CaseId", "Deadline")
+                    .HasName("pk_urged_work");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_urged_work_case_id");
+
+                b.ToTable("urged_work");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("date")
+                    .HasColumnName("day");
+
+                b.Property<string>("Answer")
+                    .HasColumnType("text")
+                    .HasColumnName("answer")
+                    .UseCollation("C");
+
+                b.Property<string>("Asks")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("asks")
+                    .UseCollation("C");
+
+                b.Property<string>("Figures")
+                    .HasColumnType("text")
+                    .HasColumnName("figures")
+                    .UseCollation("C");
+
+                b.Property<string>("LeaderName")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("leader_name")
+                    .UseCollation("C");
+
+                b.Property<string>("Message")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("message")
+                    .UseCollation("C");
+
+                b.Property<DateOnly?>("PromisedDay")
+                    .HasColumnType("date")
+                    .HasColumnName("promised_day");
+
+                b.HasKey("Person", "Day")
+                    .HasName("pk_urgings");
+
+                b.ToTable("urgings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.VoteBaseChangeRow", b =>
+            {
+                var id = b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("bigint")
+                    .HasColumnName("id");
+
+                NpgsqlPropertyBuilderExtensions.UseIdentityByDefaultColumn(id);
+
+                b.Property<string>("Body")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("body")
+                    .UseCollation("C");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("date")
+                    .HasColumnName("first_day");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<long>("RecordedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("recorded_at");
+
+                b.HasKey("Id")
+                    .HasName("pk_vote_base_changes");
+
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_vote_base_changes_organisation");
+
+                b.ToTable("vote_base_changes");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Step")
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.HasKey("CaseId", "Step", "Person")
+                    .HasName("pk_waiting_corrections");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_waiting_corrections_person");
+
+                b.ToTable("waiting_corrections");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingQuestionRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Question")
+                    .HasColumnType("text")
+                    .HasColumnName("question")
+                    .UseCollation("C");
+
+                b.Property<bool>("AfterClosing")
+                    .HasColumnType("boolean")
+                    .HasColumnName("after_closing");
+
+                b.Property<bool>("Answered")
+                    .HasColumnType("boolean")
+                    .HasColumnName("answered");
+
+                b.Property<long>("AskedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("asked_at");
+
+                b.Property<int>("Asker")
+                    .HasColumnType("integer")
+                    .HasColumnName("asker");
+
+                b.Property<int>("Colleague")
+                    .HasColumnType("integer")
+                    .HasColumnName("colleague");
+
+                b.Property<string>("Step")
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.HasKey("CaseId", "Question")
+                    .HasName("pk_waiting_questions");
+
+                b.HasIndex("Asker")
+                    .HasDatabaseName("ix_waiting_questions_asker");
+
+                b.HasIndex("Colleague")
+                    .HasDatabaseName("ix_waiting_questions_colleague");
+
+                b.ToTable("waiting_questions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WebhookRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("integer")
+                    .HasColumnName("number");
+
+                b.Property<int>("Attempts")
+                    .HasColumnType("integer")
+                    .HasColumnName("attempts");
+
+                b.Property<string>("Connection")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("connection")
+                    .UseCollation("C");
+
+                b.Property<long>("DueAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("due_at");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("integer")
+                    .HasColumnName("entry");
+
+                b.Property<string>("LastAnswer")
+                    .HasColumnType("text")
+                    .HasColumnName("last_answer")
+                    .UseCollation("C");
+
+                b.Property<long>("QueuedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("queued_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.HasKey("CaseId", "Number")
+                    .HasName("pk_webhook_outbox");
+
+                b.HasIndex("State", "Connection", "DueAt")
+                    .HasDatabaseName("ix_webhook_outbox_state_connection_due_at");
+
+                b.ToTable("webhook_outbox");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WeekFigureRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("date")
+                    .HasColumnName("day");
+
+                b.Property<string>("Numbers")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("numbers")
+                    .UseCollation("C");
+
+                b.HasKey("Organisation", "Day")
+                    .HasName("pk_week_figures");
+
+                b.ToTable("week_figures");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("integer")
+                    .HasColumnName("item");
+
+                b.Property<int>("Person")
+                    .HasColumnType("integer")
+                    .HasColumnName("person");
+
+                b.Property<string>("Box")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("box")
+                    .UseCollation("C");
+
+                b.Property<string>("How")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("how")
+                    .UseCollation("C");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("integer")
+                    .HasColumnName("organisation");
+
+                b.Property<bool>("Returned")
+                    .HasColumnType("boolean")
+                    .HasColumnName("returned");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("role")
+                    .UseCollation("C");
+
+                b.HasKey("CaseId", "Item", "Person")
+                    .HasName("pk_work_item_assignees");
+
+                b.HasIndex("Person", "Box")
+                    .HasDatabaseName("ix_work_item_assignees_person_box");
+
+                b.ToTable("work_item_assignees");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemRow", b =>
+            {
+                b.Property<Guid>("CaseId")
+                    .HasColumnType("uuid")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("integer")
+                    .HasColumnName("item");
+
+                b.Property<int?>("ClaimedBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("claimed_by");
+
+                b.Property<int>("Class")
+                    .HasColumnType("integer")
+                    .HasColumnName("class");
+
+                b.Property<long?>("DoneAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("done_at");
+
+                b.Property<int?>("DoneBy")
+                    .HasColumnType("integer")
+                    .HasColumnName("done_by");
+
+                b.Property<DateOnly?>("Due")
+                    .HasColumnType("date")
+                    .HasColumnName("due");
+
+                b.Property<long>("OpenedAt")
+                    .HasColumnType("bigint")
+                    .HasColumnName("opened_at");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("text")
+                    .HasColumnName("outcome")
+                    .UseCollation("C");
+
+                b.Property<string>("Part")
+                    .HasColumnType("text")
+                    .HasColumnName("part")
+                    .UseCollation("C");
+
+                b.Property<bool>("Returned")
+                    .HasColumnType("boolean")
+                    .HasColumnName("returned");
+
+                b.Property<string>("SheetGroup")
+                    .HasColumnType("text")
+                    .HasColumnName("sheet_group")
+                    .UseCollation("C");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("state")
+                    .UseCollation("C");
+
+                b.Property<bool>("Statutory")
+                    .HasColumnType("boolean")
+                    .HasColumnName("statutory");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("step")
+                    .UseCollation("C");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("text")
+                    .HasColumnName("unit_path")
+                    .UseCollation("C");
+
+                b.Property<int>("Version")
+                    .HasColumnType("integer")
+                    .HasColumnName("version");
+
+                b.HasKey("CaseId", "Item")
+                    .HasName("pk_work_items");
+
+                b.HasIndex("SheetGroup")
+                    .HasDatabaseName("ix_work_items_sheet_group")
+                    .HasFilter("sheet_group is not null and state = 'open'");
+
+                b.HasIndex("DoneBy", "DoneAt")
+                    .HasDatabaseName("ix_work_items_done_by_done_at")
+                    .HasFilter("done_by is not null");
+
+                b.ToTable("work_items");
+            });
 #pragma warning restore 612, 618
-        }
     }
 }

@@ -7,4221 +7,4264 @@ using Procedures.Api.Storage.Schema;
 
 #nullable disable
 
-namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
+namespace Procedures.Api.Storage.Schema.Migrations.Sqlite;
+
+[DbContext(typeof(SqliteDb))]
+partial class SqliteDbModelSnapshot : ModelSnapshot
 {
-    [DbContext(typeof(SqliteDb))]
-    partial class SqliteDbModelSnapshot : ModelSnapshot
+    protected override void BuildModel(ModelBuilder modelBuilder)
     {
-        protected override void BuildModel(ModelBuilder modelBuilder)
-        {
 #pragma warning disable 612, 618
-            modelBuilder.HasAnnotation("ProductVersion", "10.0.15");
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AbsenceRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("last_day");
-
-                    b.Property<int?>("Substitute")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("substitute");
-
-                    b.HasKey("Person", "FirstDay")
-                        .HasName("pk_absences");
-
-                    b.ToTable("absences", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<byte[]>("CaseId")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<long>("FirstAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("first_at");
-
-                    b.Property<byte[]>("Hash")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("hash");
-
-                    b.Property<long>("Hour")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("hour");
-
-                    b.Property<long>("LastAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("last_at");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<int>("Times")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("times");
-
-                    b.HasKey("Number")
-                        .HasName("pk_looks");
-
-                    b.HasIndex("CaseId", "Hour")
-                        .HasDatabaseName("ix_looks_case_id_hour");
-
-                    b.ToTable("looks", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessRequestRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("act");
-
-                    b.Property<long?>("AnsweredAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("answered_at");
-
-                    b.Property<string>("AnsweredByName")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answered_by_name");
-
-                    b.Property<int>("AskedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("asked_by");
-
-                    b.Property<string>("AskedByName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("asked_by_name");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("Summary")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("summary");
-
-                    b.HasKey("Number")
-                        .HasName("pk_access_requests");
-
-                    b.HasIndex("AnsweredAt")
-                        .HasDatabaseName("ix_access_requests_answered_at");
-
-                    b.ToTable("access_requests", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
-                {
-                    b.Property<string>("UserName")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_name");
-
-                    b.Property<bool>("Enabled")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("enabled");
-
-                    b.Property<string>("Issuer")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("issuer");
-
-                    b.Property<bool>("OneTime")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(false)
-                        .HasColumnName("one_time");
-
-                    b.Property<long?>("OneTimeUntil")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("one_time_until");
-
-                    b.Property<string>("PasswordHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("password_hash");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<int>("Place")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("place");
-
-                    b.Property<string>("RecoveryAddress")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("recovery_address");
-
-                    b.Property<string>("RecoveryHashes")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("recovery_hashes");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasDefaultValue("")
-                        .HasColumnName("stamp");
-
-                    b.Property<string>("Sub")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sub");
-
-                    b.Property<string>("TotpSecret")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("totp_secret");
-
-                    b.Property<long?>("TotpStep")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("totp_step");
-
-                    b.Property<string>("Unconfirmed")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unconfirmed");
-
-                    b.HasKey("UserName")
-                        .HasName("pk_accounts");
-
-                    b.HasIndex("Place")
-                        .HasDatabaseName("ix_accounts_place")
-                        .HasFilter("place > 0");
-
-                    b.HasIndex("Issuer", "Sub")
-                        .IsUnique()
-                        .HasDatabaseName("ix_accounts_issuer_sub");
-
-                    b.HasIndex("Person", "UserName")
-                        .IsUnique()
-                        .HasDatabaseName("ix_accounts_person_user_name");
-
-                    b.ToTable("accounts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AdministrationActRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("act");
-
-                    b.Property<int?>("ActedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("acted_by");
-
-                    b.Property<string>("ActedByName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("acted_by_name");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("BodyHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("body_hash");
-
-                    b.Property<string>("Detail")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("detail");
-
-                    b.Property<DateOnly?>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.Property<byte[]>("Hash")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("hash");
-
-                    b.Property<string>("Key")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key");
-
-                    b.Property<DateOnly?>("LastDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("last_day");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("OtherName")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("other_name");
-
-                    b.Property<int?>("People")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("people");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("PersonName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("person_name");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<string>("Role")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.Property<string>("Route")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("route");
-
-                    b.Property<string>("UserName")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_name");
-
-                    b.HasKey("Number")
-                        .HasName("pk_administration_acts");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_administration_acts_at")
-                        .HasFilter("people is not null");
-
-                    b.HasIndex("Act", "Number")
-                        .HasDatabaseName("ix_administration_acts_act_number");
-
-                    b.HasIndex("Organisation", "Number")
-                        .HasDatabaseName("ix_administration_acts_organisation_number")
-                        .HasFilter("person = 0");
-
-                    b.HasIndex("Person", "Number")
-                        .HasDatabaseName("ix_administration_acts_person_number");
-
-                    b.HasIndex("ActedBy", "Route", "Key")
-                        .IsUnique()
-                        .HasDatabaseName("ix_administration_acts_acted_by_route_key")
-                        .HasFilter("key is not null");
-
-                    b.ToTable("administration_acts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AnchorRow", b =>
-                {
-                    b.Property<long>("Until")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("until");
-
-                    b.Property<int>("AccessLogEnd")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("access_log_end");
-
-                    b.Property<int>("AuditLogEnd")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("audit_log_end");
-
-                    b.Property<int>("Cases")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("cases");
-
-                    b.Property<int>("Entries")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entries");
-
-                    b.Property<byte[]>("Hash")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("hash");
-
-                    b.HasKey("Until")
-                        .HasName("pk_anchors");
-
-                    b.ToTable("anchors", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.BodyMemberRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Body")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("body");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "Body", "Person", "ValidFrom")
-                        .HasName("pk_body_members");
-
-                    b.ToTable("body_members", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarChangeRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("day");
-
-                    b.Property<string>("En")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("en");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<int>("Recounted")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("recounted");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<int>("Total")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("total");
-
-                    b.Property<string>("Vi")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("vi");
-
-                    b.HasKey("Id")
-                        .HasName("pk_calendar_changes");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_calendar_changes_at");
-
-                    b.HasIndex("State")
-                        .HasDatabaseName("ix_calendar_changes_state")
-                        .HasFilter("state = 'running'");
-
-                    b.ToTable("calendar_changes", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarDayRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("day");
-
-                    b.Property<DateOnly?>("DocumentDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("document_date");
-
-                    b.Property<string>("DocumentType")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("document_type");
-
-                    b.Property<string>("En")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("en");
-
-                    b.Property<string>("Issuer")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("issuer");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Number")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("number");
-
-                    b.Property<bool>("Provisional")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("provisional");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("source");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("Vi")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("vi");
-
-                    b.HasKey("Organisation", "Day")
-                        .HasName("pk_calendar_days");
-
-                    b.ToTable("calendar_days", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarFeedRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("stamp");
-
-                    b.Property<string>("TokenHash")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("token_hash");
-
-                    b.HasKey("Person")
-                        .HasName("pk_calendar_feeds");
-
-                    b.HasIndex("TokenHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_calendar_feeds_token_hash");
-
-                    b.ToTable("calendar_feeds", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CampaignRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("class");
-
-                    b.Property<string>("DefinitionVersion")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("definition_version");
-
-                    b.Property<string>("Launch")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("launch");
-
-                    b.Property<long>("LaunchedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("launched_at");
-
-                    b.Property<int>("Moves")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("moves");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<int>("Told")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("told");
-
-                    b.Property<int>("Total")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("total");
-
-                    b.HasKey("CaseId", "Step")
-                        .HasName("pk_campaigns");
-
-                    b.HasIndex("LaunchedAt", "CaseId")
-                        .HasDatabaseName("ix_campaigns_launched_at_case_id");
-
-                    b.ToTable("campaigns", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseEventRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<byte[]>("Digest")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("digest");
-
-                    b.Property<DateOnly>("EventDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("event_date");
-
-                    b.Property<int>("Format")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("format");
-
-                    b.Property<byte[]>("Hash")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("hash");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<byte[]>("Payload")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("payload");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("PersonName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("person_name");
-
-                    b.Property<string>("Role")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.HasKey("CaseId", "Number")
-                        .HasName("pk_case_events");
-
-                    b.ToTable("case_events", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseNumberRow", b =>
-                {
-                    b.Property<string>("Prefix")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("prefix");
-
-                    b.Property<int>("Year")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("year");
-
-                    b.Property<int>("Last")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("last");
-
-                    b.HasKey("Prefix", "Year")
-                        .HasName("pk_case_numbers");
-
-                    b.ToTable("case_numbers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseRow", b =>
-                {
-                    b.Property<byte[]>("Id")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("id");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("class");
-
-                    b.Property<long?>("ClosedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("closed_at");
-
-                    b.Property<string>("DefinitionVersion")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("definition_version");
-
-                    b.Property<int>("Faults")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("faults");
-
-                    b.Property<byte[]>("Head")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("head");
-
-                    b.Property<string>("Number")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("number");
-
-                    b.Property<long>("OpenedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("opened_at");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("outcome");
-
-                    b.Property<byte[]>("Parent")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("parent");
-
-                    b.Property<long?>("ParentRow")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("parent_row");
-
-                    b.Property<string>("Period")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("period");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<string>("Search")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("search");
-
-                    b.Property<byte[]>("State")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("state");
-
-                    b.Property<byte[]>("StateDigest")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("state_digest");
-
-                    b.Property<string>("Status")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("status");
-
-                    b.Property<string>("SubjectKind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("subject_kind");
-
-                    b.Property<string>("SubjectName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("subject_name");
-
-                    b.Property<int?>("SubjectPerson")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("subject_person");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unit_path");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_cases");
-
-                    b.HasIndex("Faults")
-                        .HasDatabaseName("ix_cases_faults")
-                        .HasFilter("faults > 0");
-
-                    b.HasIndex("Number")
-                        .IsUnique()
-                        .HasDatabaseName("ix_cases_number");
-
-                    b.HasIndex("Parent")
-                        .HasDatabaseName("ix_cases_parent")
-                        .HasFilter("parent is not null");
-
-                    b.HasIndex("SubjectPerson")
-                        .HasDatabaseName("ix_cases_subject_person");
-
-                    b.HasIndex("OpenedAt", "Number")
-                        .HasDatabaseName("ix_cases_opened_at_number");
-
-                    b.HasIndex("Search", "Id")
-                        .HasDatabaseName("ix_cases_search_id")
-                        .HasFilter("period is null");
-
-                    b.HasIndex("Status", "OpenedAt")
-                        .HasDatabaseName("ix_cases_status_opened_at")
-                        .HasFilter("status <> 'running'");
-
-                    b.HasIndex("DefinitionVersion", "Status", "OpenedAt")
-                        .HasDatabaseName("ix_cases_definition_version_status_opened_at");
-
-                    b.HasIndex("UnitPath", "OpenedAt", "Number")
-                        .HasDatabaseName("ix_cases_unit_path_opened_at_number");
-
-                    b.HasIndex("Procedure", "Status", "OpenedAt", "Number")
-                        .HasDatabaseName("ix_cases_procedure_status_opened_at_number");
-
-                    b.HasIndex("Procedure", "Period", "UnitPath", "Outcome", "Class")
-                        .HasDatabaseName("ix_cases_procedure_period_unit_path_outcome_class")
-                        .HasFilter("period is not null");
-
-                    b.ToTable("cases", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DataProtectionKeyRow", b =>
-                {
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Xml")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("xml");
-
-                    b.HasKey("Name")
-                        .HasName("pk_data_protection_keys");
-
-                    b.ToTable("data_protection_keys", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DeadlineRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Deadline")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deadline");
-
-                    b.Property<long?>("ClaimedUntil")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("claimed_until");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("class");
-
-                    b.Property<DateOnly>("Due")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due");
-
-                    b.Property<DateOnly?>("ExcusedUntil")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("excused_until");
-
-                    b.Property<int>("ExtendedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("extended_by");
-
-                    b.Property<bool>("IsReminder")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_reminder");
-
-                    b.Property<bool>("IsSpan")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_span");
-
-                    b.Property<bool>("IsWait")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_wait");
-
-                    b.Property<long?>("NextAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("next_at");
-
-                    b.Property<string>("Of")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("of");
-
-                    b.Property<bool>("Passed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("passed");
-
-                    b.Property<bool>("Resting")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("resting");
-
-                    b.Property<DateOnly>("Start")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("start");
-
-                    b.Property<bool>("Statutory")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("statutory");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unit_path");
-
-                    b.Property<int?>("WorkItem")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("work_item");
-
-                    b.Property<int?>("WorkingDays")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("working_days");
-
-                    b.HasKey("CaseId", "Deadline")
-                        .HasName("pk_deadlines");
-
-                    b.HasIndex("NextAt")
-                        .HasDatabaseName("ix_deadlines_next_at")
-                        .HasFilter("next_at is not null");
-
-                    b.HasIndex("Due", "CaseId")
-                        .HasDatabaseName("ix_deadlines_due_case_id");
-
-                    b.HasIndex("Due", "Start")
-                        .HasDatabaseName("ix_deadlines_due_start")
-                        .HasFilter("working_days is not null");
-
-                    b.ToTable("deadlines", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionLockRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<long>("Until")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("until");
-
-                    b.HasKey("Procedure")
-                        .HasName("pk_definition_locks");
-
-                    b.ToTable("definition_locks", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionRow", b =>
-                {
-                    b.Property<string>("VersionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("version_id");
-
-                    b.Property<int?>("Author")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("author");
-
-                    b.Property<string>("AuthorName")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasDefaultValue("")
-                        .HasColumnName("author_name");
-
-                    b.Property<string>("BeforeMerge")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("before_merge");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<string>("Json")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("json");
-
-                    b.Property<string>("MergedFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("merged_from");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasDefaultValue("")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Origin")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("origin");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<bool>("Published")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("published");
-
-                    b.Property<long?>("PublishedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("published_at");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<int>("Revision")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(1)
-                        .HasColumnName("revision");
-
-                    b.Property<long>("SavedAt")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(0L)
-                        .HasColumnName("saved_at");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("VersionId")
-                        .HasName("pk_definitions");
-
-                    b.HasIndex("Procedure", "Version")
-                        .IsUnique()
-                        .HasDatabaseName("ix_definitions_procedure_version");
-
-                    b.ToTable("definitions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestLineRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Deadline")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deadline");
-
-                    b.Property<string>("Consequence")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("consequence");
-
-                    b.Property<DateOnly>("Due")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due");
-
-                    b.Property<DateOnly>("ToldOn")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("told_on");
-
-                    b.HasKey("Person", "CaseId", "Deadline")
-                        .HasName("pk_digest_lines");
-
-                    b.ToTable("digest_lines", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestOffRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.HasKey("Person")
-                        .HasName("pk_digests_off");
-
-                    b.ToTable("digests_off", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DraftRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("item");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("data");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("CaseId", "Item", "Person")
-                        .HasName("pk_drafts");
-
-                    b.ToTable("drafts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureEntryRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<int>("By")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Figure")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("figure");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("last_day");
-
-                    b.Property<long?>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Source")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("source");
-
-                    b.HasKey("Id")
-                        .HasName("pk_figure_entries");
-
-                    b.HasIndex("Organisation", "Figure", "FirstDay")
-                        .HasDatabaseName("ix_figure_entries_organisation_figure_first_day");
-
-                    b.ToTable("figure_entries", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureLockRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<int>("By")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Figures")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("figures");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("last_day");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<long?>("UndoneAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("undone_at");
-
-                    b.Property<int?>("UndoneBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("undone_by");
-
-                    b.HasKey("Id")
-                        .HasName("pk_figure_locks");
-
-                    b.HasIndex("FirstDay", "LastDay", "Organisation")
-                        .HasDatabaseName("ix_figure_locks_first_day_last_day_organisation");
-
-                    b.ToTable("figure_locks", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FilePartRow", b =>
-                {
-                    b.Property<string>("FileId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("file_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<byte[]>("Content")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("content");
-
-                    b.HasKey("FileId", "Number")
-                        .HasName("pk_file_parts");
-
-                    b.ToTable("file_parts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FileRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("class");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Sha256")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sha256");
-
-                    b.Property<long>("Size")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("size");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("type");
-
-                    b.Property<long>("UploadedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("uploaded_at");
-
-                    b.Property<int>("UploadedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("uploaded_by");
-
-                    b.HasKey("Id")
-                        .HasName("pk_files");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_files_case_id");
-
-                    b.HasIndex("UploadedAt")
-                        .HasDatabaseName("ix_files_uploaded_at")
-                        .HasFilter("case_id is null");
-
-                    b.ToTable("files", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FirstDayRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.HasKey("Procedure")
-                        .HasName("pk_first_days");
-
-                    b.ToTable("first_days", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FrozenPaperRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paper");
-
-                    b.Property<int>("Listed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("listed");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<byte[]>("Content")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("content");
-
-                    b.Property<bool>("IsOpen")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_open");
-
-                    b.Property<byte[]>("Seal")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("seal");
-
-                    b.HasKey("CaseId", "Paper", "Listed")
-                        .HasName("pk_frozen_papers");
-
-                    b.HasIndex("At")
-                        .HasDatabaseName("ix_frozen_papers_at");
-
-                    b.ToTable("frozen_papers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.HeldNumberRow", b =>
-                {
-                    b.Property<string>("Kind")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Number")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("number");
-
-                    b.Property<int>("Sharer")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("sharer");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.HasKey("Kind", "Number", "Sharer")
-                        .HasName("pk_held_numbers");
-
-                    b.HasIndex("Sharer")
-                        .HasDatabaseName("ix_held_numbers_sharer")
-                        .HasFilter("sharer <> 0");
-
-                    b.HasIndex("Person", "Kind")
-                        .HasDatabaseName("ix_held_numbers_person_kind");
-
-                    b.ToTable("held_numbers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.IdempotencyRow", b =>
-                {
-                    b.Property<byte[]>("Request")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("request");
-
-                    b.Property<string>("Answer")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answer");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<byte[]>("Body")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("body");
-
-                    b.Property<byte[]>("CaseId")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entry");
-
-                    b.HasKey("Request")
-                        .HasName("pk_idempotency");
-
-                    b.ToTable("idempotency", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportLineRow", b =>
-                {
-                    b.Property<int>("Import")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("import");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<DateOnly?>("BirthDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("birth_date");
-
-                    b.Property<int?>("BirthKnown")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("birth_known");
-
-                    b.Property<string>("Card")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("card");
-
-                    b.Property<long?>("CardKey")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("card_key");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("email");
-
-                    b.Property<DateOnly?>("JoinDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("join_date");
-
-                    b.Property<int?>("JoinKnown")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("join_known");
-
-                    b.Property<bool>("Kept")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("kept");
-
-                    b.Property<string>("Line")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("line");
-
-                    b.Property<string>("MemberState")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("member_state");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<long?>("PersonalKey")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("personal_key");
-
-                    b.Property<string>("Post")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("post");
-
-                    b.Property<int?>("PostAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("post_at");
-
-                    b.Property<string>("PostWords")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("post_words");
-
-                    b.Property<DateOnly?>("ProbationEnd")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("probation_end");
-
-                    b.Property<string>("Record")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("record");
-
-                    b.Property<int>("Row")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("row");
-
-                    b.Property<string>("Search")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("search");
-
-                    b.Property<long?>("Seen")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seen");
-
-                    b.Property<string>("Sheet")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sheet");
-
-                    b.Property<string>("Sorted")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sorted");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("Told")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("told");
-
-                    b.Property<string>("UnitPath")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unit_path");
-
-                    b.Property<DateOnly?>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("VotingFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("voting_from");
-
-                    b.HasKey("Import", "Number")
-                        .HasName("pk_import_rows");
-
-                    b.HasIndex("PostAt")
-                        .HasDatabaseName("ix_import_rows_post_at")
-                        .HasFilter("post is not null");
-
-                    b.HasIndex("Import", "State", "Number")
-                        .HasDatabaseName("ix_import_rows_import_state_number");
-
-                    b.ToTable("import_rows", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("Answers")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answers");
-
-                    b.Property<DateOnly>("AsOf")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("as_of");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<int?>("ConfirmedAct")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("confirmed_act");
-
-                    b.Property<string>("Counts")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("counts");
-
-                    b.Property<string>("File")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("file");
-
-                    b.Property<string>("FileName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("file_name");
-
-                    b.Property<string>("Head")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("head");
-
-                    b.Property<int>("ImportedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("imported_by");
-
-                    b.Property<string>("ImportedByName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("imported_by_name");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("outcome");
-
-                    b.Property<int>("Progress")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("progress");
-
-                    b.Property<int>("Reach")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("reach");
-
-                    b.Property<string>("ReadBy")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("read_by");
-
-                    b.Property<long?>("ReadUntil")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("read_until");
-
-                    b.Property<int>("Scope")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("scope");
-
-                    b.Property<long>("Seen")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seen");
-
-                    b.Property<string>("Sha256")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sha256");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<int?>("UndoneAct")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("undone_act");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("Number")
-                        .HasName("pk_imports");
-
-                    b.HasIndex("File")
-                        .HasDatabaseName("ix_imports_file")
-                        .HasFilter("file is not null");
-
-                    b.HasIndex("State")
-                        .HasDatabaseName("ix_imports_state")
-                        .HasFilter("state in ('reading', 'read')");
-
-                    b.ToTable("imports", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KeptValueRow", b =>
-                {
-                    b.Property<string>("Regulation")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("regulation");
-
-                    b.Property<string>("Item")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("item");
-
-                    b.HasKey("Regulation", "Item")
-                        .HasName("pk_kept_values");
-
-                    b.ToTable("kept_values", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KnowerRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<string>("By")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Part")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("part");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.Property<long>("Since")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("since");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.Property<long?>("Until")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("until");
-
-                    b.Property<string>("Why")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("why");
-
-                    b.HasKey("CaseId", "Number")
-                        .HasName("pk_circle");
-
-                    b.HasIndex("Organisation")
-                        .HasDatabaseName("ix_circle_organisation")
-                        .HasFilter("person is null");
-
-                    b.HasIndex("Person", "Until")
-                        .HasDatabaseName("ix_circle_person_until");
-
-                    b.ToTable("circle", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MailChoiceRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Phone")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("phone");
-
-                    b.Property<string>("Rhythm")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("rhythm");
-
-                    b.HasKey("Person")
-                        .HasName("pk_mail_choices");
-
-                    b.ToTable("mail_choices", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Body")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("body");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("day");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entry");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("class");
-
-                    b.Property<string>("Sheet")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sheet");
-
-                    b.HasKey("Organisation", "Body", "Day", "CaseId", "Entry")
-                        .HasName("pk_meetings");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_meetings_case_id");
-
-                    b.ToTable("meetings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MemberHistoryRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Cause")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("cause");
-
-                    b.Property<int?>("Host")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("host");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Record")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("record");
-
-                    b.Property<long>("RecordedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("recorded_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.Property<DateOnly?>("VotingFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("voting_from");
-
-                    b.HasKey("Id")
-                        .HasName("pk_member_rows");
-
-                    b.HasIndex("Cause")
-                        .HasDatabaseName("ix_member_rows_cause")
-                        .HasFilter("cause <> 'import'");
-
-                    b.HasIndex("Host")
-                        .HasDatabaseName("ix_member_rows_host")
-                        .HasFilter("host is not null");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_member_rows_person");
-
-                    b.HasIndex("Organisation", "ValidFrom")
-                        .HasDatabaseName("ix_member_rows_organisation_valid_from");
-
-                    b.ToTable("member_rows", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Mail")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("mail");
-
-                    b.Property<DateOnly>("ToldOn")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("told_on");
-
-                    b.HasKey("Person", "CaseId", "Item")
-                        .HasName("pk_told_work");
-
-                    b.ToTable("told_work", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpenSubjectRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<byte[]>("SubjectKey")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("subject_key");
-
-                    b.Property<int>("Another")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(0)
-                        .HasColumnName("another");
-
-                    b.Property<byte[]>("CaseId")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.HasKey("Procedure", "SubjectKey", "Another")
-                        .HasName("pk_open_subjects");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_open_subjects_case_id");
-
-                    b.ToTable("open_subjects", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpeningRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<byte[]>("SubjectKey")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("subject_key");
-
-                    b.Property<byte[]>("CaseId")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Period")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("period");
-
-                    b.HasKey("Procedure", "SubjectKey")
-                        .HasName("pk_openings");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_openings_case_id");
-
-                    b.ToTable("openings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationFlagRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Flag")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("flag");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "Flag", "ValidFrom")
-                        .HasName("pk_organisation_flags");
-
-                    b.ToTable("organisation_flags", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationNameRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<long>("Until")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("until");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("NameEn")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name_en");
-
-                    b.Property<string>("Place")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("place");
-
-                    b.HasKey("Organisation", "Until")
-                        .HasName("pk_organisation_names");
-
-                    b.ToTable("organisation_names", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationParentRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<int?>("Parent")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("parent");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "ValidFrom")
-                        .HasName("pk_organisation_parents");
-
-                    b.ToTable("organisation_parents", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Area")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("area");
-
-                    b.Property<string>("Code")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("code");
-
-                    b.Property<DateOnly?>("Dissolved")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("dissolved");
-
-                    b.Property<DateOnly>("Founded")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("founded");
-
-                    b.Property<string>("Kind")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("NameEn")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name_en");
-
-                    b.Property<string>("Place")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("place");
-
-                    b.Property<bool>("ProvisionalCode")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("provisional_code");
-
-                    b.Property<string>("Search")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("search");
-
-                    b.Property<int?>("Successor")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("successor");
-
-                    b.Property<string>("Symbol")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("symbol");
-
-                    b.Property<DateOnly?>("TermFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("term_from");
-
-                    b.Property<string>("TermName")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("term_name");
-
-                    b.HasKey("Id")
-                        .HasName("pk_organisations");
-
-                    b.HasIndex("Code")
-                        .IsUnique()
-                        .HasDatabaseName("ix_organisations_code");
-
-                    b.ToTable("organisations", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationTypeRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("type");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Organisation", "ValidFrom")
-                        .HasName("pk_organisation_types");
-
-                    b.ToTable("organisation_types", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OutboxRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Address")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("address");
-
-                    b.Property<int>("Attempts")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("attempts");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("class");
-
-                    b.Property<long>("DueAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("due_at");
-
-                    b.Property<int?>("Entry")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entry");
-
-                    b.Property<string>("IncludedIn")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("included_in");
-
-                    b.Property<string>("Key")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("LastAnswer")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("last_answer");
-
-                    b.Property<string>("MessageId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("message_id");
-
-                    b.Property<string>("Model")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("model");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<long>("QueuedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("queued_at");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<long?>("SentAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("sent_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.HasKey("Id")
-                        .HasName("pk_outbox");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_outbox_case_id");
-
-                    b.HasIndex("DueAt")
-                        .HasDatabaseName("ix_outbox_due_at")
-                        .HasFilter("state = 'queued'");
-
-                    b.HasIndex("IncludedIn")
-                        .HasDatabaseName("ix_outbox_included_in")
-                        .HasFilter("included_in is not null");
-
-                    b.HasIndex("Key")
-                        .IsUnique()
-                        .HasDatabaseName("ix_outbox_key");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_outbox_person")
-                        .HasFilter("state = 'gathering'");
-
-                    b.HasIndex("Person", "QueuedAt")
-                        .HasDatabaseName("ix_outbox_person_queued_at")
-                        .HasFilter("kind = 'invitation'");
-
-                    b.ToTable("outbox", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OverrideRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Basis")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("basis");
-
-                    b.Property<string>("Content")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content");
-
-                    b.Property<int>("EnteredBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entered_by");
-
-                    b.Property<string>("EnteredByName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("entered_by_name");
-
-                    b.Property<string>("Key")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("key");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("OverShipped")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("over_shipped");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Number")
-                        .HasName("pk_own_entries");
-
-                    b.ToTable("own_entries", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperBookRow", b =>
-                {
-                    b.Property<int>("Issuer")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("issuer");
-
-                    b.Property<string>("Series")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("series");
-
-                    b.Property<int>("Book")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("book");
-
-                    b.Property<long?>("ClosedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("closed_at");
-
-                    b.Property<string>("ClosedBy")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("closed_by");
-
-                    b.Property<int>("Last")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("last");
-
-                    b.HasKey("Issuer", "Series", "Book")
-                        .HasName("pk_paper_books");
-
-                    b.ToTable("paper_books", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperRow", b =>
-                {
-                    b.Property<int>("Issuer")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("issuer");
-
-                    b.Property<string>("Series")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("series");
-
-                    b.Property<int>("Book")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("book");
-
-                    b.Property<string>("Number")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("number");
-
-                    b.Property<string>("About")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("about");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Code")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("code");
-
-                    b.Property<int?>("Entry")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entry");
-
-                    b.Property<string>("File")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("file");
-
-                    b.Property<DateOnly?>("HeldUntil")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("held_until");
-
-                    b.Property<string>("KeptAt")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kept_at");
-
-                    b.Property<string>("Kind")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<bool>("Lapsed")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("lapsed");
-
-                    b.Property<string>("Paper")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paper");
-
-                    b.Property<DateOnly>("PaperDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paper_date");
-
-                    b.Property<string>("Recipients")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("recipients");
-
-                    b.Property<string>("Remark")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("remark");
-
-                    b.Property<string>("RevokedBy")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("revoked_by");
-
-                    b.Property<string>("Revokes")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("revokes");
-
-                    b.Property<string>("Search")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("search");
-
-                    b.Property<int>("Serial")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("serial");
-
-                    b.Property<string>("Signer")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("signer");
-
-                    b.Property<string>("State")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("Step")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.HasKey("Issuer", "Series", "Book", "Number")
-                        .HasName("pk_papers");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_papers_case_id");
-
-                    b.HasIndex("File")
-                        .HasDatabaseName("ix_papers_file")
-                        .HasFilter("file is not null");
-
-                    b.HasIndex("Serial")
-                        .HasDatabaseName("ix_papers_serial");
-
-                    b.HasIndex("Issuer", "Series", "Book", "Serial")
-                        .HasDatabaseName("ix_papers_issuer_series_book_serial");
-
-                    b.ToTable("papers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperToFreezeRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entry");
-
-                    b.HasKey("CaseId", "Entry")
-                        .HasName("pk_papers_to_freeze");
-
-                    b.ToTable("papers_to_freeze", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PasskeyRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long>("AddedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("added_at");
-
-                    b.Property<long>("ChallengedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("challenged_at");
-
-                    b.Property<string>("Device")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("device");
-
-                    b.Property<bool>("Lost")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("lost");
-
-                    b.Property<string>("PublicKey")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("public_key");
-
-                    b.Property<long>("SignCount")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("sign_count");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("stamp");
-
-                    b.Property<string>("UserHandle")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_handle");
-
-                    b.Property<string>("UserName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_name");
-
-                    b.HasKey("Id")
-                        .HasName("pk_passkeys");
-
-                    b.HasIndex("UserName")
-                        .HasDatabaseName("ix_passkeys_user_name");
-
-                    b.ToTable("passkeys", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<DateOnly?>("BirthDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("birth_date");
-
-                    b.Property<int>("BirthKnown")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("birth_known");
-
-                    b.Property<int>("Cell")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("cell");
-
-                    b.Property<string>("Email")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("email");
-
-                    b.Property<DateOnly?>("JoinDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("join_date");
-
-                    b.Property<int>("JoinKnown")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("join_known");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("PrivateId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("private_id");
-
-                    b.Property<DateOnly?>("ProbationEnd")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("probation_end");
-
-                    b.Property<string>("Search")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("search");
-
-                    b.Property<string>("Sorted")
-                        .IsRequired()
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("TEXT")
-                        .HasDefaultValue("")
-                        .HasColumnName("sorted");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unit_path");
-
-                    b.HasKey("Id")
-                        .HasName("pk_persons");
-
-                    b.HasIndex("Sorted")
-                        .HasDatabaseName("ix_persons_sorted")
-                        .HasFilter("length(name) > length(search)");
-
-                    b.HasIndex("Cell", "State")
-                        .HasDatabaseName("ix_persons_cell_state");
-
-                    b.HasIndex("Search", "BirthDate")
-                        .HasDatabaseName("ix_persons_search_birth_date");
-
-                    b.HasIndex("Sorted", "Id")
-                        .HasDatabaseName("ix_persons_sorted_id");
-
-                    b.HasIndex("State", "ProbationEnd")
-                        .HasDatabaseName("ix_persons_state_probation_end");
-
-                    b.HasIndex("UnitPath", "Search")
-                        .HasDatabaseName("ix_persons_unit_path_search");
-
-                    b.ToTable("persons", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PositionRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<bool>("OnPaper")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(false)
-                        .HasColumnName("on_paper");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.HasKey("Id")
-                        .HasName("pk_positions");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_positions_person");
-
-                    b.ToTable("positions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ProposalRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Act")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("act");
-
-                    b.Property<string>("Answer")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answer");
-
-                    b.Property<long?>("AnsweredAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("answered_at");
-
-                    b.Property<int?>("AnsweredBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("answered_by");
-
-                    b.Property<string>("AnsweredByName")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answered_by_name");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<int>("ProposedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("proposed_by");
-
-                    b.Property<string>("ProposedByName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("proposed_by_name");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("Words")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("words");
-
-                    b.HasKey("Id")
-                        .HasName("pk_proposals");
-
-                    b.HasIndex("Organisation")
-                        .HasDatabaseName("ix_proposals_organisation")
-                        .HasFilter("state = 'open'");
-
-                    b.HasIndex("ProposedBy", "At")
-                        .HasDatabaseName("ix_proposals_proposed_by_at");
-
-                    b.ToTable("proposals", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PublicationRow", b =>
-                {
-                    b.Property<string>("VersionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("version_id");
-
-                    b.Property<string>("Asked")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("asked");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Failed")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("failed");
-
-                    b.Property<int>("Moved")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("moved");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Previous")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("previous");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<long?>("UndoneAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("undone_at");
-
-                    b.HasKey("VersionId")
-                        .HasName("pk_publications");
-
-                    b.HasIndex("Procedure", "At")
-                        .HasDatabaseName("ix_publications_procedure_at");
-
-                    b.ToTable("publications", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordImportRow", b =>
-                {
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<long>("ImportedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("imported_at");
-
-                    b.Property<int>("ImportedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("imported_by");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<int>("Records")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("records");
-
-                    b.Property<int?>("Undone")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("undone");
-
-                    b.HasKey("Number")
-                        .HasName("pk_record_imports");
-
-                    b.ToTable("record_imports", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<long?>("CardKey")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("card_key");
-
-                    b.Property<string>("Cause")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("cause");
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("data");
-
-                    b.Property<string>("Grade")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("grade")
-                        .HasComputedColumnSql("coalesce(json_extract(data, '$.grade'), json_extract(data, '$.notRated'))", false);
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<string>("Number")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("number")
-                        .HasComputedColumnSql("(json_extract(data, '$.number'))", false);
-
-                    b.Property<string>("Object")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("object")
-                        .HasComputedColumnSql("(json_extract(data, '$.object'))", false);
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<long?>("PersonalKey")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("personal_key");
-
-                    b.Property<long>("RecordedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("recorded_at");
-
-                    b.Property<long?>("Replaces")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("replaces");
-
-                    b.Property<string>("State")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unit_path");
-
-                    b.Property<DateOnly>("ValidFrom")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_from");
-
-                    b.Property<DateOnly?>("ValidTo")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("valid_to");
-
-                    b.Property<int?>("Year")
-                        .ValueGeneratedOnAddOrUpdate()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("year")
-                        .HasComputedColumnSql("json_extract(data, '$.year')", false);
-
-                    b.HasKey("Id")
-                        .HasName("pk_records");
-
-                    b.HasIndex("CardKey")
-                        .HasDatabaseName("ix_records_card_key")
-                        .HasFilter("card_key is not null");
-
-                    b.HasIndex("PersonalKey")
-                        .HasDatabaseName("ix_records_personal_key")
-                        .HasFilter("personal_key is not null");
-
-                    b.HasIndex("Replaces")
-                        .HasDatabaseName("ix_records_replaces")
-                        .HasFilter("replaces is not null");
-
-                    b.HasIndex("Kind", "Number")
-                        .HasDatabaseName("ix_records_kind_number")
-                        .HasFilter("number is not null");
-
-                    b.HasIndex("Organisation", "Kind")
-                        .HasDatabaseName("ix_records_organisation_kind")
-                        .HasFilter("organisation is not null");
-
-                    b.HasIndex("Person", "Kind")
-                        .HasDatabaseName("ix_records_person_kind");
-
-                    b.HasIndex("Kind", "ValidFrom", "UnitPath")
-                        .HasDatabaseName("ix_records_kind_valid_from_unit_path")
-                        .HasFilter("kind <> 'card'");
-
-                    b.HasIndex("Kind", "Year", "UnitPath")
-                        .HasDatabaseName("ix_records_kind_year_unit_path")
-                        .HasFilter("year is not null");
-
-                    b.ToTable("records", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegisterVersionRow", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<long>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id")
-                        .HasName("pk_register_version");
-
-                    b.ToTable("register_version", (string)null);
-
-                    b.HasData(
-                        new
-                        {
-                            Id = 1,
-                            Version = 1L
-                        });
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegulationRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<int>("BlankPages")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("blank_pages");
-
-                    b.Property<string>("Clauses")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("clauses");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.Property<DateOnly>("IssuedOn")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("issued_on");
-
-                    b.Property<string>("Issuer")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("issuer");
-
-                    b.Property<string>("Number")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("number");
-
-                    b.Property<int?>("Pages")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("pages");
-
-                    b.Property<int>("PagesRead")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("pages_read");
-
-                    b.Property<DateOnly?>("ReplacesDate")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("replaces_date");
-
-                    b.Property<string>("ReplacesNumber")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("replaces_number");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("type");
-
-                    b.HasKey("Id")
-                        .HasName("pk_regulations");
-
-                    b.ToTable("regulations", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ReroutingRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<int?>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("People")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("people");
-
-                    b.Property<string>("Reason")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.HasKey("Id")
-                        .HasName("pk_reroutings");
-
-                    b.ToTable("reroutings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewChoiceRow", b =>
-                {
-                    b.Property<string>("ViewId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("view_id");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<bool>("InBrief")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("in_brief");
-
-                    b.Property<bool>("OnDashboard")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("on_dashboard");
-
-                    b.HasKey("ViewId", "Person")
-                        .HasName("pk_saved_view_choices");
-
-                    b.ToTable("saved_view_choices", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Content")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content");
-
-                    b.Property<bool>("InBrief")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("in_brief");
-
-                    b.Property<bool>("OnDashboard")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("on_dashboard");
-
-                    b.Property<int>("Owner")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("owner");
-
-                    b.Property<long>("SavedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("saved_at");
-
-                    b.Property<string>("SharedRole")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("shared_role");
-
-                    b.Property<int?>("SharedWithin")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("shared_within");
-
-                    b.HasKey("Id")
-                        .HasName("pk_saved_views");
-
-                    b.ToTable("saved_views", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScenarioRow", b =>
-                {
-                    b.Property<string>("Procedure")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Author")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("author");
-
-                    b.Property<string>("Json")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("json");
-
-                    b.HasKey("Procedure", "Name")
-                        .HasName("pk_scenarios");
-
-                    b.ToTable("scenarios", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScheduleRow", b =>
-                {
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<long>("NextDue")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("next_due");
-
-                    b.HasKey("Name")
-                        .HasName("pk_schedules");
-
-                    b.ToTable("schedules", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ServiceAccountRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<DateOnly>("LastDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("last_day");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Rights")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("rights");
-
-                    b.Property<string>("TokenHash")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("token_hash");
-
-                    b.HasKey("Id")
-                        .HasName("pk_service_accounts");
-
-                    b.HasIndex("TokenHash")
-                        .IsUnique()
-                        .HasDatabaseName("ix_service_accounts_token_hash");
-
-                    b.ToTable("service_accounts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SessionRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Address")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("address");
-
-                    b.Property<int>("AuditEntry")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("audit_entry");
-
-                    b.Property<long>("BeganAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("began_at");
-
-                    b.Property<string>("Device")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("device");
-
-                    b.Property<long>("EndsAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("ends_at");
-
-                    b.Property<string>("IdToken")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id_token");
-
-                    b.Property<int>("Kind")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("kind");
-
-                    b.Property<bool>("OwnDevice")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("own_device");
-
-                    b.Property<string>("Passkey")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("passkey");
-
-                    b.Property<bool>("SecondFactor")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("second_factor");
-
-                    b.Property<long>("SeenAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("seen_at");
-
-                    b.Property<string>("Stamp")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("stamp");
-
-                    b.Property<string>("UserName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("user_name");
-
-                    b.HasKey("Id")
-                        .HasName("pk_sessions");
-
-                    b.HasIndex("EndsAt")
-                        .HasDatabaseName("ix_sessions_ends_at");
-
-                    b.HasIndex("UserName")
-                        .HasDatabaseName("ix_sessions_user_name");
-
-                    b.ToTable("sessions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SettingRow", b =>
-                {
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Value")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("value");
-
-                    b.HasKey("Name")
-                        .HasName("pk_settings");
-
-                    b.ToTable("settings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SheetDraftRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("SheetGroup")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sheet_group");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("data");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("Person", "SheetGroup")
-                        .HasName("pk_sheet_drafts");
-
-                    b.ToTable("sheet_drafts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ShippedVersionRow", b =>
-                {
-                    b.Property<string>("VersionId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("version_id");
-
-                    b.Property<long>("ArrivedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("arrived_at");
-
-                    b.Property<byte[]>("PackedJson")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("packed_json");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("VersionId")
-                        .HasName("pk_shipped_versions");
-
-                    b.ToTable("shipped_versions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SignedFileRow", b =>
-                {
-                    b.Property<string>("Paper")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paper");
-
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<byte[]>("CaseId")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<byte[]>("Content")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("content");
-
-                    b.Property<string>("Report")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("report");
-
-                    b.HasKey("Paper", "Id")
-                        .HasName("pk_signed_files");
-
-                    b.ToTable("signed_files", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningIssuerRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<bool>("IsNational")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(false)
-                        .HasColumnName("is_national");
-
-                    b.HasKey("Organisation")
-                        .HasName("pk_signing_issuers");
-
-                    b.ToTable("signing_issuers", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningItemRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Digest")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("digest");
-
-                    b.Property<string>("Request")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("request");
-
-                    b.HasKey("CaseId", "Item")
-                        .HasName("pk_signing_items");
-
-                    b.HasIndex("Request")
-                        .HasDatabaseName("ix_signing_items_request");
-
-                    b.ToTable("signing_items", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningRequestRow", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<byte[]>("CaseId")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Content")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("content");
-
-                    b.Property<int>("Issuer")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("issuer");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("item");
-
-                    b.Property<int>("Signer")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("signer");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.HasKey("Id")
-                        .HasName("pk_signing_requests");
-
-                    b.HasIndex("Signer", "State")
-                        .HasDatabaseName("ix_signing_requests_signer_state");
-
-                    b.ToTable("signing_requests", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseCountRow", b =>
-                {
-                    b.Property<byte[]>("Parent")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("parent");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<string>("Counted")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("counted");
-
-                    b.Property<int>("N")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("n");
-
-                    b.HasKey("Parent", "Step", "Organisation", "Counted")
-                        .HasName("pk_sub_case_counts");
-
-                    b.ToTable("sub_case_counts", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseRow", b =>
-                {
-                    b.Property<byte[]>("Parent")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("parent");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.Property<long>("Row")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("row");
-
-                    b.Property<bool>("Added")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("added");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<DateOnly?>("DoneOn")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("done_on");
-
-                    b.Property<DateOnly?>("Due_1")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_1");
-
-                    b.Property<DateOnly?>("Due_2")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_2");
-
-                    b.Property<DateOnly?>("Due_3")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_3");
-
-                    b.Property<DateOnly?>("Due_4")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_4");
-
-                    b.Property<DateOnly?>("Due_5")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_5");
-
-                    b.Property<DateOnly?>("Due_6")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_6");
-
-                    b.Property<DateOnly?>("Due_7")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_7");
-
-                    b.Property<DateOnly?>("Due_8")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due_8");
-
-                    b.Property<int>("Grassroots")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("grassroots");
-
-                    b.Property<bool>("Late")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("late");
-
-                    b.Property<DateOnly?>("NextDue")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("next_due");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly?>("Reached_1")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_1");
-
-                    b.Property<DateOnly?>("Reached_2")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_2");
-
-                    b.Property<DateOnly?>("Reached_3")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_3");
-
-                    b.Property<DateOnly?>("Reached_4")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_4");
-
-                    b.Property<DateOnly?>("Reached_5")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_5");
-
-                    b.Property<DateOnly?>("Reached_6")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_6");
-
-                    b.Property<DateOnly?>("Reached_7")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_7");
-
-                    b.Property<DateOnly?>("Reached_8")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reached_8");
-
-                    b.Property<string>("Reason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("reason");
-
-                    b.Property<string>("Result")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("result");
-
-                    b.Property<string>("Shown")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("shown");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<int?>("Structure")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("structure");
-
-                    b.Property<string>("UndoneBy")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("undone_by");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unit_path");
-
-                    b.HasKey("Parent", "Step", "Row")
-                        .HasName("pk_sub_cases");
-
-                    b.HasIndex("CaseId")
-                        .IsUnique()
-                        .HasDatabaseName("ix_sub_cases_case_id");
-
-                    b.HasIndex("Parent", "NextDue")
-                        .HasDatabaseName("ix_sub_cases_parent_next_due")
-                        .HasFilter("next_due is not null");
-
-                    b.HasIndex("Parent", "UnitPath", "Row")
-                        .HasDatabaseName("ix_sub_cases_parent_unit_path_row");
-
-                    b.HasIndex("Parent", "Step", "UnitPath", "Row")
-                        .HasDatabaseName("ix_sub_cases_parent_step_unit_path_row")
-                        .HasFilter("state = 'done'");
-
-                    b.ToTable("sub_cases", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SuggestionRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Data")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("data");
-
-                    b.Property<long?>("DismissedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("dismissed_at");
-
-                    b.Property<int?>("DismissedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("dismissed_by");
-
-                    b.Property<string>("En")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("en");
-
-                    b.Property<string>("Occasion")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("occasion");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<int?>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<int>("Place")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("place");
-
-                    b.Property<string>("Procedure")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("procedure");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.Property<DateOnly>("Seen")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("seen");
-
-                    b.Property<DateOnly>("Since")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("since");
-
-                    b.Property<byte[]>("SubjectKey")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasColumnName("subject_key");
-
-                    b.Property<string>("Vi")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("vi");
-
-                    b.Property<string>("Why")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("why");
-
-                    b.HasKey("Id")
-                        .HasName("pk_suggestions");
-
-                    b.HasIndex("Procedure", "SubjectKey")
-                        .IsUnique()
-                        .HasDatabaseName("ix_suggestions_procedure_subject_key");
-
-                    b.HasIndex("Organisation", "Role", "Id")
-                        .HasDatabaseName("ix_suggestions_organisation_role_id")
-                        .HasFilter("dismissed_at is null");
-
-                    b.ToTable("suggestions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.TermNameRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.HasKey("Organisation", "FirstDay")
-                        .HasName("pk_term_names");
-
-                    b.ToTable("term_names", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("day");
-
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Deadline")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deadline");
-
-                    b.HasKey("Person", "Day", "CaseId", "Deadline")
-                        .HasName("pk_urged_work");
-
-                    b.HasIndex("CaseId")
-                        .HasDatabaseName("ix_urged_work_case_id");
-
-                    b.ToTable("urged_work", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
-                {
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("day");
-
-                    b.Property<string>("Answer")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("answer");
-
-                    b.Property<string>("Asks")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("asks");
-
-                    b.Property<string>("Figures")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("figures");
-
-                    b.Property<string>("LeaderName")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("leader_name");
-
-                    b.Property<string>("Message")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("message");
-
-                    b.Property<DateOnly?>("PromisedDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("promised_day");
-
-                    b.HasKey("Person", "Day")
-                        .HasName("pk_urgings");
-
-                    b.ToTable("urgings", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.VoteBaseChangeRow", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Body")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("body");
-
-                    b.Property<DateOnly>("FirstDay")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("first_day");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<long>("RecordedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("recorded_at");
-
-                    b.HasKey("Id")
-                        .HasName("pk_vote_base_changes");
-
-                    b.HasIndex("Organisation")
-                        .HasDatabaseName("ix_vote_base_changes_organisation");
-
-                    b.ToTable("vote_base_changes", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.HasKey("CaseId", "Step", "Person")
-                        .HasName("pk_waiting_corrections");
-
-                    b.HasIndex("Person")
-                        .HasDatabaseName("ix_waiting_corrections_person");
-
-                    b.ToTable("waiting_corrections", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingQuestionRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<string>("Question")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("question");
-
-                    b.Property<bool>("AfterClosing")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("after_closing");
-
-                    b.Property<bool>("Answered")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("answered");
-
-                    b.Property<long>("AskedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("asked_at");
-
-                    b.Property<int>("Asker")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("asker");
-
-                    b.Property<int>("Colleague")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("colleague");
-
-                    b.Property<string>("Step")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.HasKey("CaseId", "Question")
-                        .HasName("pk_waiting_questions");
-
-                    b.HasIndex("Asker")
-                        .HasDatabaseName("ix_waiting_questions_asker");
-
-                    b.HasIndex("Colleague")
-                        .HasDatabaseName("ix_waiting_questions_colleague");
-
-                    b.ToTable("waiting_questions", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WebhookRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Number")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("number");
-
-                    b.Property<int>("Attempts")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("attempts");
-
-                    b.Property<string>("Connection")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("connection");
-
-                    b.Property<long>("DueAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("due_at");
-
-                    b.Property<int>("Entry")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("entry");
-
-                    b.Property<string>("LastAnswer")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("last_answer");
-
-                    b.Property<long>("QueuedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("queued_at");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.HasKey("CaseId", "Number")
-                        .HasName("pk_webhook_outbox");
-
-                    b.HasIndex("State", "Connection", "DueAt")
-                        .HasDatabaseName("ix_webhook_outbox_state_connection_due_at");
-
-                    b.ToTable("webhook_outbox", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WeekFigureRow", b =>
-                {
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<DateOnly>("Day")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("day");
-
-                    b.Property<string>("Numbers")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("numbers");
-
-                    b.HasKey("Organisation", "Day")
-                        .HasName("pk_week_figures");
-
-                    b.ToTable("week_figures", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("item");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<string>("Box")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("box");
-
-                    b.Property<string>("How")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("how");
-
-                    b.Property<int>("Organisation")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("organisation");
-
-                    b.Property<bool>("Returned")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("returned");
-
-                    b.Property<string>("Role")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("role");
-
-                    b.HasKey("CaseId", "Item", "Person")
-                        .HasName("pk_work_item_assignees");
-
-                    b.HasIndex("Person", "Box")
-                        .HasDatabaseName("ix_work_item_assignees_person_box");
-
-                    b.ToTable("work_item_assignees", (string)null);
-                });
-
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<int>("Item")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("item");
-
-                    b.Property<int?>("ClaimedBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("claimed_by");
-
-                    b.Property<int>("Class")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("class");
-
-                    b.Property<long?>("DoneAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("done_at");
-
-                    b.Property<int?>("DoneBy")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("done_by");
-
-                    b.Property<DateOnly?>("Due")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("due");
-
-                    b.Property<long>("OpenedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("opened_at");
-
-                    b.Property<string>("Outcome")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("outcome");
-
-                    b.Property<string>("Part")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("part");
-
-                    b.Property<bool>("Returned")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("returned");
-
-                    b.Property<string>("SheetGroup")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("sheet_group");
-
-                    b.Property<string>("State")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("state");
-
-                    b.Property<bool>("Statutory")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("statutory");
-
-                    b.Property<string>("Step")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("step");
-
-                    b.Property<string>("UnitPath")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("unit_path");
-
-                    b.Property<int>("Version")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("version");
-
-                    b.HasKey("CaseId", "Item")
-                        .HasName("pk_work_items");
-
-                    b.HasIndex("SheetGroup")
-                        .HasDatabaseName("ix_work_items_sheet_group")
-                        .HasFilter("sheet_group is not null and state = 'open'");
-
-                    b.HasIndex("DoneBy", "DoneAt")
-                        .HasDatabaseName("ix_work_items_done_by_done_at")
-                        .HasFilter("done_by is not null");
-
-                    b.ToTable("work_items", (string)null);
-                });
+        modelBuilder.HasAnnotation("ProductVersion", "11.0.1");
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AbsenceRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("last_day");
+
+                b.Property<int?>("Substitute")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("substitute");
+
+                b.Property<string>("SubstitutePosts")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("substitute_posts");
+
+                b.HasKey("Person", "FirstDay")
+                    .HasName("pk_absences");
+
+                b.ToTable("absences");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<byte[]>("CaseId")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<long>("FirstAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("first_at");
+
+                b.Property<byte[]>("Hash")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("hash");
+
+                b.Property<long>("Hour")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("hour");
+
+                b.Property<long>("LastAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("last_at");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<int>("Times")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("times");
+
+                b.HasKey("Number")
+                    .HasName("pk_looks");
+
+                b.HasIndex("CaseId", "Hour")
+                    .HasDatabaseName("ix_looks_case_id_hour");
+
+                b.ToTable("looks");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessRequestRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("act");
+
+                b.Property<long?>("AnsweredAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("answered_at");
+
+                b.Property<string>("AnsweredByName")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answered_by_name");
+
+                b.Property<int>("AskedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("asked_by");
+
+                b.Property<string>("AskedByName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("asked_by_name");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("Summary")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("summary");
+
+                b.HasKey("Number")
+                    .HasName("pk_access_requests");
+
+                b.HasIndex("AnsweredAt")
+                    .HasDatabaseName("ix_access_requests_answered_at");
+
+                b.ToTable("access_requests");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
+            {
+                b.Property<string>("UserName")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_name");
+
+                b.Property<bool>("Enabled")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("enabled");
+
+                b.Property<string>("Issuer")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("issuer");
+
+                b.Property<bool>("OneTime")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(false)
+                    .HasColumnName("one_time");
+
+                b.Property<long?>("OneTimeUntil")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("one_time_until");
+
+                b.Property<string>("PasswordHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("password_hash");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<int>("Place")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("place");
+
+                b.Property<string>("RecoveryAddress")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("recovery_address");
+
+                b.Property<string>("RecoveryHashes")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("recovery_hashes");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasDefaultValue("")
+                    .HasColumnName("stamp");
+
+                b.Property<string>("Sub")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sub");
+
+                b.Property<string>("TotpSecret")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("totp_secret");
+
+                b.Property<long?>("TotpStep")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("totp_step");
+
+                b.Property<string>("Unconfirmed")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unconfirmed");
+
+                b.HasKey("UserName")
+                    .HasName("pk_accounts");
+
+                b.HasIndex("Place")
+                    .HasDatabaseName("ix_accounts_place")
+                    .HasFilter("place > 0");
+
+                b.HasIndex("Issuer", "Sub")
+                    .IsUnique()
+                    .HasDatabaseName("ix_accounts_issuer_sub");
+
+                b.HasIndex("Person", "UserName")
+                    .IsUnique()
+                    .HasDatabaseName("ix_accounts_person_user_name");
+
+                b.ToTable("accounts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AdministrationActRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("act");
+
+                b.Property<int?>("ActedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("acted_by");
+
+                b.Property<string>("ActedByName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("acted_by_name");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("BodyHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("body_hash");
+
+                b.Property<string>("Detail")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("detail");
+
+                b.Property<DateOnly?>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.Property<byte[]>("Hash")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("hash");
+
+                b.Property<string>("Key")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key");
+
+                b.Property<DateOnly?>("LastDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("last_day");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("OtherName")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("other_name");
+
+                b.Property<int?>("People")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("people");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("PersonName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("person_name");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<string>("Role")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.Property<string>("Route")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("route");
+
+                b.Property<string>("UserName")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_name");
+
+                b.HasKey("Number")
+                    .HasName("pk_administration_acts");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_administration_acts_at")
+                    .HasFilter("people is not null");
+
+                b.HasIndex("Act", "Number")
+                    .HasDatabaseName("ix_administration_acts_act_number");
+
+                b.HasIndex("Organisation", "Number")
+                    .HasDatabaseName("ix_administration_acts_organisation_number")
+                    .HasFilter("person = 0");
+
+                b.HasIndex("Person", "Number")
+                    .HasDatabaseName("ix_administration_acts_person_number");
+
+                b.HasIndex("ActedBy", "Route", "Key")
+                    .IsUnique()
+                    .HasDatabaseName("ix_administration_acts_acted_by_route_key")
+                    .HasFilter("key is not null");
+
+                b.ToTable("administration_acts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AnchorRow", b =>
+            {
+                b.Property<long>("Until")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("until");
+
+                b.Property<int>("AccessLogEnd")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("access_log_end");
+
+                b.Property<int>("AuditLogEnd")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("audit_log_end");
+
+                b.Property<int>("Cases")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("cases");
+
+                b.Property<int>("Entries")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entries");
+
+                b.Property<byte[]>("Hash")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("hash");
+
+                b.HasKey("Until")
+                    .HasName("pk_anchors");
+
+                b.ToTable("anchors");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.BodyMemberRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Body")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("body");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "Body", "Person", "ValidFrom")
+                    .HasName("pk_body_members");
+
+                b.ToTable("body_members");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarChangeRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("day");
+
+                b.Property<string>("En")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("en");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<int>("Recounted")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("recounted");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<int>("Total")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("total");
+
+                b.Property<string>("Vi")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("vi");
+
+                b.HasKey("Id")
+                    .HasName("pk_calendar_changes");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_calendar_changes_at");
+
+                b.HasIndex("State")
+                    .HasDatabaseName("ix_calendar_changes_state")
+                    .HasFilter("state = 'running'");
+
+                b.ToTable("calendar_changes");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarDayRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("day");
+
+                b.Property<DateOnly?>("DocumentDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("document_date");
+
+                b.Property<string>("DocumentType")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("document_type");
+
+                b.Property<string>("En")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("en");
+
+                b.Property<string>("Issuer")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("issuer");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Number")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("number");
+
+                b.Property<bool>("Provisional")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("provisional");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("source");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("Vi")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("vi");
+
+                b.HasKey("Organisation", "Day")
+                    .HasName("pk_calendar_days");
+
+                b.ToTable("calendar_days");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarFeedRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("stamp");
+
+                b.Property<string>("TokenHash")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("token_hash");
+
+                b.HasKey("Person")
+                    .HasName("pk_calendar_feeds");
+
+                b.HasIndex("TokenHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_calendar_feeds_token_hash");
+
+                b.ToTable("calendar_feeds");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CampaignRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Step")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<int>("Class")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("class");
+
+                b.Property<string>("DefinitionVersion")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("definition_version");
+
+                b.Property<string>("Launch")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("launch");
+
+                b.Property<long>("LaunchedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("launched_at");
+
+                b.Property<int>("Moves")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("moves");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<int>("Told")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("told");
+
+                b.Property<int>("Total")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("total");
+
+                b.HasKey("CaseId", "Step")
+                    .HasName("pk_campaigns");
+
+                b.HasIndex("LaunchedAt", "CaseId")
+                    .HasDatabaseName("ix_campaigns_launched_at_case_id");
+
+                b.ToTable("campaigns");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseEventRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<byte[]>("Digest")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("digest");
+
+                b.Property<DateOnly>("EventDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("event_date");
+
+                b.Property<int>("Format")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("format");
+
+                b.Property<byte[]>("Hash")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("hash");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<byte[]>("Payload")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("payload");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("PersonName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("person_name");
+
+                b.Property<string>("Role")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.HasKey("CaseId", "Number")
+                    .HasName("pk_case_events");
+
+                b.ToTable("case_events");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseNumberRow", b =>
+            {
+                b.Property<string>("Prefix")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("prefix");
+
+                b.Property<int>("Year")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("year");
+
+                b.Property<int>("Last")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("last");
+
+                b.HasKey("Prefix", "Year")
+                    .HasName("pk_case_numbers");
+
+                b.ToTable("case_numbers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CaseRow", b =>
+            {
+                b.Property<byte[]>("Id")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("id");
+
+                b.Property<int>("Class")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("class");
+
+                b.Property<long?>("ClosedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("closed_at");
+
+                b.Property<string>("DefinitionVersion")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("definition_version");
+
+                b.Property<int>("Faults")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("faults");
+
+                b.Property<byte[]>("Head")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("head");
+
+                b.Property<string>("Number")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("number");
+
+                b.Property<long>("OpenedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("opened_at");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("outcome");
+
+                b.Property<byte[]>("Parent")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("parent");
+
+                b.Property<long?>("ParentRow")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("parent_row");
+
+                b.Property<string>("Period")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("period");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<string>("Search")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("search");
+
+                b.Property<byte[]>("State")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("state");
+
+                b.Property<byte[]>("StateDigest")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("state_digest");
+
+                b.Property<string>("Status")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("status");
+
+                b.Property<string>("SubjectKind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("subject_kind");
+
+                b.Property<string>("SubjectName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("subject_name");
+
+                b.Property<int?>("SubjectPerson")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("subject_person");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unit_path");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_cases");
+
+                b.HasIndex("Faults")
+                    .HasDatabaseName("ix_cases_faults")
+                    .HasFilter("faults > 0");
+
+                b.HasIndex("Number")
+                    .IsUnique()
+                    .HasDatabaseName("ix_cases_number");
+
+                b.HasIndex("Parent")
+                    .HasDatabaseName("ix_cases_parent")
+                    .HasFilter("parent is not null");
+
+                b.HasIndex("SubjectPerson")
+                    .HasDatabaseName("ix_cases_subject_person");
+
+                b.HasIndex("OpenedAt", "Number")
+                    .HasDatabaseName("ix_cases_opened_at_number");
+
+                b.HasIndex("Search", "Id")
+                    .HasDatabaseName("ix_cases_search_id")
+                    .HasFilter("period is null");
+
+                b.HasIndex("Status", "OpenedAt")
+                    .HasDatabaseName("ix_cases_status_opened_at")
+                    .HasFilter("status <> 'running'");
+
+                b.HasIndex("DefinitionVersion", "Status", "OpenedAt")
+                    .HasDatabaseName("ix_cases_definition_version_status_opened_at");
+
+                b.HasIndex("UnitPath", "OpenedAt", "Number")
+                    .HasDatabaseName("ix_cases_unit_path_opened_at_number");
+
+                b.HasIndex("Procedure", "Status", "OpenedAt", "Number")
+                    .HasDatabaseName("ix_cases_procedure_status_opened_at_number");
+
+                b.HasIndex("Procedure", "Period", "UnitPath", "Outcome", "Class")
+                    .HasDatabaseName("ix_cases_procedure_period_unit_path_outcome_class")
+                    .HasFilter("period is not null");
+
+                b.ToTable("cases");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DataProtectionKeyRow", b =>
+            {
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("Xml")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("xml");
+
+                b.HasKey("Name")
+                    .HasName("pk_data_protection_keys");
+
+                b.ToTable("data_protection_keys");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DeadlineRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Deadline")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("deadline");
+
+                b.Property<long?>("ClaimedUntil")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("claimed_until");
+
+                b.Property<int>("Class")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("class");
+
+                b.Property<DateOnly>("Due")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due");
+
+                b.Property<DateOnly?>("ExcusedUntil")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("excused_until");
+
+                b.Property<int>("ExtendedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("extended_by");
+
+                b.Property<bool>("IsReminder")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_reminder");
+
+                b.Property<bool>("IsSpan")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_span");
+
+                b.Property<bool>("IsWait")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_wait");
+
+                b.Property<long?>("NextAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("next_at");
+
+                b.Property<string>("Of")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("of");
+
+                b.Property<bool>("Passed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("passed");
+
+                b.Property<bool>("Resting")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("resting");
+
+                b.Property<DateOnly>("Start")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("start");
+
+                b.Property<bool>("Statutory")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("statutory");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unit_path");
+
+                b.Property<int?>("WorkItem")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("work_item");
+
+                b.Property<int?>("WorkingDays")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("working_days");
+
+                b.HasKey("CaseId", "Deadline")
+                    .HasName("pk_deadlines");
+
+                b.HasIndex("NextAt")
+                    .HasDatabaseName("ix_deadlines_next_at")
+                    .HasFilter("next_at is not null");
+
+                b.HasIndex("Due", "CaseId")
+                    .HasDatabaseName("ix_deadlines_due_case_id");
+
+                b.HasIndex("Due", "Start")
+                    .HasDatabaseName("ix_deadlines_due_start")
+                    .HasFilter("working_days is not null");
+
+                b.ToTable("deadlines");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionLockRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<long>("Until")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("until");
+
+                b.HasKey("Procedure")
+                    .HasName("pk_definition_locks");
+
+                b.ToTable("definition_locks");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DefinitionRow", b =>
+            {
+                b.Property<string>("VersionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("version_id");
+
+                b.Property<int?>("Author")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("author");
+
+                b.Property<string>("AuthorName")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasDefaultValue("")
+                    .HasColumnName("author_name");
+
+                b.Property<string>("BeforeMerge")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("before_merge");
+
+                b.Property<long>("CreatedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("created_at");
+
+                b.Property<string>("Json")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("json");
+
+                b.Property<string>("MergedFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("merged_from");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasDefaultValue("")
+                    .HasColumnName("name");
+
+                b.Property<string>("Origin")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("origin");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<bool>("Published")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("published");
+
+                b.Property<long?>("PublishedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("published_at");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<int>("Revision")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(1)
+                    .HasColumnName("revision");
+
+                b.Property<long>("SavedAt")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(0L)
+                    .HasColumnName("saved_at");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("VersionId")
+                    .HasName("pk_definitions");
+
+                b.HasIndex("Procedure", "Version")
+                    .IsUnique()
+                    .HasDatabaseName("ix_definitions_procedure_version");
+
+                b.ToTable("definitions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestLineRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Deadline")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("deadline");
+
+                b.Property<string>("Consequence")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("consequence");
+
+                b.Property<DateOnly>("Due")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due");
+
+                b.Property<DateOnly>("ToldOn")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("told_on");
+
+                b.HasKey("Person", "CaseId", "Deadline")
+                    .HasName("pk_digest_lines");
+
+                b.ToTable("digest_lines");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DigestOffRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.HasKey("Person")
+                    .HasName("pk_digests_off");
+
+                b.ToTable("digests_off");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.DraftRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("item");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("data");
+
+                b.Property<int?>("LeftBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("left_by");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("CaseId", "Item", "Person")
+                    .HasName("pk_drafts");
+
+                b.ToTable("drafts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureEntryRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<int>("By")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("by");
+
+                b.Property<string>("Figure")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("figure");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("last_day");
+
+                b.Property<long?>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Source")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("source");
+
+                b.HasKey("Id")
+                    .HasName("pk_figure_entries");
+
+                b.HasIndex("Organisation", "Figure", "FirstDay")
+                    .HasDatabaseName("ix_figure_entries_organisation_figure_first_day");
+
+                b.ToTable("figure_entries");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FigureLockRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<int>("By")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("by");
+
+                b.Property<string>("Figures")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("figures");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("last_day");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<long?>("UndoneAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("undone_at");
+
+                b.Property<int?>("UndoneBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("undone_by");
+
+                b.HasKey("Id")
+                    .HasName("pk_figure_locks");
+
+                b.HasIndex("FirstDay", "LastDay", "Organisation")
+                    .HasDatabaseName("ix_figure_locks_first_day_last_day_organisation");
+
+                b.ToTable("figure_locks");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FilePartRow", b =>
+            {
+                b.Property<string>("FileId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("file_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<byte[]>("Content")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("content");
+
+                b.HasKey("FileId", "Number")
+                    .HasName("pk_file_parts");
+
+                b.ToTable("file_parts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FileRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Class")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("class");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("Sha256")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sha256");
+
+                b.Property<long>("Size")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("size");
+
+                b.Property<string>("Step")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<string>("Type")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("type");
+
+                b.Property<long>("UploadedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("uploaded_at");
+
+                b.Property<int>("UploadedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("uploaded_by");
+
+                b.HasKey("Id")
+                    .HasName("pk_files");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_files_case_id");
+
+                b.HasIndex("UploadedAt")
+                    .HasDatabaseName("ix_files_uploaded_at")
+                    .HasFilter("case_id is null");
+
+                b.ToTable("files");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FirstDayRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.HasKey("Procedure")
+                    .HasName("pk_first_days");
+
+                b.ToTable("first_days");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FrozenPaperRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("paper");
+
+                b.Property<int>("Listed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("listed");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<byte[]>("Content")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("content");
+
+                b.Property<bool>("IsOpen")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("is_open");
+
+                b.Property<byte[]>("Seal")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("seal");
+
+                b.HasKey("CaseId", "Paper", "Listed")
+                    .HasName("pk_frozen_papers");
+
+                b.HasIndex("At")
+                    .HasDatabaseName("ix_frozen_papers_at");
+
+                b.ToTable("frozen_papers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.HeldNumberRow", b =>
+            {
+                b.Property<string>("Kind")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Number")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("number");
+
+                b.Property<int>("Sharer")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("sharer");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.HasKey("Kind", "Number", "Sharer")
+                    .HasName("pk_held_numbers");
+
+                b.HasIndex("Sharer")
+                    .HasDatabaseName("ix_held_numbers_sharer")
+                    .HasFilter("sharer <> 0");
+
+                b.HasIndex("Person", "Kind")
+                    .HasDatabaseName("ix_held_numbers_person_kind");
+
+                b.ToTable("held_numbers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.IdempotencyRow", b =>
+            {
+                b.Property<byte[]>("Request")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("request");
+
+                b.Property<string>("Answer")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answer");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<byte[]>("Body")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("body");
+
+                b.Property<byte[]>("CaseId")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entry");
+
+                b.HasKey("Request")
+                    .HasName("pk_idempotency");
+
+                b.ToTable("idempotency");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportLineRow", b =>
+            {
+                b.Property<int>("Import")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("import");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<DateOnly?>("BirthDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("birth_date");
+
+                b.Property<int?>("BirthKnown")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("birth_known");
+
+                b.Property<string>("Card")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("card");
+
+                b.Property<long?>("CardKey")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("card_key");
+
+                b.Property<string>("Email")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("email");
+
+                b.Property<DateOnly?>("JoinDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("join_date");
+
+                b.Property<int?>("JoinKnown")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("join_known");
+
+                b.Property<bool>("Kept")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("kept");
+
+                b.Property<string>("Line")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("line");
+
+                b.Property<string>("MemberState")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("member_state");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<long?>("PersonalKey")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("personal_key");
+
+                b.Property<string>("Post")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("post");
+
+                b.Property<int?>("PostAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("post_at");
+
+                b.Property<string>("PostWords")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("post_words");
+
+                b.Property<DateOnly?>("ProbationEnd")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("probation_end");
+
+                b.Property<string>("Record")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("record");
+
+                b.Property<int>("Row")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("row");
+
+                b.Property<string>("Search")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("search");
+
+                b.Property<long?>("Seen")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seen");
+
+                b.Property<string>("Sheet")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sheet");
+
+                b.Property<string>("Sorted")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sorted");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("Told")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("told");
+
+                b.Property<string>("UnitPath")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unit_path");
+
+                b.Property<DateOnly?>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("VotingFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("voting_from");
+
+                b.HasKey("Import", "Number")
+                    .HasName("pk_import_rows");
+
+                b.HasIndex("PostAt")
+                    .HasDatabaseName("ix_import_rows_post_at")
+                    .HasFilter("post is not null");
+
+                b.HasIndex("Import", "State", "Number")
+                    .HasDatabaseName("ix_import_rows_import_state_number");
+
+                b.ToTable("import_rows");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ImportRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("Answers")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answers");
+
+                b.Property<DateOnly>("AsOf")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("as_of");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<int?>("ConfirmedAct")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("confirmed_act");
+
+                b.Property<string>("Counts")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("counts");
+
+                b.Property<string>("File")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("file");
+
+                b.Property<string>("FileName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("file_name");
+
+                b.Property<string>("Head")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("head");
+
+                b.Property<int>("ImportedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("imported_by");
+
+                b.Property<string>("ImportedByName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("imported_by_name");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("outcome");
+
+                b.Property<int>("Progress")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("progress");
+
+                b.Property<int>("Reach")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("reach");
+
+                b.Property<string>("ReadBy")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("read_by");
+
+                b.Property<long?>("ReadUntil")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("read_until");
+
+                b.Property<int>("Scope")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("scope");
+
+                b.Property<long>("Seen")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seen");
+
+                b.Property<string>("Sha256")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sha256");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<int?>("UndoneAct")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("undone_act");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("Number")
+                    .HasName("pk_imports");
+
+                b.HasIndex("File")
+                    .HasDatabaseName("ix_imports_file")
+                    .HasFilter("file is not null");
+
+                b.HasIndex("State")
+                    .HasDatabaseName("ix_imports_state")
+                    .HasFilter("state in ('reading', 'read')");
+
+                b.ToTable("imports");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KeptValueRow", b =>
+            {
+                b.Property<string>("Regulation")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("regulation");
+
+                b.Property<string>("Item")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("item");
+
+                b.HasKey("Regulation", "Item")
+                    .HasName("pk_kept_values");
+
+                b.ToTable("kept_values");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.KnowerRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<string>("By")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("by");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Part")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("part");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.Property<long>("Since")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("since");
+
+                b.Property<string>("Step")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<long?>("Until")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("until");
+
+                b.Property<string>("Why")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("why");
+
+                b.HasKey("CaseId", "Number")
+                    .HasName("pk_circle");
+
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_circle_organisation")
+                    .HasFilter("person is null");
+
+                b.HasIndex("Person", "Until")
+                    .HasDatabaseName("ix_circle_person_until");
+
+                b.ToTable("circle");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MailChoiceRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Phone")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("phone");
+
+                b.Property<string>("Rhythm")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("rhythm");
+
+                b.HasKey("Person")
+                    .HasName("pk_mail_choices");
+
+                b.ToTable("mail_choices");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Body")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("body");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("day");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entry");
+
+                b.Property<int>("Class")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("class");
+
+                b.Property<string>("Sheet")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sheet");
+
+                b.HasKey("Organisation", "Body", "Day", "CaseId", "Entry")
+                    .HasName("pk_meetings");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_meetings_case_id");
+
+                b.ToTable("meetings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MemberHistoryRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Cause")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("cause");
+
+                b.Property<int?>("Host")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("host");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Record")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("record");
+
+                b.Property<long>("RecordedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("recorded_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.Property<DateOnly?>("VotingFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("voting_from");
+
+                b.HasKey("Id")
+                    .HasName("pk_member_rows");
+
+                b.HasIndex("Cause")
+                    .HasDatabaseName("ix_member_rows_cause")
+                    .HasFilter("cause <> 'import'");
+
+                b.HasIndex("Host")
+                    .HasDatabaseName("ix_member_rows_host")
+                    .HasFilter("host is not null");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_member_rows_person");
+
+                b.HasIndex("Organisation", "ValidFrom")
+                    .HasDatabaseName("ix_member_rows_organisation_valid_from");
+
+                b.ToTable("member_rows");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MovedWorkRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("item");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entry");
+
+                b.Property<bool>("Had")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("had");
+
+                b.Property<long?>("MovedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("moved_at");
+
+                b.HasKey("Person", "CaseId", "Item")
+                    .HasName("pk_moved_work");
+
+                b.ToTable("moved_work");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("item");
+
+                b.Property<string>("Mail")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("mail");
+
+                b.Property<DateOnly>("ToldOn")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("told_on");
+
+                b.HasKey("Person", "CaseId", "Item")
+                    .HasName("pk_told_work");
+
+                b.ToTable("told_work");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpenSubjectRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<byte[]>("SubjectKey")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("subject_key");
+
+                b.Property<int>("Another")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(0)
+                    .HasColumnName("another");
+
+                b.Property<byte[]>("CaseId")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.HasKey("Procedure", "SubjectKey", "Another")
+                    .HasName("pk_open_subjects");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_open_subjects_case_id");
+
+                b.ToTable("open_subjects");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpeningRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<byte[]>("SubjectKey")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("subject_key");
+
+                b.Property<byte[]>("CaseId")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Period")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("period");
+
+                b.HasKey("Procedure", "SubjectKey")
+                    .HasName("pk_openings");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_openings_case_id");
+
+                b.ToTable("openings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationFlagRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Flag")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("flag");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "Flag", "ValidFrom")
+                    .HasName("pk_organisation_flags");
+
+                b.ToTable("organisation_flags");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationNameRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<long>("Until")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("until");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("NameEn")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name_en");
+
+                b.Property<string>("Place")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("place");
+
+                b.HasKey("Organisation", "Until")
+                    .HasName("pk_organisation_names");
+
+                b.ToTable("organisation_names");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationParentRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<int?>("Parent")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("parent");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "ValidFrom")
+                    .HasName("pk_organisation_parents");
+
+                b.ToTable("organisation_parents");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Area")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("area");
+
+                b.Property<string>("Code")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("code");
+
+                b.Property<DateOnly?>("Dissolved")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("dissolved");
+
+                b.Property<DateOnly>("Founded")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("founded");
+
+                b.Property<string>("Kind")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("NameEn")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name_en");
+
+                b.Property<string>("Place")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("place");
+
+                b.Property<bool>("ProvisionalCode")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("provisional_code");
+
+                b.Property<string>("Search")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("search");
+
+                b.Property<int?>("Successor")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("successor");
+
+                b.Property<string>("Symbol")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("symbol");
+
+                b.Property<DateOnly?>("TermFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("term_from");
+
+                b.Property<string>("TermName")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("term_name");
+
+                b.HasKey("Id")
+                    .HasName("pk_organisations");
+
+                b.HasIndex("Code")
+                    .IsUnique()
+                    .HasDatabaseName("ix_organisations_code");
+
+                b.ToTable("organisations");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OrganisationTypeRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<string>("Type")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("type");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Organisation", "ValidFrom")
+                    .HasName("pk_organisation_types");
+
+                b.ToTable("organisation_types");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OutboxRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Address")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("address");
+
+                b.Property<int>("Attempts")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("attempts");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Class")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("class");
+
+                b.Property<long>("DueAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("due_at");
+
+                b.Property<int?>("Entry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entry");
+
+                b.Property<string>("IncludedIn")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("included_in");
+
+                b.Property<string>("Key")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("LastAnswer")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("last_answer");
+
+                b.Property<string>("MessageId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("message_id");
+
+                b.Property<string>("Model")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("model");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<long>("QueuedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("queued_at");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<long?>("SentAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("sent_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.HasKey("Id")
+                    .HasName("pk_outbox");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_outbox_case_id");
+
+                b.HasIndex("DueAt")
+                    .HasDatabaseName("ix_outbox_due_at")
+                    .HasFilter("state = 'queued'");
+
+                b.HasIndex("IncludedIn")
+                    .HasDatabaseName("ix_outbox_included_in")
+                    .HasFilter("included_in is not null");
+
+                b.HasIndex("Key")
+                    .IsUnique()
+                    .HasDatabaseName("ix_outbox_key");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_outbox_person")
+                    .HasFilter("state = 'gathering'");
+
+                b.HasIndex("Person", "QueuedAt")
+                    .HasDatabaseName("ix_outbox_person_queued_at")
+                    .HasFilter("kind = 'invitation'");
+
+                b.ToTable("outbox");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OverrideRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Basis")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("basis");
+
+                b.Property<string>("Content")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content");
+
+                b.Property<int>("EnteredBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entered_by");
+
+                b.Property<string>("EnteredByName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("entered_by_name");
+
+                b.Property<string>("Key")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("key");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("OverShipped")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("over_shipped");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Number")
+                    .HasName("pk_own_entries");
+
+                b.ToTable("own_entries");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperBookRow", b =>
+            {
+                b.Property<int>("Issuer")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("issuer");
+
+                b.Property<string>("Series")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("series");
+
+                b.Property<int>("Book")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("book");
+
+                b.Property<long?>("ClosedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("closed_at");
+
+                b.Property<string>("ClosedBy")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("closed_by");
+
+                b.Property<int>("Last")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("last");
+
+                b.HasKey("Issuer", "Series", "Book")
+                    .HasName("pk_paper_books");
+
+                b.ToTable("paper_books");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperRow", b =>
+            {
+                b.Property<int>("Issuer")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("issuer");
+
+                b.Property<string>("Series")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("series");
+
+                b.Property<int>("Book")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("book");
+
+                b.Property<string>("Number")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("number");
+
+                b.Property<string>("About")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("about");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Code")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("code");
+
+                b.Property<int?>("Entry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entry");
+
+                b.Property<string>("File")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("file");
+
+                b.Property<DateOnly?>("HeldUntil")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("held_until");
+
+                b.Property<string>("KeptAt")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kept_at");
+
+                b.Property<string>("Kind")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<bool>("Lapsed")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("lapsed");
+
+                b.Property<string>("Paper")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("paper");
+
+                b.Property<DateOnly>("PaperDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("paper_date");
+
+                b.Property<string>("Recipients")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("recipients");
+
+                b.Property<string>("Remark")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("remark");
+
+                b.Property<string>("RevokedBy")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("revoked_by");
+
+                b.Property<string>("Revokes")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("revokes");
+
+                b.Property<string>("Search")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("search");
+
+                b.Property<int>("Serial")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("serial");
+
+                b.Property<string>("Signer")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("signer");
+
+                b.Property<string>("State")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.HasKey("Issuer", "Series", "Book", "Number")
+                    .HasName("pk_papers");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_papers_case_id");
+
+                b.HasIndex("File")
+                    .HasDatabaseName("ix_papers_file")
+                    .HasFilter("file is not null");
+
+                b.HasIndex("Serial")
+                    .HasDatabaseName("ix_papers_serial");
+
+                b.HasIndex("Issuer", "Series", "Book", "Serial")
+                    .HasDatabaseName("ix_papers_issuer_series_book_serial");
+
+                b.ToTable("papers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperToFreezeRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entry");
+
+                b.HasKey("CaseId", "Entry")
+                    .HasName("pk_papers_to_freeze");
+
+                b.ToTable("papers_to_freeze");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PasskeyRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<long>("AddedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("added_at");
+
+                b.Property<long>("ChallengedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("challenged_at");
+
+                b.Property<string>("Device")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("device");
+
+                b.Property<bool>("Lost")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("lost");
+
+                b.Property<string>("PublicKey")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("public_key");
+
+                b.Property<long>("SignCount")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("sign_count");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("stamp");
+
+                b.Property<string>("UserHandle")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_handle");
+
+                b.Property<string>("UserName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_name");
+
+                b.HasKey("Id")
+                    .HasName("pk_passkeys");
+
+                b.HasIndex("UserName")
+                    .HasDatabaseName("ix_passkeys_user_name");
+
+                b.ToTable("passkeys");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<DateOnly?>("BirthDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("birth_date");
+
+                b.Property<int>("BirthKnown")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("birth_known");
+
+                b.Property<int>("Cell")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("cell");
+
+                b.Property<string>("Email")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("email");
+
+                b.Property<DateOnly?>("JoinDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("join_date");
+
+                b.Property<int>("JoinKnown")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("join_known");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("PrivateId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("private_id");
+
+                b.Property<DateOnly?>("ProbationEnd")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("probation_end");
+
+                b.Property<string>("Search")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("search");
+
+                b.Property<string>("Sorted")
+                    .IsRequired()
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("TEXT")
+                    .HasDefaultValue("")
+                    .HasColumnName("sorted");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unit_path");
+
+                b.HasKey("Id")
+                    .HasName("pk_persons");
+
+                b.HasIndex("Sorted")
+                    .HasDatabaseName("ix_persons_sorted")
+                    .HasFilter("length(name) > length(search)");
+
+                b.HasIndex("Cell", "State")
+                    .HasDatabaseName("ix_persons_cell_state");
+
+                b.HasIndex("Search", "BirthDate")
+                    .HasDatabaseName("ix_persons_search_birth_date");
+
+                b.HasIndex("Sorted", "Id")
+                    .HasDatabaseName("ix_persons_sorted_id");
+
+                b.HasIndex("State", "ProbationEnd")
+                    .HasDatabaseName("ix_persons_state_probation_end");
+
+                b.HasIndex("UnitPath", "Search")
+                    .HasDatabaseName("ix_persons_unit_path_search");
+
+                b.ToTable("persons");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PositionRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<bool>("OnPaper")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(false)
+                    .HasColumnName("on_paper");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.HasKey("Id")
+                    .HasName("pk_positions");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_positions_person");
+
+                b.ToTable("positions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ProposalRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Act")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("act");
+
+                b.Property<string>("Answer")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answer");
+
+                b.Property<long?>("AnsweredAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("answered_at");
+
+                b.Property<int?>("AnsweredBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("answered_by");
+
+                b.Property<string>("AnsweredByName")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answered_by_name");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<int>("ProposedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("proposed_by");
+
+                b.Property<string>("ProposedByName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("proposed_by_name");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("Words")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("words");
+
+                b.HasKey("Id")
+                    .HasName("pk_proposals");
+
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_proposals_organisation")
+                    .HasFilter("state = 'open'");
+
+                b.HasIndex("ProposedBy", "At")
+                    .HasDatabaseName("ix_proposals_proposed_by_at");
+
+                b.ToTable("proposals");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PublicationRow", b =>
+            {
+                b.Property<string>("VersionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("version_id");
+
+                b.Property<string>("Asked")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("asked");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Failed")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("failed");
+
+                b.Property<int>("Moved")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("moved");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Previous")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("previous");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<long?>("UndoneAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("undone_at");
+
+                b.HasKey("VersionId")
+                    .HasName("pk_publications");
+
+                b.HasIndex("Procedure", "At")
+                    .HasDatabaseName("ix_publications_procedure_at");
+
+                b.ToTable("publications");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordImportRow", b =>
+            {
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<long>("ImportedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("imported_at");
+
+                b.Property<int>("ImportedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("imported_by");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<int>("Records")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("records");
+
+                b.Property<int?>("Undone")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("undone");
+
+                b.HasKey("Number")
+                    .HasName("pk_record_imports");
+
+                b.ToTable("record_imports");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RecordRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<long?>("CardKey")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("card_key");
+
+                b.Property<string>("Cause")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("cause");
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("data");
+
+                b.Property<string>("Grade")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("grade")
+                    .HasComputedColumnSql("coalesce(json_extract(data, '$.grade'), json_extract(data, '$.notRated'))", false);
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<string>("Number")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("number")
+                    .HasComputedColumnSql("(json_extract(data, '$.number'))", false);
+
+                b.Property<string>("Object")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("object")
+                    .HasComputedColumnSql("(json_extract(data, '$.object'))", false);
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<long?>("PersonalKey")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("personal_key");
+
+                b.Property<long>("RecordedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("recorded_at");
+
+                b.Property<long?>("Replaces")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("replaces");
+
+                b.Property<string>("State")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unit_path");
+
+                b.Property<DateOnly>("ValidFrom")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_from");
+
+                b.Property<DateOnly?>("ValidTo")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("valid_to");
+
+                b.Property<int?>("Year")
+                    .ValueGeneratedOnAddOrUpdate()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("year")
+                    .HasComputedColumnSql("json_extract(data, '$.year')", false);
+
+                b.HasKey("Id")
+                    .HasName("pk_records");
+
+                b.HasIndex("CardKey")
+                    .HasDatabaseName("ix_records_card_key")
+                    .HasFilter("card_key is not null");
+
+                b.HasIndex("PersonalKey")
+                    .HasDatabaseName("ix_records_personal_key")
+                    .HasFilter("personal_key is not null");
+
+                b.HasIndex("Replaces")
+                    .HasDatabaseName("ix_records_replaces")
+                    .HasFilter("replaces is not null");
+
+                b.HasIndex("Kind", "Number")
+                    .HasDatabaseName("ix_records_kind_number")
+                    .HasFilter("number is not null");
+
+                b.HasIndex("Organisation", "Kind")
+                    .HasDatabaseName("ix_records_organisation_kind")
+                    .HasFilter("organisation is not null");
+
+                b.HasIndex("Person", "Kind")
+                    .HasDatabaseName("ix_records_person_kind");
+
+                b.HasIndex("Kind", "ValidFrom", "UnitPath")
+                    .HasDatabaseName("ix_records_kind_valid_from_unit_path")
+                    .HasFilter("kind <> 'card'");
+
+                b.HasIndex("Kind", "Year", "UnitPath")
+                    .HasDatabaseName("ix_records_kind_year_unit_path")
+                    .HasFilter("year is not null");
+
+                b.ToTable("records");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegisterVersionRow", b =>
+            {
+                b.Property<int>("Id")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<long>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("Id")
+                    .HasName("pk_register_version");
+
+                b.ToTable("register_version");
+
+                b.HasData(
+                    new
+                    {
+                        Id = 1,
+                        Version = 1L
+                    });
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.RegulationRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<int>("BlankPages")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("blank_pages");
+
+                b.Property<string>("Clauses")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("clauses");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.Property<DateOnly>("IssuedOn")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("issued_on");
+
+                b.Property<string>("Issuer")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("issuer");
+
+                b.Property<string>("Number")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("number");
+
+                b.Property<int?>("Pages")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("pages");
+
+                b.Property<int>("PagesRead")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("pages_read");
+
+                b.Property<DateOnly?>("ReplacesDate")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("replaces_date");
+
+                b.Property<string>("ReplacesNumber")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("replaces_number");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<string>("Type")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("type");
+
+                b.HasKey("Id")
+                    .HasName("pk_regulations");
+
+                b.ToTable("regulations");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ReroutingRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Kind")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("kind");
+
+                b.Property<int?>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("People")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("people");
+
+                b.Property<string>("Reason")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.HasKey("Id")
+                    .HasName("pk_reroutings");
+
+                b.ToTable("reroutings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewChoiceRow", b =>
+            {
+                b.Property<string>("ViewId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("view_id");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<bool>("InBrief")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("in_brief");
+
+                b.Property<bool>("OnDashboard")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("on_dashboard");
+
+                b.HasKey("ViewId", "Person")
+                    .HasName("pk_saved_view_choices");
+
+                b.ToTable("saved_view_choices");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SavedViewRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Content")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content");
+
+                b.Property<bool>("InBrief")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("in_brief");
+
+                b.Property<bool>("OnDashboard")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("on_dashboard");
+
+                b.Property<int>("Owner")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("owner");
+
+                b.Property<long>("SavedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("saved_at");
+
+                b.Property<string>("SharedRole")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("shared_role");
+
+                b.Property<int?>("SharedWithin")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("shared_within");
+
+                b.HasKey("Id")
+                    .HasName("pk_saved_views");
+
+                b.ToTable("saved_views");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScenarioRow", b =>
+            {
+                b.Property<string>("Procedure")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Author")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("author");
+
+                b.Property<string>("Json")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("json");
+
+                b.HasKey("Procedure", "Name")
+                    .HasName("pk_scenarios");
+
+                b.ToTable("scenarios");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ScheduleRow", b =>
+            {
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<long>("NextDue")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("next_due");
+
+                b.HasKey("Name")
+                    .HasName("pk_schedules");
+
+                b.ToTable("schedules");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ServiceAccountRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<DateOnly>("LastDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("last_day");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Rights")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("rights");
+
+                b.Property<string>("TokenHash")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("token_hash");
+
+                b.HasKey("Id")
+                    .HasName("pk_service_accounts");
+
+                b.HasIndex("TokenHash")
+                    .IsUnique()
+                    .HasDatabaseName("ix_service_accounts_token_hash");
+
+                b.ToTable("service_accounts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SessionRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<string>("Address")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("address");
+
+                b.Property<int>("AuditEntry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("audit_entry");
+
+                b.Property<long>("BeganAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("began_at");
+
+                b.Property<string>("Device")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("device");
+
+                b.Property<long>("EndsAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("ends_at");
+
+                b.Property<string>("IdToken")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id_token");
+
+                b.Property<int>("Kind")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("kind");
+
+                b.Property<bool>("OwnDevice")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("own_device");
+
+                b.Property<string>("Passkey")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("passkey");
+
+                b.Property<bool>("SecondFactor")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("second_factor");
+
+                b.Property<long>("SeenAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("seen_at");
+
+                b.Property<string>("Stamp")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("stamp");
+
+                b.Property<string>("UserName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("user_name");
+
+                b.HasKey("Id")
+                    .HasName("pk_sessions");
+
+                b.HasIndex("EndsAt")
+                    .HasDatabaseName("ix_sessions_ends_at");
+
+                b.HasIndex("UserName")
+                    .HasDatabaseName("ix_sessions_user_name");
+
+                b.ToTable("sessions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SettingRow", b =>
+            {
+                b.Property<string>("Name")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.Property<string>("Value")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("value");
+
+                b.HasKey("Name")
+                    .HasName("pk_settings");
+
+                b.ToTable("settings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SheetDraftRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("SheetGroup")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sheet_group");
+
+                b.Property<long>("At")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("at");
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("data");
+
+                b.Property<int?>("LeftBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("left_by");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("Person", "SheetGroup")
+                    .HasName("pk_sheet_drafts");
+
+                b.ToTable("sheet_drafts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.ShippedVersionRow", b =>
+            {
+                b.Property<string>("VersionId")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("version_id");
+
+                b.Property<long>("ArrivedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("arrived_at");
+
+                b.Property<byte[]>("PackedJson")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("packed_json");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("VersionId")
+                    .HasName("pk_shipped_versions");
+
+                b.ToTable("shipped_versions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SignedFileRow", b =>
+            {
+                b.Property<string>("Paper")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("paper");
+
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<byte[]>("CaseId")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<byte[]>("Content")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("content");
+
+                b.Property<string>("Report")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("report");
+
+                b.HasKey("Paper", "Id")
+                    .HasName("pk_signed_files");
+
+                b.ToTable("signed_files");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningIssuerRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<bool>("IsNational")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasDefaultValue(false)
+                    .HasColumnName("is_national");
+
+                b.HasKey("Organisation")
+                    .HasName("pk_signing_issuers");
+
+                b.ToTable("signing_issuers");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningItemRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("item");
+
+                b.Property<string>("Digest")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("digest");
+
+                b.Property<string>("Request")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("request");
+
+                b.HasKey("CaseId", "Item")
+                    .HasName("pk_signing_items");
+
+                b.HasIndex("Request")
+                    .HasDatabaseName("ix_signing_items_request");
+
+                b.ToTable("signing_items");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningRequestRow", b =>
+            {
+                b.Property<string>("Id")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("id");
+
+                b.Property<byte[]>("CaseId")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Content")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("content");
+
+                b.Property<int>("Issuer")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("issuer");
+
+                b.Property<int>("Item")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("item");
+
+                b.Property<int>("Signer")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("signer");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.HasKey("Id")
+                    .HasName("pk_signing_requests");
+
+                b.HasIndex("Signer", "State")
+                    .HasDatabaseName("ix_signing_requests_signer_state");
+
+                b.ToTable("signing_requests");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseCountRow", b =>
+            {
+                b.Property<byte[]>("Parent")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("parent");
+
+                b.Property<string>("Step")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<string>("Counted")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("counted");
+
+                b.Property<int>("N")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("n");
+
+                b.HasKey("Parent", "Step", "Organisation", "Counted")
+                    .HasName("pk_sub_case_counts");
+
+                b.ToTable("sub_case_counts");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseRow", b =>
+            {
+                b.Property<byte[]>("Parent")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("parent");
+
+                b.Property<string>("Step")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<long>("Row")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("row");
+
+                b.Property<bool>("Added")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("added");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<DateOnly?>("DoneOn")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("done_on");
+
+                b.Property<DateOnly?>("Due_1")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_1");
+
+                b.Property<DateOnly?>("Due_2")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_2");
+
+                b.Property<DateOnly?>("Due_3")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_3");
+
+                b.Property<DateOnly?>("Due_4")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_4");
+
+                b.Property<DateOnly?>("Due_5")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_5");
+
+                b.Property<DateOnly?>("Due_6")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_6");
+
+                b.Property<DateOnly?>("Due_7")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_7");
+
+                b.Property<DateOnly?>("Due_8")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due_8");
+
+                b.Property<int>("Grassroots")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("grassroots");
+
+                b.Property<bool>("Late")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("late");
+
+                b.Property<DateOnly?>("NextDue")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("next_due");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly?>("Reached_1")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_1");
+
+                b.Property<DateOnly?>("Reached_2")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_2");
+
+                b.Property<DateOnly?>("Reached_3")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_3");
+
+                b.Property<DateOnly?>("Reached_4")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_4");
+
+                b.Property<DateOnly?>("Reached_5")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_5");
+
+                b.Property<DateOnly?>("Reached_6")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_6");
+
+                b.Property<DateOnly?>("Reached_7")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_7");
+
+                b.Property<DateOnly?>("Reached_8")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reached_8");
+
+                b.Property<string>("Reason")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("reason");
+
+                b.Property<string>("Result")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("result");
+
+                b.Property<string>("Shown")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("shown");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<int?>("Structure")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("structure");
+
+                b.Property<string>("UndoneBy")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("undone_by");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unit_path");
+
+                b.HasKey("Parent", "Step", "Row")
+                    .HasName("pk_sub_cases");
+
+                b.HasIndex("CaseId")
+                    .IsUnique()
+                    .HasDatabaseName("ix_sub_cases_case_id");
+
+                b.HasIndex("Parent", "NextDue")
+                    .HasDatabaseName("ix_sub_cases_parent_next_due")
+                    .HasFilter("next_due is not null");
+
+                b.HasIndex("Parent", "UnitPath", "Row")
+                    .HasDatabaseName("ix_sub_cases_parent_unit_path_row");
+
+                b.HasIndex("Parent", "Step", "UnitPath", "Row")
+                    .HasDatabaseName("ix_sub_cases_parent_step_unit_path_row")
+                    .HasFilter("state = 'done'");
+
+                b.ToTable("sub_cases");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SuggestionRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Data")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("data");
+
+                b.Property<long?>("DismissedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("dismissed_at");
+
+                b.Property<int?>("DismissedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("dismissed_by");
+
+                b.Property<string>("En")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("en");
+
+                b.Property<string>("Occasion")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("occasion");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<int?>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<int>("Place")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("place");
+
+                b.Property<string>("Procedure")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("procedure");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.Property<DateOnly>("Seen")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("seen");
+
+                b.Property<DateOnly>("Since")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("since");
+
+                b.Property<byte[]>("SubjectKey")
+                    .IsRequired()
+                    .HasColumnType("BLOB")
+                    .HasColumnName("subject_key");
+
+                b.Property<string>("Vi")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("vi");
+
+                b.Property<string>("Why")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("why");
+
+                b.HasKey("Id")
+                    .HasName("pk_suggestions");
+
+                b.HasIndex("Procedure", "SubjectKey")
+                    .IsUnique()
+                    .HasDatabaseName("ix_suggestions_procedure_subject_key");
+
+                b.HasIndex("Organisation", "Role", "Id")
+                    .HasDatabaseName("ix_suggestions_organisation_role_id")
+                    .HasFilter("dismissed_at is null");
+
+                b.ToTable("suggestions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.TermNameRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.Property<string>("Name")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("name");
+
+                b.HasKey("Organisation", "FirstDay")
+                    .HasName("pk_term_names");
+
+                b.ToTable("term_names");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("day");
+
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Deadline")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("deadline");
+
+                b.HasKey("Person", "Day", "CaseId", "Deadline")
+                    .HasName("pk_urged_work");
+
+                b.HasIndex("CaseId")
+                    .HasDatabaseName("ix_urged_work_case_id");
+
+                b.ToTable("urged_work");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
+            {
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("day");
+
+                b.Property<string>("Answer")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("answer");
+
+                b.Property<string>("Asks")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("asks");
+
+                b.Property<string>("Figures")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("figures");
+
+                b.Property<string>("LeaderName")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("leader_name");
+
+                b.Property<string>("Message")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("message");
+
+                b.Property<DateOnly?>("PromisedDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("promised_day");
+
+                b.HasKey("Person", "Day")
+                    .HasName("pk_urgings");
+
+                b.ToTable("urgings");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.VoteBaseChangeRow", b =>
+            {
+                b.Property<long>("Id")
+                    .ValueGeneratedOnAdd()
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("id");
+
+                b.Property<string>("Body")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("body");
+
+                b.Property<DateOnly>("FirstDay")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("first_day");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<long>("RecordedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("recorded_at");
+
+                b.HasKey("Id")
+                    .HasName("pk_vote_base_changes");
+
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_vote_base_changes_organisation");
+
+                b.ToTable("vote_base_changes");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Step")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.HasKey("CaseId", "Step", "Person")
+                    .HasName("pk_waiting_corrections");
+
+                b.HasIndex("Person")
+                    .HasDatabaseName("ix_waiting_corrections_person");
+
+                b.ToTable("waiting_corrections");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingQuestionRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<string>("Question")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("question");
+
+                b.Property<bool>("AfterClosing")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("after_closing");
+
+                b.Property<bool>("Answered")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("answered");
+
+                b.Property<long>("AskedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("asked_at");
+
+                b.Property<int>("Asker")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("asker");
+
+                b.Property<int>("Colleague")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("colleague");
+
+                b.Property<string>("Step")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.HasKey("CaseId", "Question")
+                    .HasName("pk_waiting_questions");
+
+                b.HasIndex("Asker")
+                    .HasDatabaseName("ix_waiting_questions_asker");
+
+                b.HasIndex("Colleague")
+                    .HasDatabaseName("ix_waiting_questions_colleague");
+
+                b.ToTable("waiting_questions");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WebhookRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Number")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("number");
+
+                b.Property<int>("Attempts")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("attempts");
+
+                b.Property<string>("Connection")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("connection");
+
+                b.Property<long>("DueAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("due_at");
+
+                b.Property<int>("Entry")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("entry");
+
+                b.Property<string>("LastAnswer")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("last_answer");
+
+                b.Property<long>("QueuedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("queued_at");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.HasKey("CaseId", "Number")
+                    .HasName("pk_webhook_outbox");
+
+                b.HasIndex("State", "Connection", "DueAt")
+                    .HasDatabaseName("ix_webhook_outbox_state_connection_due_at");
+
+                b.ToTable("webhook_outbox");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WeekFigureRow", b =>
+            {
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<DateOnly>("Day")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("day");
+
+                b.Property<string>("Numbers")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("numbers");
+
+                b.HasKey("Organisation", "Day")
+                    .HasName("pk_week_figures");
+
+                b.ToTable("week_figures");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("item");
+
+                b.Property<int>("Person")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("person");
+
+                b.Property<string>("Box")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("box");
+
+                b.Property<string>("How")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("how");
+
+                b.Property<int>("Organisation")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("organisation");
+
+                b.Property<bool>("Returned")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("returned");
+
+                b.Property<string>("Role")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("role");
+
+                b.HasKey("CaseId", "Item", "Person")
+                    .HasName("pk_work_item_assignees");
+
+                b.HasIndex("Person", "Box")
+                    .HasDatabaseName("ix_work_item_assignees_person_box");
+
+                b.ToTable("work_item_assignees");
+            });
+
+        modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemRow", b =>
+            {
+                b.Property<byte[]>("CaseId")
+                    .HasColumnType("BLOB")
+                    .HasColumnName("case_id");
+
+                b.Property<int>("Item")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("item");
+
+                b.Property<int?>("ClaimedBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("claimed_by");
+
+                b.Property<int>("Class")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("class");
+
+                b.Property<long?>("DoneAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("done_at");
+
+                b.Property<int?>("DoneBy")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("done_by");
+
+                b.Property<DateOnly?>("Due")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("due");
+
+                b.Property<long>("OpenedAt")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("opened_at");
+
+                b.Property<string>("Outcome")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("outcome");
+
+                b.Property<string>("Part")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("part");
+
+                b.Property<bool>("Returned")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("returned");
+
+                b.Property<string>("SheetGroup")
+                    .HasColumnType("TEXT")
+                    .HasColumnName("sheet_group");
+
+                b.Property<string>("State")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("state");
+
+                b.Property<bool>("Statutory")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("statutory");
+
+                b.Property<string>("Step")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("step");
+
+                b.Property<string>("UnitPath")
+                    .IsRequired()
+                    .HasColumnType("TEXT")
+                    .HasColumnName("unit_path");
+
+                b.Property<int>("Version")
+                    .HasColumnType("INTEGER")
+                    .HasColumnName("version");
+
+                b.HasKey("CaseId", "Item")
+                    .HasName("pk_work_items");
+
+                b.HasIndex("SheetGroup")
+                    .HasDatabaseName("ix_work_items_sheet_group")
+                    .HasFilter("sheet_group is not null and state = 'open'");
+
+                b.HasIndex("DoneBy", "DoneAt")
+                    .HasDatabaseName("ix_work_items_done_by_done_at")
+                    .HasFilter("done_by is not null");
+
+                b.ToTable("work_items");
+            });
 #pragma warning restore 612, 618
-        }
     }
 }

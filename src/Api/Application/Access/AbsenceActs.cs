@@ -78,7 +78,16 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
                 $"{Plural.Of(claimed, "claimed task")} will not be transferred. Release claimed tasks before "
                     + "the absence starts."
             );
-        context.Changes.Add(new Absence(Person, From, To, Substitute, substituteName));
+        int[]? posts = Substitute is { } named
+            ? [.. context.Directory.PostsOf(named, context.Today).Select(post => post.Id)]
+            : null;
+        var absence = new Absence(Person, From, To, Substitute, substituteName) { SubstitutePosts = posts };
+        if (context.Directory.HasLostSubstitute(absence, To))
+            context.Warn(
+                $"Đồng chí {substituteName} thôi giữ chức danh trước ngày {To.Print()}, và từ đó cũng thôi làm thay.",
+                $"{substituteName}'s post ends before {To.Print()}, and so does the cover."
+            );
+        context.Changes.Add(absence);
         context.Entry = new(First: From, Last: To, Other: substituteName);
         return null;
     }

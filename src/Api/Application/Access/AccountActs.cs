@@ -73,9 +73,9 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
             return LastAdministrator;
         if (context.Directory.PostsOf(Person, context.Today).Any())
             context.Warn(
-                "Các chức danh vẫn giữ, việc vẫn đến đồng chí này. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.",
-                "This person keeps their posts and will still be assigned tasks. To prevent this, end the "
-                    + "posts or record an absence."
+                "Các chức danh vẫn giữ; việc đến cả cấp phó hoặc người kế tiếp. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.",
+                "This person keeps their posts. Their tasks also go to the deputy, or the next person in line. "
+                    + "If they have left, end the posts. If they are only away, record an absence."
             );
         context.RequestRerouting(
             $"Tài khoản của đồng chí {context.Name} đã khóa.",

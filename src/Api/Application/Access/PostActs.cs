@@ -22,8 +22,9 @@ public sealed record GivePost(PersonId Person, string Role, OrganisationId Organ
             );
         if (context.Account is not { Enabled: true })
             context.Warn(
-                "Đồng chí này chưa có tài khoản đang mở, chưa tự xử lý việc được.",
-                "This person has no active account, so they cannot work on tasks yet."
+                "Đồng chí này chưa có tài khoản đang mở, chưa tự xử lý việc được. Trong lúc đó, việc đến cả cấp phó hoặc người kế tiếp.",
+                "This person has no active account, so they cannot work on tasks yet. Until they have one, their "
+                    + "tasks also go to the deputy, or the next person in line."
             );
         await context.Changes.AssignPostAsync(Person, context.Name, Role, Organisation, From);
         context.Entry = new(Role: Role, Organisation: Organisation, First: From);
@@ -66,6 +67,16 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
             context.Warn("Chức danh chưa bắt đầu sẽ được hủy.", "The post has not started yet and will be cancelled.");
         else
             context.WarnOfPast(To.AddDays(1));
+        foreach (var absence in context.Directory.SubstitutionsEndingWith(post, To, context.Today))
+        {
+            var absent = context.Directory.NameOf(absence.Person);
+            var (from, to) = (absence.From.Print(), absence.To.Print());
+            context.Warn(
+                $"Đồng chí này cũng thôi làm thay đồng chí {absent} (vắng từ {from} đến {to}). Việc ấy chuyển cho cấp phó, hoặc theo thứ tự của chức danh.",
+                $"This person will also stop covering for {absent} (away from {from} to {to}). Those tasks go to "
+                    + "the deputy, or to the next person in line for the post."
+            );
+        }
         context.Changes.End(post, To);
         context.Entry = new(Role: post.Role, Organisation: post.Organisation, First: post.From, Last: To);
         return null;

@@ -54,7 +54,7 @@ internal sealed class UserActContext(
         );
     }
 
-    /// <summary>Requests re-routing of the work in the cases that name this person.</summary>
+    /// <summary>Requests re-routing because this person has gained or lost an account.</summary>
     public void RequestRerouting(string vi, string en) => changes.Reroute([person], new(vi, en));
 
     /// <returns>always null (no refusal)</returns>

@@ -220,6 +220,14 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                 .. directory
                     .AbsencesOf(row.Person)
                     .OrderByDescending(absence => absence.From)
+                    .Select(absence =>
+                        absence.To >= today && directory.HasLostSubstitute(absence, today)
+                            ? absence with
+                            {
+                                Substitute = null,
+                            }
+                            : absence
+                    )
                     .Select(absence => new AbsenceView(
                         absence.From,
                         absence.To,

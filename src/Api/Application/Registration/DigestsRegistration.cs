@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Meetings;
 using Procedures.Api.Application.Reminders.Notifications;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -9,6 +10,8 @@ internal static class DigestsRegistration
     {
         services.AddSingleton<MorningMails>();
         services.AddSingleton<MorningWriter>();
+        services.AddSingleton<MovedWorkMails>();
+        services.AddSingleton<IScheduledWork>(provider => provider.GetRequiredService<MovedWorkMails>());
         services.AddSingleton<MailChoices>();
         services.AddSingleton<CalendarFeeds>();
         services.AddSingleton<LeaderDigests>();

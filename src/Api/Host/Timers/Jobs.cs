@@ -32,6 +32,14 @@ internal sealed class DueJob(DueWork work, CaseClock clock, Quarantine quarantin
     protected override Task RunAsync(CancellationToken cancel) => work.RunUrgentAsync(clock.Now, cancel);
 }
 
+/// <summary>Tells people of pressing tasks that they have gained or lost.</summary>
+[DisallowConcurrentExecution]
+internal sealed class MovedWorkJob(MovedWorkMails mails, CaseClock clock, Quarantine quarantine)
+    : WatchedJob(WorkKind.MorningEmails, quarantine)
+{
+    protected override Task RunAsync(CancellationToken cancel) => mails.RunDueAsync(clock.Now, cancel);
+}
+
 /// <summary>Opens the cases that are due because of the register, every morning.</summary>
 [DisallowConcurrentExecution]
 internal sealed class OpeningsJob(Rerouting rerouting, DailyOpenings openings, CaseClock clock, Quarantine quarantine)

@@ -67,6 +67,7 @@ internal static class JobsRegistration
             Every<CountJob>(quartz, "count", SlowTick);
             Every<RecountJob>(quartz, "recounts", SlowTick);
             Every<FreezeJob>(quartz, "freeze", Tick);
+            Every<MovedWorkJob>(quartz, "moved-work", Tick);
             Every<OutboxJob>(quartz, "outbox", Tick);
             Every<MessageJob>(quartz, "messages", Tick);
             Every<WebhookJob>(quartz, "webhooks", Tick);

@@ -104,8 +104,8 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             "end-post",
             new("Kết thúc chức danh", "Remove from post"),
             new(
-                "Sau ngày cuối, việc của chức danh chuyển cho người kế tiếp; việc đã nhận mà chưa xong trở lại.",
-                "After the end date, the post's tasks go to the next person in line. Unfinished tasks that were claimed are released."
+                "Sau ngày cuối, việc của chức danh chuyển cho người kế tiếp; việc đã nhận mà chưa xong trở lại. Bản nháp chuyển theo việc, trừ việc hạn chế và ý kiến cá nhân.",
+                "After the end date, the post's tasks go to the next person in line. Unfinished tasks that were claimed are released. Drafts go with the tasks, unless they are restricted or a personal opinion."
             ),
             new("Kết thúc chức danh", "Remove from post"),
             new(

@@ -33,7 +33,10 @@ internal static class ReferenceDataLoader
         "select id, person, name, organisation, role, valid_from, valid_to, on_paper from positions order by id"
     );
     private static readonly Statement Absences = new(
-        "select a.person, a.first_day, a.last_day, a.substitute, p.name from absences a left join persons p on p.id = a.substitute"
+        "select a.person, a.first_day, a.last_day, a.substitute, p.name, a.substitute_posts from absences a left join persons p on p.id = a.substitute"
+    );
+    private static readonly Statement WithoutAccount = new(
+        "select person from positions except select person from accounts where enabled"
     );
     private static readonly Statement Seats = new(
         "select organisation, body, person, name, valid_from, valid_to from body_members order by organisation, body, person"
@@ -65,6 +68,7 @@ internal static class ReferenceDataLoader
         var flags = new List<(OrganisationId Of, Dated<string> Row)>();
         var positions = new List<Position>();
         var absences = new List<Absence>();
+        var withoutAccount = new HashSet<PersonId>();
         var seats = new List<BodyMember>();
         var days = new List<CalendarEdit>();
         var confirmedYears = new List<int>();
@@ -88,9 +92,8 @@ internal static class ReferenceDataLoader
             new(Types.With(), row => types.Add((row.Organisation(0), new(row.Text(1), row.Day(2), row.DayOrNull(3))))),
             new(Flags.With(), row => flags.Add((row.Organisation(0), new(row.Text(1), row.Day(2), row.DayOrNull(3))))),
             new(Positions.With(), row => positions.Add(PostOf(row))),
-            new(Absences.With(), row =>
-                absences.Add(new(row.Person(0), row.Day(1), row.Day(2), row.PersonOrNull(3), row.TextOrNull(4)))
-            ),
+            new(Absences.With(), row => absences.Add(AbsenceOf(row))),
+            new(WithoutAccount.With(), row => withoutAccount.Add(row.Person(0))),
             new(Seats.With(), row =>
                 seats.Add(
                     new(row.Organisation(0), row.Text(1), row.Person(2), row.Text(3), row.Day(4), row.DayOrNull(5))
@@ -127,7 +130,10 @@ internal static class ReferenceDataLoader
             tree = [PlaceholderRoot];
         var loaded = new ReferenceData(
             version,
-            new OrganisationDirectory(version, tree, positions, absences, seats, previous?.Directory.Known),
+            new OrganisationDirectory(version, tree, positions, absences, seats, previous?.Directory.Known)
+            {
+                WithoutAccount = withoutAccount,
+            },
             new Calendars(files.Calendar.Confirmed(confirmedYears), days),
             previous?.Rules ?? files.Shipped.Rules,
             previous?.Competence ?? files.Shipped.Competence,
@@ -177,6 +183,12 @@ internal static class ReferenceDataLoader
             await read([.. DefinitionJson.Of(unknown, row => parsed[row.Text(0)] = ParseLazily(row.Text(1)))]);
         return parsed;
     }
+
+    private static Absence AbsenceOf(Row row) =>
+        new(row.Person(0), row.Day(1), row.Day(2), row.PersonOrNull(3), row.TextOrNull(4))
+        {
+            SubstitutePosts = row.TextOrNull(5) is { } ids ? JsonSerializer.Deserialize<int[]>(ids) : null,
+        };
 
     private static Position PostOf(Row row) =>
         new(row.Int(0), row.Person(1), row.Text(2), row.Organisation(3), row.Text(4), row.Day(5), row.DayOrNull(6))

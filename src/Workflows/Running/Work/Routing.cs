@@ -19,15 +19,44 @@ internal sealed class Routing(Run run) : RunPart(run)
         var before = HandlerBefore(token);
         var restricted = step.Class.IsNeedToKnow();
         var isNeedToKnow = restricted || State.Class.IsNeedToKnow();
-        List<Assignee> found = [];
-        foreach (var who in step.Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token)))
+        return WithSomebodyWhoSignsIn(skipped =>
         {
-            var assignees = Assignees(who, acting, before, restricted);
-            // restricted work that somebody already has is not shown to more people because another post is vacant
-            var needsNoStandIn = isNeedToKnow && found.Count > 0 && who.Role is not null;
-            found.AddRange(needsNoStandIn ? WithoutStandIns(assignees, PlaceOf(who, acting, before)) : assignees);
+            List<Assignee> found = [];
+            foreach (var who in step.Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token)))
+            {
+                var assignees = Assignees(who, acting, before, restricted, skipped);
+                // restricted work that somebody already has is not shown to more people because another post is vacant
+                var needsNoStandIn = isNeedToKnow && found.Count > 0 && who.Role is not null;
+                found.AddRange(needsNoStandIn ? WithoutStandIns(assignees, PlaceOf(who, acting, before)) : assignees);
+            }
+            return found.Count == 0
+                ? FallbackAssignees(step, skipped)
+                : [.. found.DistinctBy(assignee => assignee.Person)];
+        });
+    }
+
+    /// <summary>
+    /// If no assignee can sign in, those who would get the work of a vacant post get it as well. The administrator does
+    /// not: they are shown who needs an account, and would otherwise have all the work of a new office.
+    /// </summary>
+    /// <param name="find">finds the assignees as if the given people held no post</param>
+    private ImmutableArray<Assignee> WithSomebodyWhoSignsIn(
+        Func<IReadOnlySet<PersonId>?, ImmutableArray<Assignee>> find
+    )
+    {
+        var holders = find(null);
+        if (holders.Any(SignsIn))
+            return holders;
+        var skipped = new HashSet<PersonId>();
+        var next = holders;
+        while (!next.Any(SignsIn) && next.Any(assignee => !skipped.Contains(assignee.Person)))
+        {
+            skipped.UnionWith(next.Select(assignee => assignee.Person));
+            next = find(skipped);
         }
-        return found.Count == 0 ? FallbackAssignees(step) : [.. found.DistinctBy(assignee => assignee.Person)];
+        return holders.AddRange(next.Where(standIn => SignsIn(standIn) && standIn.Role != Roles.Administrator));
+
+        bool SignsIn(Assignee assignee) => !Facts.Organisations.WithoutAccount.Contains(assignee.Person);
     }
 
     /// <summary>Keeps the holders of a post at that place, and their deputies.</summary>
@@ -53,12 +82,13 @@ internal sealed class Routing(Run run) : RunPart(run)
         named.SelectMany(who => Assignees(who, acting: null));
 
     /// <summary>Returns the fallback assignees for a step whose rules find nobody.</summary>
-    private ImmutableArray<Assignee> FallbackAssignees(HumanStep step) =>
+    private ImmutableArray<Assignee> FallbackAssignees(HumanStep step, IReadOnlySet<PersonId>? skipped = null) =>
         Holders(
             State.Circle is null || Run.Access.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
             Facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
             own: false,
-            step.Class.IsNeedToKnow()
+            step.Class.IsNeedToKnow(),
+            skipped
         );
 
     /// <summary>The part of the token's open work, or the part that opens next.</summary>
@@ -74,24 +104,26 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// <param name="acting">the organisation from which "above" is counted</param>
     /// <param name="before">the organisation that handled the previous step</param>
     /// <param name="restricted">the step is restricted, whatever the class of its case</param>
+    /// <param name="skipped">people whose posts count as vacant</param>
     internal ImmutableArray<Assignee> Assignees(
         Who who,
         OrganisationId? acting,
         OrganisationId? before = null,
-        bool restricted = false
+        bool restricted = false,
+        IReadOnlySet<PersonId>? skipped = null
     )
     {
         if (who.When is { } when && !when.Holds(Values()))
             return [];
         if (who.Person is { } path)
             return CasePerson(path, who.Own, restricted)
-                ?? (who.OrElse is { } other ? Assignees(other, acting, before, restricted) : []);
+                ?? (who.OrElse is { } other ? Assignees(other, acting, before, restricted, skipped) : []);
         if (who.Role is null || PlaceOf(who, acting, before) is not { } place)
             return [];
         // a cell that was named in a form may have merged since
         if (who.Of is { } of && Places.IsPath(of))
             place = Facts.Organisations.SuccessorAt(place, Today) ?? place;
-        return Holders(who.Role, place, who.Own, restricted);
+        return Holders(who.Role, place, who.Own, restricted, skipped);
     }
 
     /// <summary>
@@ -114,20 +146,24 @@ internal sealed class Routing(Run run) : RunPart(run)
         string role,
         OrganisationId place,
         bool own = false,
-        bool restricted = false
-    ) =>
+        bool restricted = false,
+        IReadOnlySet<PersonId>? skipped = null
+    )
+    {
+        IReadOnlySet<PersonId> excluded =
+            own && State.Circle is null ? ImmutableHashSet<PersonId>.Empty : Run.Involvement.Excluded;
+        if (skipped is not null)
+            excluded = excluded.Concat(skipped).ToHashSet();
+        var holders = State.Circle is null
+            ? HoldersWithAccount(role, place, excluded, restricted || State.Class.IsNeedToKnow())
+            : Facts.Organisations.HoldersWithin(role, place, Today, excluded);
+        return
         [
-            .. (
-                State.Circle is null
-                    ? HoldersWithAccount(
-                        role,
-                        place,
-                        own ? [] : Run.Involvement.Excluded,
-                        restricted || State.Class.IsNeedToKnow()
-                    )
-                    : Facts.Organisations.HoldersWithin(role, place, Today, Run.Involvement.Excluded)
-            ).Select(holder => NewAssignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
+            .. holders.Select(holder =>
+                NewAssignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)
+            ),
         ];
+    }
 
     /// <summary>
     /// Work under a lost post gives no access. So a former holder who gets the work of that post again, as a substitute

@@ -66,6 +66,8 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
     /// </summary>
     private bool CanKeepClaim(PersonId claimant, WorkItem item, ImmutableArray<Assignee> assignees)
     {
+        if (item.ClaimedBy == claimant && Facts.Organisations.WithoutAccount.Contains(claimant))
+            return false;
         if (assignees.Any(assignee => assignee.Person == claimant))
             return true;
         var own = item.Assignees.FirstOrDefault(assignee => assignee.Person == claimant);

@@ -29,6 +29,9 @@ public sealed record FormDraft(
     /// <summary>When the draft was saved, in real time; null if it is shown but not saved.</summary>
     public Instant? At { get; init; }
 
+    /// <inheritdoc cref="Draft.LeftBy"/>
+    public PersonId? LeftBy { get; init; }
+
     public static FormDraft Read(Draft stored)
     {
         var data = JsonNode.Parse(stored.Data.GetRawText()) as JsonObject ?? [];
@@ -48,6 +51,7 @@ public sealed record FormDraft(
         {
             Dossier = dossier,
             At = stored.At,
+            LeftBy = stored.LeftBy,
         };
     }
 

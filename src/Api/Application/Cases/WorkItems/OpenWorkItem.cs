@@ -115,7 +115,10 @@ internal sealed class OpenWorkItem(
             DraftIsStale = draft is not null && draft.ItemVersion != item.Version,
             Draft = draft is null
                 ? null
-                : new DraftChoice(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier, draft.At?.InVietnam),
+                : new DraftChoice(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier, draft.At?.InVietnam)
+                {
+                    LeftBy = draft.LeftBy is { } author ? context.NameOf(author) : null,
+                },
             DraftVersion = draft?.Version,
         };
     }

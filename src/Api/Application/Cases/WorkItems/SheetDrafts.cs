@@ -1,17 +1,22 @@
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.WorkItems;
+using Procedures.Api.Storage.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.WorkItems;
 
 /// <summary>Keeps what a viewer has typed into a shared sheet and has not sent yet.</summary>
-public sealed class SheetDrafts(SheetDraftStore drafts, InboxStore inbox)
+public sealed class SheetDrafts(SheetDraftStore drafts, InboxStore inbox, ReferenceDataCache referenceData)
 {
     /// <summary>Whether the viewer has work on the sheet.</summary>
     public Task<bool> MayTypeAsync(Viewer viewer, SheetKey sheet) => inbox.HasAsync(viewer.ForReads(), sheet);
 
     public Task<Draft?> FindAsync(Viewer viewer, SheetKey sheet, CancellationToken cancel = default) =>
         drafts.FindAsync(viewer.Person, sheet, cancel);
+
+    /// <summary>The name of the post's former holder who began the draft; null if it is the reader's own.</summary>
+    public string? AuthorOf(Draft? draft) =>
+        draft?.LeftBy is { } author ? referenceData.Current.Directory.NameOf(author) : null;
 
     /// <inheritdoc cref="SheetDraftStore.SaveAsync"/>
     public async Task<Draft?> SaveAsync(Viewer viewer, SheetKey sheet, JsonElement typed, int? seen)

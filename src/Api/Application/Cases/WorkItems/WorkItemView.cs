@@ -225,7 +225,11 @@ public sealed record DraftChoice(
     string? Comment,
     IReadOnlyDictionary<string, TypedLine> Dossier,
     DateTimeOffset? SavedAt
-);
+)
+{
+    /// <summary>The name of the post's former holder who began the draft; null if it is your own.</summary>
+    public string? LeftBy { get; init; }
+}
 
 /// <param name="Consequence">what happens when it is chosen, in one sentence</param>
 /// <param name="Final">the page asks once more before it is done</param>

@@ -24,6 +24,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         [
             .. first,
             Section("late", mail.LateInAll ?? mail.Units.Sum(unit => unit.Late), lateUnits),
+            LostSection(),
             Section("notices", notices.Length, items.OfNotices(notices)),
             Section("trouble", parked.Length, parked.Select(items.OfParked)),
         ];
@@ -76,6 +77,15 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
             );
         var counts = string.Join(", ", sections.Select(section => section.Title));
         return MainReminder?.Title.In(items.Language) ?? $"{Cause} {counts}".TrimStart();
+    }
+
+    private MailSection LostSection()
+    {
+        var count = mail.Lost is { OfFormerPost: false } ? $" ({mail.Lost.Count})" : "";
+        return new(
+            items.Language.Say("Việc đã chuyển cho người khác", "Tasks that have gone to others") + count,
+            mail.Lost is null ? [] : [.. items.OfLost(mail.Lost)]
+        );
     }
 
     private MailSection Section(string title, int count, IEnumerable<MailItem> lines) =>

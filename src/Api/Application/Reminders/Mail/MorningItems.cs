@@ -87,6 +87,22 @@ internal sealed record MorningItems(
                 : null
         );
 
+    public IEnumerable<MailItem> OfLost(LostTasks lost)
+    {
+        foreach (var task in lost.Named.Where(task => Cases.ContainsKey(task.Case)))
+            yield return new(
+                NameOf(task, ReferenceData.Definitions.Find(Cases[task.Case].DefinitionVersion)),
+                CaseAndUnit(Cases[task.Case]),
+                new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(task.Case))
+            );
+        if (lost.OfFormerPost)
+            yield return new(
+                Say("Việc của chức danh đã kết thúc", "The tasks of your former post"),
+                Say("Đồng chí không cần làm tiếp những việc ấy.", "You do not need to finish them."),
+                new(Say("Mở Việc của tôi", "Open My tasks"), Addresses.OfWork)
+            );
+    }
+
     public MailItem OfParked(CaseId id) =>
         new(Cases[id].Number, OrganisationOf(Cases[id]), new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(id)));
 

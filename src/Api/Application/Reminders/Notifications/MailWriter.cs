@@ -26,6 +26,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                     DigestMail digest => digest.Lines.Select(line => line.Case),
                     MorningMail morning => morning
                         .Tasks.Select(task => task.Case)
+                        .Concat(morning.Lost?.Named.Select(task => task.Case) ?? [])
                         .Concat(morning.Parked)
                         .Concat(morning.Cause is { } cause ? [cause.Case] : [])
                         .Concat(morning.Notices.Select(notice => notice.Case)),
@@ -48,6 +49,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                 Kind: MailKinds.Digest
                     or MailKinds.Morning
                     or MailKinds.Brief
+                    or MailKinds.MovedWork
                     or MailKinds.FollowUp
                     or MailKinds.Restricted
                     or MailKinds.AccessRequest

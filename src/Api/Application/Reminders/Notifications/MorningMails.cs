@@ -41,6 +41,11 @@ public sealed class MorningMails(
     /// <summary>Returns when the next round is due, or null before the first round.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
 
+    /// <summary>Whether today's morning emails have yet to be written.</summary>
+    internal async Task<bool> IsMorningAheadAsync(DateOnly today, CancellationToken cancel) =>
+        referenceData.Current.Calendars.IsWorkedAnywhere(today)
+        && await NextAsync(cancel) <= Instant.StartOf(today) + Morning;
+
     /// <summary>Runs the round that is due. Returns how many emails were written, or 0 if it is not time yet.</summary>
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
@@ -78,6 +83,7 @@ public sealed class MorningMails(
         await store.ForgetAsync(cancel);
         var readers = await store.ReadersAsync(cancel);
         var unmailed = await store.UnmailedAsync(cancel);
+        var withMovedWork = await store.WithMovedWorkAsync(cancel);
         var waiting = await store.WaitingAsync(cancel);
         var unsent = await store.UnsentAsync(cancel);
         var leaders = Leader.Of(current.Directory, today).ToDictionary(leader => leader.Person);
@@ -91,6 +97,7 @@ public sealed class MorningMails(
         var people = leaders
             .Keys.Concat(items.SelectMany(item => item.Handlers))
             .Concat(unmailed.Select(group => group.Key))
+            .Concat(withMovedWork)
             .Concat(waiting.Select(group => group.Key))
             .Concat(unsent.Select(group => group.Key))
             .Distinct();
@@ -100,7 +107,9 @@ public sealed class MorningMails(
             .. people
                 .Select(ReaderOf)
                 .OfType<MorningRecipient>()
-                .Where(reader => reader.MayHaveNews || unmailed.Contains(reader.Person)),
+                .Where(reader => 
+                    reader.MayHaveNews || unmailed.Contains(reader.Person) || withMovedWork.Contains(reader.Person)
+                ),
         ];
 
         return await WriteToAllAsync(toNotify, readers.ContainsKey, current, now, cancel);

@@ -20,6 +20,9 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
     /// <summary>Earlier emails that no server has taken.</summary>
     public ImmutableArray<OutboxMail> Unsent { get; init; } = [];
 
+    /// <summary>The tasks that they have gained or lost, and have not been told of.</summary>
+    public ImmutableArray<MovedWork> Moves { get; init; } = [];
+
     /// <summary>It is their first working morning of the week.</summary>
     public bool BeginsWeek { get; init; }
 
@@ -55,6 +58,7 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
         if (Rhythm == MailChoice.Weekly && !BeginsWeek)
             return false;
         return tasks.Any(work => work.IsNews)
+            || (!restricted && Moves.Any(work => work.IsLost))
             || lines.Any(IsNews)
             || waiting.Any(news => restricted || !WaitsForBrief(news, tasks));
     }

@@ -24,6 +24,7 @@ internal sealed record MorningRound(ReferenceData ReferenceData, Instant Now, st
 /// <summary>Writes one person's emails and short messages in one transaction.</summary>
 public sealed class MorningWriter(
     MorningStore store,
+    MovedWorkStore moves,
     Briefs briefs,
     MailWriter writer,
     IOptions<GatewayOptions> gateway,
@@ -67,7 +68,11 @@ public sealed class MorningWriter(
     {
         var ownTasks = await store.TasksOfAsync(reader.Person, cancel);
         var changes = ReplaceUnsent(reader);
-        reader = reader with { News = SelectSendable(reader, ownTasks, round.Now, changes) };
+        reader = reader with
+        {
+            News = SelectSendable(reader, ownTasks, round.Now, changes),
+            Moves = [.. await moves.OfAsync(reader.Person, reader.Today, cancel)],
+        };
         var key = MorningMails.KeyOf(reader.Person, reader.Today) + round.KeySuffix;
 
         var brief = reader.IsBriefDue ? await BriefAsync(reader, ownTasks, round) : null;
@@ -90,6 +95,7 @@ public sealed class MorningWriter(
             var included = reader.News.Where(news => news.IsRestricted == restricted).Select(news => news.Id);
             var mail = new WrittenMail(mailKey, kind, model, tasks, [.. included]);
             changes.Mails.Add(mail);
+            changes.Moves.AddRange(reader.Moves.Where(work => work.IsRestricted == restricted));
             if (!gateway.Value.IsConfigured || tasks.Count == 0)
                 return;
             var due = restricted ? null : tasks.Min(task => task.Due);
@@ -200,10 +206,12 @@ public sealed class MorningWriter(
         CaseNews[] news = [.. reader.News.Where(entry => !entry.IsRestricted)];
         OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
         ImmutableArray<MorningNotice> notices = [.. MorningNotices.NotCoveredBy(listed, news)];
+        var lost = MovedWorkMails.LostAmong(reader.Moves);
         if (brief is not null)
             return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked)
             {
                 Brief = brief,
+                Lost = lost,
                 Cause = news.FirstOrDefault(entry => entry.IsUrgent)?.Cause,
             };
 
@@ -213,7 +221,7 @@ public sealed class MorningWriter(
             plan.Units.IsEmpty || round.Late is null
                 ? []
                 : [.. highest.SelectMany(unit => round.Late.ByResponsibleUnit(new(unit)))];
-        if (plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length == 0)
+        if (plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length == 0 && lost is null)
             return null;
         return new(
             reader.Today,
@@ -225,6 +233,7 @@ public sealed class MorningWriter(
         )
         {
             Cause = reader.Causes(ownTasks).FirstOrDefault(),
+            Lost = lost,
             LateInAll = late.Sum(group => group.Items.Count),
         };
     }

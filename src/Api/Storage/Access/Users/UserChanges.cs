@@ -57,7 +57,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     private static readonly Statement EndPost = new("update positions set valid_to = $2:day where id = $1:int");
     private static readonly Statement SetOnPaper = new("update positions set on_paper = $2:flag where person = $1:int");
     private static readonly Statement AddAbsence = new(
-        "insert into absences (person, first_day, last_day, substitute) values ($1:int, $2:day, $3:day, $4:int)"
+        "insert into absences (person, first_day, last_day, substitute, substitute_posts) values ($1:int, $2:day, $3:day, $4:int, $5:text)"
     );
     private static readonly Statement EndAbsence = new(
         "update absences set last_day = $3:day where person = $1:int and first_day = $2:day"
@@ -79,7 +79,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     private readonly List<Call> calls = [];
     private readonly List<Call> emails = [];
     private readonly List<(IAuditAct, AuditLogEntry)> entries = [];
-    private readonly List<RoutingChange> presences = [];
+    private readonly List<RoutingChange> ofAccounts = [];
     private readonly List<Position> addedPosts = [];
     private readonly Dictionary<int, DateOnly> postEndDates = [];
     private readonly Dictionary<PersonId, bool> onPaper = [];
@@ -267,7 +267,8 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     public void Add(Absence absence)
     {
         absences = [.. Directory.AllAbsences, absence];
-        calls.Add(AddAbsence.With(absence.Person, absence.From, absence.To, absence.Substitute));
+        var posts = absence.SubstitutePosts is { } ids ? JsonSerializer.Serialize(ids) : null;
+        calls.Add(AddAbsence.With(absence.Person, absence.From, absence.To, absence.Substitute, posts));
     }
 
     /// <param name="last">the absence's last day; a day before its first day cancels the absence</param>
@@ -290,9 +291,15 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
 
     public void Set(string setting, string value) => calls.Add(SettingStore.Setting(setting, value));
 
-    /// <summary>Requests re-routing of the cases that name these people.</summary>
-    public void Reroute(IEnumerable<PersonId> people, Text why) =>
-        presences.Add(new(RoutingChangeKind.Presence, null, [.. people], why));
+    /// <summary>Requests re-routing because these people have gained or lost an account.</summary>
+    public void Reroute(IEnumerable<PersonId> people, Text why)
+    {
+        ImmutableArray<PersonId> all = [.. people];
+        var posts = all.SelectMany(person => Directory.PostsOf(person, clock.Today));
+        ofAccounts.Add(new(RoutingChangeKind.Presence, null, all, why));
+        foreach (var place in posts.Select(post => post.Organisation).Distinct())
+            ofAccounts.Add(new(RoutingChangeKind.Posts, place, [], why));
+    }
 
     /// <summary>Adds an entry to the audit log.</summary>
     public void Log(IAuditAct act, AuditLogEntry entry) => entries.Add((act, entry));
@@ -312,9 +319,9 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             calls.AddRange(seats.Values.Select(RegisterRows.Of));
         }
         List<RoutingChange> routing = after is not null
-            ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. presences]
-            : presences;
-        if (after is not null)
+            ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. ofAccounts]
+            : ofAccounts;
+        if (after is not null || ofAccounts.Count > 0)
             calls.Add(ReferenceDataCache.Invalidating());
         if (routing.Sum(change => Math.Max(1, change.People.Length)) > ManyChanges)
             routing =

@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Projecting;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
+using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Reports;
 using Procedures.Api.Storage.Reports.Search;
 using Procedures.Api.Storage.Rules;
@@ -53,8 +54,15 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             rows.AddRange(await InterruptedDrafts.OfAsync(before, after, entry, loader));
         // Where a procedure is off, a running case emails only what people do in it.
         var isByClock = before is not null && command.By.Person is null;
-        if (isByClock && !current.InUse.At(after.Procedure, after.Organisation, now.Day))
+        var isSilent = isByClock && !current.InUse.At(after.Procedure, after.Organisation, now.Day);
+        if (isSilent)
             rows.Add(StepStatements.OutdateRemindersAndNotices.With(after.Id, entry.Number));
+        foreach (var task in before is null ? [] : MovedTask.In(entry, before, after))
+        {
+            rows.AddRange(LeftDrafts.Of(task, after, definition, now.Day));
+            if (!isSilent)
+                rows.AddRange(MovedWorkStore.Noting(after.Id, task.After.Id, entry, task.GainedBy, task.LostBy));
+        }
         rows.AddSubject(
             before,
             after,

@@ -31,8 +31,12 @@ public sealed class ReroutingStore(IDatabase database)
     private static readonly Statement OfPersonThrough = new(
         $"select distinct case_id from work_item_assignees where person = $1:int and {Current} and organisation = $2:int"
     );
-    private static readonly Statement OnBehalf = new(
-        $"select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}"
+    private static readonly Statement NeedingStandIn = new(
+        $"""
+        select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id
+        where {OpenBelow} and a.{Current}
+            and (a.how = 'on-behalf' or not exists (select 1 from accounts k where k.person = a.person and k.enabled))
+        """
     );
     private static readonly Statement Open = new($"select c.id from {CaseRows.ForSystem} c where {OpenBelow}");
 
@@ -111,7 +115,7 @@ public sealed class ReroutingStore(IDatabase database)
                 queries.AddRange(
                     change.People.Select(person => CollectCases(OfPersonThrough.With(person, change.Organisation)))
                 );
-                queries.Add(CollectCases(Below(OnBehalf, change.Organisation!.Value)));
+                queries.Add(CollectCases(Below(NeedingStandIn, change.Organisation!.Value)));
                 queries.Add(CollectCases(Below(Restricted, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Member:

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Cases.WorkItems;
 public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(
-        "select data, version, at from sheet_drafts where person = $1:int and sheet_group = $2:text"
+        "select data, version, at, nullif(left_by, person) from sheet_drafts where person = $1:int and sheet_group = $2:text"
     );
     private static readonly Statement Add = new(
         "insert into sheet_drafts (person, sheet_group, data, version, at) values ($1:int, $2:text, $3:text, 1, $4:long) on conflict (person, sheet_group) do nothing"

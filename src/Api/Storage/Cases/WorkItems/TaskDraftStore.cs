@@ -6,6 +6,9 @@ namespace Procedures.Api.Storage.Cases.WorkItems;
 /// <summary>What a person has typed into a task; each saving has the next version.</summary>
 public sealed record Draft(JsonElement Data, int Version, Instant At)
 {
+    /// <summary>The former holder of the post who began it; null: it is the reader's own.</summary>
+    public PersonId? LeftBy { get; init; }
+
     /// <summary>Every page of the task reads its whole draft. This is enough for the longest list that a form takes.</summary>
     public const int MaxBytes = 2 * 1024 * 1024;
 
@@ -26,7 +29,7 @@ public sealed class DraftTooLargeException() : Exception("The draft exceeds the 
 public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(
-        "select data, version, at from drafts where case_id = $1:case and item = $2:int and person = $3:int"
+        "select data, version, at, nullif(left_by, person) from drafts where case_id = $1:case and item = $2:int and person = $3:int"
     );
     private static readonly Statement Put = new(
         "insert into drafts (case_id, item, person, data, version, at) values ($1:case, $2:int, $3:int, $4:text, 1, $5:long) on conflict (case_id, item, person) do update set data = $4, version = drafts.version + 1, at = $5"
@@ -44,7 +47,7 @@ public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
         "select at from drafts where case_id = $1:case and item = $2:int and person = $3:int"
     );
     private static readonly ManyStatement ReadOfCases = new(
-        "select data, version, at, case_id, item from drafts where case_id in ($keys:case) and person = $1:int"
+        "select data, version, at, nullif(left_by, person), case_id, item from drafts where case_id in ($keys:case) and person = $1:int"
     )
     {
         KeepsPlan = true,
@@ -63,13 +66,14 @@ public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
         var cases = items.Select(item => item.Case);
         await database.ReadAsync(
             default,
-            [.. ReadOfCases.Of(cases, row => saved[new(row.Case(3), row.Int(4))] = DraftOf(row), person)]
+            [.. ReadOfCases.Of(cases, row => saved[new(row.Case(4), row.Int(5))] = DraftOf(row), person)]
         );
         foreach (var key in items)
             Cached.Put((key.Case, key.Item, person), saved.GetValueOrDefault(key));
     }
 
-    internal static Draft DraftOf(Row row) => new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2));
+    internal static Draft DraftOf(Row row) =>
+        new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2)) { LeftBy = row.PersonOrNull(3) };
 
     /// <summary>Which of these tasks the person has typed into without sending it, and when last. One round trip, for a page of an inbox.</summary>
     public async Task<IReadOnlyDictionary<(CaseId Case, int Item), Instant>> SavedAtAsync(

@@ -15,6 +15,7 @@ public static class MailKinds
         Brief = "brief",
         FollowUp = "urging",
         Question = "question",
+        MovedWork = "moved-work",
         Message = "message",
         Restricted = "restricted",
         Invitation = "invitation",
@@ -120,7 +121,15 @@ public sealed record MorningMail(
 
     /// <summary>Why it comes today. The subject begins with this.</summary>
     public MorningCause? Cause { get; init; }
+
+    /// <summary>The tasks that have gone to other people; null if there are none.</summary>
+    public LostTasks? Lost { get; init; }
 }
+
+/// <param name="Count">how many there are that the receiver may still know of</param>
+/// <param name="Named">the first of those</param>
+/// <param name="OfFormerPost">tasks of an ended post have gone too; they are neither named nor counted</param>
+public sealed record LostTasks(int Count, ImmutableArray<MorningTask> Named, bool OfFormerPost);
 
 /// <param name="News">"Vừa quá hạn"</param>
 public sealed record MorningCause(CaseId Case, Text News);
@@ -265,7 +274,10 @@ public static class MailJson
             MailKinds.Digest => JsonSerializer.Deserialize<DigestMail>(json, CaseJson.Options),
             MailKinds.FollowUp => JsonSerializer.Deserialize<FollowUpMail>(json, CaseJson.Options),
             MailKinds.Message => JsonSerializer.Deserialize<ShortMessage>(json, CaseJson.Options),
-            MailKinds.Morning or MailKinds.Brief => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
+            MailKinds.Morning or MailKinds.Brief or MailKinds.MovedWork => JsonSerializer.Deserialize<MorningMail>(
+                json,
+                CaseJson.Options
+            ),
             MailKinds.AccessRequest => JsonSerializer.Deserialize<AccessRequestMail>(json, CaseJson.Options),
             MailKinds.VoteBase => JsonSerializer.Deserialize<VoteBaseMail>(json, CaseJson.Options),
             MailKinds.Password => JsonSerializer.Deserialize<PasswordMail>(json, CaseJson.Options),

@@ -32,15 +32,18 @@ public sealed class MorningStore(
         """
     );
 
+    private const string WasGained =
+        "exists (select 1 from moved_work m where m.person = a.person and m.case_id = a.case_id and m.item = a.item and not m.had)";
+
     // Work counts as emailed once the email has left the queue, not while it waits for an unavailable server. A person whose own step opened
     // the work already knows of it. "+ 0" keeps PostgreSQL from reading the index of all times once for each task.
-    private const string WasMailed = """
-        (exists (select 1 from told_work t left join outbox o on o.key = t.mail where t.person = a.person and t.case_id = a.case_id and t.item = a.item and (o.state is null or o.state <> 'queued'))
-        or exists (select 1 from case_events e where e.case_id = a.case_id and e.at + 0 = w.opened_at and e.person = a.person))
+    private const string WasMailed = $"""
+        (not {WasGained} and (exists (select 1 from told_work t left join outbox o on o.key = t.mail where t.person = a.person and t.case_id = a.case_id and t.item = a.item and (o.state is null or o.state <> 'queued'))
+        or exists (select 1 from case_events e where e.case_id = a.case_id and e.at + 0 = w.opened_at and e.person = a.person)))
         """;
 
     // work that the calendar opened for a period and that nobody has touched yet
-    private const string ComesRound = "(c.period is not null and w.opened_at = c.opened_at)";
+    private const string ComesRound = $"(c.period is not null and w.opened_at = c.opened_at and not {WasGained})";
     private const string Work =
         $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 
@@ -134,6 +137,10 @@ public sealed class MorningStore(
         return unmailed.ToLookup(line => line.Person, line => (line.Place, limits.Of(line.Listed).Binding?.Due));
     }
 
+    /// <summary>The people who have gained or lost a task, and have not been told.</summary>
+    public async Task<HashSet<PersonId>> WithMovedWorkAsync(CancellationToken cancel = default) =>
+        [.. await database.ListAsync(MovedWorkStore.ReadPeople.With(), row => row.Person(0), cancel)];
+
     /// <summary>A person's open work, the most urgent first; restricted work is marked and never named.</summary>
     public async Task<List<OwnWork>> TasksOfAsync(PersonId person, CancellationToken cancel = default)
     {
@@ -159,7 +166,7 @@ public sealed class MorningStore(
     private Task<ListedLimits> LimitsAsync(IEnumerable<ListedWork> listed, CancellationToken cancel) =>
         ListedLimits.ReadAsync(database, referenceData.Current, listed, cancel);
 
-    private static ListedWork ListedOf(Row row) =>
+    internal static ListedWork ListedOf(Row row) =>
         new(row.Case(0), row.Text(1), row.Int(2), row.Text(3), row.DayOrNull(4), row.Flag(5));
 
     private static OwnWork OwnOf(Row row) =>
@@ -246,7 +253,7 @@ public sealed class MorningStore(
 
     /// <summary>Deletes the mailing records of work that nobody has any more, and of deadlines that have ended.</summary>
     public Task ForgetAsync(CancellationToken cancel = default) =>
-        database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
+        database.WriteAsync([ForgetWork.With(), ForgetLines.With(), MovedWorkStore.ForgetOutdated.With()], cancel);
 
     /// <summary>Writes a batch in one transaction. For the same keys, only the first writer succeeds.</summary>
     /// <returns>false if the email already existed; then nothing was written</returns>
@@ -287,6 +294,8 @@ public sealed class MorningStore(
             foreach (var id in mail.Included)
                 yield return Gather.With(id, mail.Key);
         }
+        foreach (var work in batch.Moves)
+            yield return MovedWorkStore.Dropping(person, work);
         foreach (var message in batch.Messages)
             yield return message;
         foreach (var line in batch.Lines)

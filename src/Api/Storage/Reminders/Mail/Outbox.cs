@@ -71,7 +71,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
 
     // What somebody waits for goes first, and summaries go last.
     private const string Urgency = $"""
-        case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}', '{MailKinds.FollowUp}', '{MailKinds.Question}') then 0
+        case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}', '{MailKinds.FollowUp}', '{MailKinds.Question}', '{MailKinds.MovedWork}') then 0
              when kind in ('{MailKinds.Reminder}', '{MailKinds.Restricted}', '{MailKinds.Morning}') then 1
              when kind in ('{MailKinds.Digest}', '{MailKinds.CampaignWeek}') then 3
              else 2 end

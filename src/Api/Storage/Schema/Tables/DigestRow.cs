@@ -42,6 +42,36 @@ internal sealed class DigestOffRow
     }
 }
 
+/// <summary>A task that has come to a person, or has left them, and of which they have not been told.</summary>
+internal sealed class MovedWorkRow
+{
+    public PersonId Person { get; init; }
+    public CaseId CaseId { get; init; }
+    public int Item { get; init; }
+
+    /// <summary>Whether the person had the task before it first moved. A task that has moved back is no news.</summary>
+    public bool Had { get; init; }
+
+    /// <summary>The case's entry that moved it last.</summary>
+    public int Entry { get; init; }
+
+    /// <summary>Null once it is known that the news can wait for the morning.</summary>
+    public Instant? MovedAt { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<MovedWorkRow>
+    {
+        public void Configure(EntityTypeBuilder<MovedWorkRow> builder) =>
+            builder
+                .ToTable("moved_work")
+                .HasKey(row => new
+                {
+                    row.Person,
+                    row.CaseId,
+                    row.Item,
+                });
+    }
+}
+
 /// <summary>Open work that an email has announced to a person.</summary>
 internal sealed class NotifiedWorkRow
 {

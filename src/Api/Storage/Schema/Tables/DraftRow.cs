@@ -16,6 +16,9 @@ internal sealed class DraftRow
     /// <summary>Real time.</summary>
     public Instant At { get; init; }
 
+    /// <summary>The former holder of the post who left the draft. Their own row is the one that successors get.</summary>
+    public PersonId? LeftBy { get; init; }
+
     internal sealed class Table : IEntityTypeConfiguration<DraftRow>
     {
         public void Configure(EntityTypeBuilder<DraftRow> builder) =>
@@ -40,6 +43,9 @@ internal sealed class SheetDraftRow
 
     /// <summary>Real time.</summary>
     public Instant At { get; init; }
+
+    /// <inheritdoc cref="DraftRow.LeftBy"/>
+    public PersonId? LeftBy { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<SheetDraftRow>
     {

@@ -36,6 +36,9 @@ internal sealed class AbsenceRow
     public DateOnly LastDay { get; init; }
     public PersonId? Substitute { get; init; }
 
+    /// <summary>A JSON list of the ids of the posts that the substitute held when named. Null in rows of earlier releases.</summary>
+    public string? SubstitutePosts { get; init; }
+
     internal sealed class Table : IEntityTypeConfiguration<AbsenceRow>
     {
         public void Configure(EntityTypeBuilder<AbsenceRow> builder) =>

@@ -107,6 +107,10 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>Who else has typed into the same sheet; null: nobody has.</summary>
     private protected string? OtherEditors { get; private set; }
 
+    private protected string? DraftAuthor =>
+        Drafts.AuthorOf(SavedDraft)
+        ?? Sheet?.Rows.Select(row => row.Item?.Draft?.LeftBy).OfType<string>().FirstOrDefault();
+
     /// <summary>The part with which the sitting continues when all rows are written.</summary>
     private protected SheetPartView? Next { get; private set; }
     private protected string Back => From is null ? LastInbox.AddressOf(Http) : Addresses.Local(From);
