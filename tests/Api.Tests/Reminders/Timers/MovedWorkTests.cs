@@ -121,7 +121,8 @@ public abstract class MovedWorkTests
         var @case = await OpenAsync(host, procedure: SmallProcedures.SecretCeremony);
         await host.MoveToAsync("2026-02-12T09:00");
 
-        await ReassignAsync(host, @case, Deputy, by: Administrator);
+        await EndPostAsync(host, new(2026, 2, 11));
+        await host.Runner.RunAsync(@case.Id, new RerouteWork("Thôi giữ chức danh.") { By = Actor.Clock });
         await host.MoveToAsync("2026-02-12T09:01");
 
         var mail = (await MailsAsync(host, Deputy, "2026-02-12T09:00")).ShouldHaveSingleItem();
@@ -185,14 +186,7 @@ public abstract class MovedWorkTests
     public async Task The_draft_of_a_shared_sheet_goes_with_its_rows()
     {
         await using var host = await StartAsync();
-        var json = SmallProcedures
-            .DueJson.Replace(SmallProcedures.Due, "test-sheet")
-            .Replace("\"TH\"", "\"TP\"")
-            .Replace("\"fields\": [],", "\"fields\": [], \"together\": { \"sheet\": \"looks\" },");
-        await host.Get<DefinitionStore>().ImportAsync(json, publish: true);
-        var subject = new Subject(Subject.Applicant, new PersonId(900_000), null, "Người xin vào Đảng 014");
-        var open = new OpenCase(CaseIds.New(), DemoProvince.MainCell, subject, CaseJson.Empty) { By = Secretary };
-        var @case = (await host.Runner.OpenAsync("test-sheet", open)).ShouldBeOfType<RunResult.Done>().Case;
+        var @case = await OpenVariantAsync(host, "\"fields\": [],", """ "together": { "sheet": "looks" }, """);
         var sheet = @case.WorkItems.Values.Single().Together!.Key;
         await host.Get<SheetDraftStore>().SaveAsync(Secretary.Person!.Value, sheet, Typed, seen: null);
         await host.MoveToAsync("2026-01-05T09:00");
@@ -202,6 +196,31 @@ public abstract class MovedWorkTests
 
         var draft = await host.Get<SheetDraftStore>().FindAsync(Deputy.Person!.Value, sheet);
         draft.ShouldNotBeNull().LeftBy.ShouldBe(Secretary.Person);
+    }
+
+    [Fact]
+    public async Task The_draft_of_an_approval_is_not_passed_on()
+    {
+        await using var host = await StartAsync();
+        var @case = await OpenVariantAsync(host, "Procedures.Task", "Procedures.Approval");
+        await host.Get<TaskDraftStore>().SaveAsync(@case.Id, ItemOf(@case), Secretary.Person!.Value, Typed);
+        await host.MoveToAsync("2026-01-05T09:00");
+
+        await EndPostAsync(host, new(2026, 1, 5));
+        (await host.MoveToAsync("2026-01-06T08:00")).Rerouted.ShouldBe(1);
+
+        (await DraftAsync(host, @case, Deputy)).ShouldBeNull();
+    }
+
+    /// <summary>Opens a case of the procedure with one step, in which a piece of text is replaced.</summary>
+    private static async Task<CaseState> OpenVariantAsync(TimersHost host, string text, string replacement)
+    {
+        const string id = "test-variant";
+        var json = SmallProcedures.DueJson.Replace(SmallProcedures.Due, id).Replace("\"TH\"", "\"TP\"");
+        await host.Get<DefinitionStore>().ImportAsync(json.Replace(text, replacement), publish: true);
+        var subject = new Subject(Subject.Applicant, new PersonId(900_000), null, "Người xin vào Đảng 014");
+        var open = new OpenCase(CaseIds.New(), DemoProvince.MainCell, subject, CaseJson.Empty) { By = Secretary };
+        return (await host.Runner.OpenAsync(id, open)).ShouldBeOfType<RunResult.Done>().Case;
     }
 
     private static Task<CaseState> OpenAsync(
@@ -239,7 +258,11 @@ public abstract class MovedWorkTests
         var first = CaseClock.Parse(since)!.Value;
         var texts = new List<string>();
         foreach (var mail in await host.EnvelopesAsync())
-            if (mail.Person == to.Person && mail.QueuedAt >= first && mail.Kind is not (MailKinds.Reminder or MailKinds.Notice))
+            if (
+                mail.Person == to.Person
+                && mail.QueuedAt >= first
+                && mail.Kind is not (MailKinds.Reminder or MailKinds.Notice)
+            )
                 texts.Add(
                     (await host.Get<OutboxPreview>().FindAsync(ReadScope.ForSystem, mail.Id, Language.Vietnamese))!.Text
                 );
