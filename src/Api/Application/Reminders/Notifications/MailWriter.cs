@@ -76,6 +76,8 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
     {
         switch (StandaloneModelOf(mail))
         {
+            case MorningMail moved when mail.Kind == MailKinds.MovedWork:
+                return MovedWorkMails.WithFooter(WriteMorning(Without(moved, IsDone), summaries, language));
             case MorningMail morning:
                 return WriteMorning(Without(morning, IsDone), summaries, language);
             case FollowUpMail followUp:

@@ -61,6 +61,18 @@ public sealed class MovedWorkMails(
         return lost.Count == 0 ? null : new(lost[false].Count(), [.. named], lost.Contains(true));
     }
 
+    /// <summary>The morning email's footer would be untrue: this one is also sent on a day off.</summary>
+    internal static MailContent? WithFooter(MailContent? content) =>
+        content is null
+            ? null
+            : content with
+            {
+                Footer = content.Language.Say(
+                    "Thư này gửi ngay vì có việc đã quá hạn, hoặc đến hạn chậm nhất vào ngày làm việc tới.",
+                    "This email was sent at once because a task is overdue, or is due by the next working day."
+                ),
+            };
+
     /// <summary>Ordinary and restricted work are judged separately, so that the email about one reveals nothing about the other.</summary>
     private async Task TellAsync(MorningBatch batch, ReferenceData current, Instant now, CancellationToken cancel)
     {
