@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Procedures.Organisations;
 
 namespace Procedures.Workflows.Tests.Organisations;
