@@ -26,6 +26,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                     DigestMail digest => digest.Lines.Select(line => line.Case),
                     MorningMail morning => morning
                         .Tasks.Select(task => task.Case)
+                        .Concat(morning.Lost?.Named.Select(task => task.Case) ?? [])
                         .Concat(morning.Parked)
                         .Concat(morning.Cause is { } cause ? [cause.Case] : [])
                         .Concat(morning.Notices.Select(notice => notice.Case)),
@@ -48,6 +49,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                 Kind: MailKinds.Digest
                     or MailKinds.Morning
                     or MailKinds.Brief
+                    or MailKinds.MovedWork
                     or MailKinds.FollowUp
                     or MailKinds.Restricted
                     or MailKinds.AccessRequest
@@ -74,6 +76,8 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
     {
         switch (StandaloneModelOf(mail))
         {
+            case MorningMail moved when mail.Kind == MailKinds.MovedWork:
+                return MovedWorkMails.WithFooter(WriteMorning(Without(moved, IsDone), summaries, language));
             case MorningMail morning:
                 return WriteMorning(Without(morning, IsDone), summaries, language);
             case FollowUpMail followUp:
