@@ -76,7 +76,7 @@ public abstract class SessionTests(AccountsHost host)
     }
 
     [Fact]
-    public async Task Ones_own_device_stays_signed_in_for_thirty_days_and_a_stolen_session_cannot_become_one()
+    public async Task Ones_own_device_stays_signed_in_until_it_is_unused_for_75_days_and_a_stolen_session_cannot_become_one()
     {
         var own = await host.SignInOnOwnDeviceAsync(user);
         var other = await PortalSession.SignInAsync(host, user);
@@ -84,11 +84,11 @@ public abstract class SessionTests(AccountsHost host)
         host.AdvanceTime(TimeSpan.FromMinutes(10));
         await other.PostAsync("/account", offer, "own-device");
 
-        host.AdvanceTime(TimeSpan.FromDays(29));
+        host.AdvanceTime(TimeSpan.FromDays(74));
         await ShouldBeSignedInAsync(own.Client);
         await ShouldBeSignedOutAsync(other.Client);
 
-        host.AdvanceTime(TimeSpan.FromDays(1));
+        host.AdvanceTime(TimeSpan.FromDays(75));
         await ShouldBeSignedOutAsync(own.Client);
     }
 

@@ -22,7 +22,7 @@ public sealed class AccessMails(
         var content = new MailContent
         {
             Language = Language.Vietnamese,
-            Subject = message.IsForPassword ? "Mã đặt lại mật khẩu" : "Mã xác nhận địa chỉ thư",
+            Subject = message.IsForPassword ? "Mã đặt lại mật khẩu hoặc đăng nhập máy mới" : "Mã xác nhận địa chỉ thư",
             Greeting = $"Kính gửi đồng chí {message.Name},",
             Lead = $"Đồng chí nhập mã dưới đây vào trang đang mở. Mã dùng được trong {CodeMessage.Minutes} phút.",
             Lines = [new("Mã", message.Code)],

@@ -9,8 +9,11 @@ public sealed class AccessOptions
     /// <summary>A browser's session ends this long after the sign-in, however much it is used.</summary>
     public int SessionHours { get; set; } = 24;
 
-    /// <summary>A session on a device that its owner has marked as their own ends this long after the sign-in. 0: nobody can mark one.</summary>
-    public int OwnDeviceDays { get; set; } = 30;
+    /// <summary>
+    /// A session on its owner's own device ends this long after its last request. The default allows for one missed monthly meeting and a
+    /// late one. 0: nobody can mark a device, or sign in without a password.
+    /// </summary>
+    public int OwnDeviceDays { get; set; } = 75;
 
     /// <summary>People may add passkeys and sign in with them.</summary>
     public bool Passkeys { get; set; } = true;

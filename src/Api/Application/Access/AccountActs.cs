@@ -177,7 +177,24 @@ public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : 
     public override bool IsOwn => true;
 }
 
-/// <param name="Old">null if the session has just begun with the account's one-time password</param>
+/// <summary>Uses up the one-time password in a slip's QR code, and leaves the account without a password. The caller has checked it.</summary>
+/// <param name="Stamp">the account's stamp at that check</param>
+/// <param name="NewStamp">replaces it, so a slip works once and every earlier session ends</param>
+public sealed record UseSlip(PersonId Person, string Stamp, string NewStamp) : UserAct(Person)
+{
+    public override string Name => UserAudit.SlipUsed.Code;
+    public override bool IsOwn => true;
+
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context)
+    {
+        if (context.Account is not { Enabled: true, OneTime: true } account || account.Stamp != Stamp)
+            return new(NoAccount);
+        var vouched = account.VouchedFor(context.RealNow);
+        return new(context.SaveAccount(vouched with { PasswordHash = null, OneTime = false, Stamp = NewStamp }));
+    }
+}
+
+/// <param name="Old">null if the session has just begun with the account's one-time password, or without a password</param>
 public sealed record ChangePassword(PersonId Person, string? Old, string New) : UserAct(Person)
 {
     public override string Name => UserAudit.PasswordChanged.Code;
@@ -187,15 +204,16 @@ public sealed record ChangePassword(PersonId Person, string? Old, string New) : 
 
     internal override ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
-        if (context.Account is not { PasswordHash: not null } account)
+        var isFirst = Old is null && context.Account is { HasNoPassword: true };
+        if (context.Account is not { } account || (account.PasswordHash is null && !isFirst))
             return new(NoAccount);
-        if (Old is null ? !account.OneTime : !PasswordHashes.Matches(account, Old))
+        if (Old is null ? !account.OneTime && !isFirst : !PasswordHashes.Matches(account, Old))
             return new(Refusal.Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
         if (
             Old is null
-                ? PasswordHashes.Matches(account, New)
+                ? !isFirst && PasswordHashes.Matches(account, New)
                 : Credentials.Normalized(New) == Credentials.Normalized(Old)
         )
             return new(

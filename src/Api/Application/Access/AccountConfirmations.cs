@@ -60,7 +60,7 @@ public sealed class AccountConfirmations(
             ? wasChosenInSession || !hasPassword
             : viewer.Session?.HasSecondFactor == true;
         return new(
-            showsCode ? CodeOf(account) : null,
+            showsCode && !viewer.HasNoPassword ? CodeOf(account) : null,
             [.. confirmers.Select(post => $"{post.Name}, {PostLabel(post, context)}")],
             [.. nearer.Select(post => $"{post.Name}, {PostLabel(post, context)}")]
         );
@@ -94,7 +94,7 @@ public sealed class AccountConfirmations(
                 account.Name,
                 account.UserName,
                 Post: string.Join("; ", posts.Select(post => PostLabel(post, context))),
-                HasPassword: !account.OneTime,
+                HasPassword: account is { OneTime: false, HasNoPassword: false },
                 Confirms: posts.Any(post => GuardedPosts.Approves(post.Role))
             );
         }

@@ -14,7 +14,8 @@ namespace Procedures.Api.Application.Access;
 
 /// <summary>
 /// Gives posts and accounts to many people in one transaction, then re-routes open tasks once. If it is repeated, people who have not chosen
-/// a password get a new one-time password, and the old one stops working. People who have chosen a password keep it.
+/// a password get a new one-time password, and the old one stops working. People who have chosen a password, or whose phone is signed in
+/// without one, keep their accounts.
 /// </summary>
 public sealed class AccountHandOuts(
     UserTransactions users,

@@ -91,6 +91,7 @@ internal sealed class HandingOutPlan(
     /// <summary>Whether the person has an account that is in use, or that was disabled on purpose.</summary>
     private bool HasAccountToKeep(PersonId person) =>
         users.Accounts.TryGetValue(person, out var account)
+        && !users.ShutOut.Contains(person)
         && (!account.OneTime || account.Sub is not null || !account.Enabled && !WorksOnPaper(person));
 
     private string? EmailOf(PersonId person) => emails.GetValueOrDefault(person) ?? users.People[person].Email;

@@ -64,6 +64,7 @@ public sealed class Logins(
             Visit = new(),
             MustSignInAgain = sessions.MustSignInAgain(session),
             LacksSecondFactor = options.Value.RequireSecondFactor && !session.HasSecondFactor,
+            HasNoPassword = account.HasNoPassword && session.Kind == SessionKind.WithoutPassword,
             HasEmail = account.Email is not null,
             HasRecoveryAddress = account.RecoveryAddress is not null,
         };

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Register.Imports;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Organisations;
@@ -57,7 +58,8 @@ public sealed class PostQueries(
     AccountHandOuts handOuts,
     ImportStore imports,
     ProvinceSums sums,
-    ViewContexts views
+    ViewContexts views,
+    CaseClock clock
 )
 {
     public const string Open = "open",
@@ -80,7 +82,7 @@ public sealed class PostQueries(
         var all = await sums.GetAsync(
             (query.Organisation, language, context.SeesSeveralCommunes),
             () => RowsAsync(query.Organisation, context),
-            await accounts.VersionAsync()
+            (await accounts.VersionAsync(), (await accounts.ShutOutAsync(clock.Real)).Count)
         );
         var rows = FilterByState(all, query.State).ToArray();
         var following = (
@@ -154,6 +156,7 @@ public sealed class PostQueries(
         var byPerson = (await accounts.AllAsync())
             .DistinctBy(account => account.Person)
             .ToDictionary(account => account.Person);
+        var shutOut = await accounts.ShutOutAsync(clock.Real);
         var offered = await OfferedPostsAsync(directory);
         var start = QueryValues.Organisation("organisation", within, directory) ?? directory.Root;
         var rows = new List<PostRowView>();
@@ -193,6 +196,7 @@ public sealed class PostQueries(
                         null => "none",
                         { Enabled: false } => "disabled",
                         { OneTime: true } => "one-time",
+                        _ when shutOut.Contains(account.Person) => "one-time",
                         _ => "enabled",
                     };
                     var isUnconfirmed = state == "enabled" && account!.Unconfirmed is not null;

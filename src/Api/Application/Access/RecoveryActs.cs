@@ -1,11 +1,12 @@
 using Procedures.Api.Application.Access.TwoPeople;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>The caller has checked the password, and the code that went to the address.</summary>
+/// <summary>The caller has checked the owner, and the code that went to the address.</summary>
 /// <param name="Address">null removes it</param>
 public sealed record SetRecoveryAddress(PersonId Person, string? Address) : UserAct(Person)
 {
@@ -34,10 +35,26 @@ public sealed record RecoverPassword(PersonId Person, string Stamp, string New) 
             return new(NoAccount);
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
-        // whoever runs the mail server or the gateway could read the code, but has no second factor
-        var unconfirmed = account.Unconfirmed ?? (account.SecondFactor is null ? new(SeenBy: null) : null);
-        return new(context.PutChosenPassword(account with { Unconfirmed = unconfirmed }));
+        return new(context.PutChosenPassword(account.Recovered()));
     }
+}
+
+/// <summary>Lets a new phone into an account that has no password, and shuts the old one out. The caller has checked the code.</summary>
+/// <param name="Stamp">the account's stamp when the code was sent; it changes here, so a code works once</param>
+public sealed record ReplaceDevice(PersonId Person, string Stamp) : UserAct(Person)
+{
+    public override string Name => UserAudit.DeviceReplaced.Code;
+    public override bool IsOwn => true;
+
+    /// <summary>A code never takes the place of a password that exists, or of an authenticator app.</summary>
+    public static bool IsOpenTo(Account account) => account is { Enabled: true, HasNoPassword: true, SecondFactor: null };
+
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
+        new(
+            context.Account is { } account && IsOpenTo(account) && account.Stamp == Stamp
+                ? context.SaveAndSignOut(account.Recovered())
+                : NoAccount
+        );
 }
 
 /// <summary>Another person confirms that the owner controls the account. This unlocks restricted content.</summary>

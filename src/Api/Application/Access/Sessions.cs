@@ -23,7 +23,7 @@ public sealed class Sessions(
 
     private static readonly TimeSpan JustAfterSignIn = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long a session on one's own device lasts. 0: the operator has switched this off.</summary>
+    /// <summary>How long a session on one's own device lasts after its last use. 0: the operator has switched this off.</summary>
     public int OwnDeviceDays => options.Value.OwnDeviceDays;
 
     /// <summary>Stores the session and its entry in the audit log.</summary>
@@ -71,7 +71,7 @@ public sealed class Sessions(
     /// <summary>A provider may shut somebody out without telling us, so its sessions are never prolonged.</summary>
     public bool MayMarkOwnDevice(Session session) =>
         OwnDeviceDays > 0
-        && session is { IsOwnDevice: false, Kind: SessionKind.Password or SessionKind.Passkey }
+        && session is { IsOwnDevice: false, Kind: not (SessionKind.Provider or SessionKind.Token) }
         && HasJustBegun(session);
 
     /// <summary>The caller has checked a code or a passkey of the session's account.</summary>
@@ -117,28 +117,30 @@ public sealed class Sessions(
             return false;
         // the operator may have shortened the time since the sign-in, or switched it off
         if (session.IsOwnDevice)
-            return Since(session.BeganAt) < TimeSpan.FromDays(OwnDeviceDays);
+            return Since(session.SeenAt) < OwnDeviceTime;
         return session.Kind == SessionKind.Token || Since(session.SeenAt) < IdleTime;
     }
 
     /// <summary>On one's own device, a sign-in is proof enough for restricted work and administration only as long as the idle time.</summary>
     internal bool MustSignInAgain(Session session) => session.IsOwnDevice && Since(session.BeganAt) >= IdleTime;
 
-    /// <summary>Resets the idle timeout, at most once a minute.</summary>
+    /// <summary>Resets the idle timeout, and the days of an own device, at most once a minute.</summary>
     internal async Task TouchAsync(Session session)
     {
         var isDue = session.Kind != SessionKind.Token && Since(session.SeenAt) >= TouchInterval;
-        if (isDue && !await store.TryTouchAsync(session.Id, clock.Real))
+        if (isDue && !await store.TryTouchAsync(session.Id, clock.Real, clock.Real + OwnDeviceTime))
             log.LogWarning("Could not extend a session: the database is not accepting writes.");
     }
 
     private TimeSpan IdleTime => TimeSpan.FromMinutes(options.Value.IdleMinutes);
 
+    private TimeSpan OwnDeviceTime => TimeSpan.FromDays(OwnDeviceDays);
+
     private Session OnOwnDevice(Session session) =>
         session with
         {
             IsOwnDevice = true,
-            EndsAt = session.BeganAt + TimeSpan.FromDays(OwnDeviceDays),
+            EndsAt = session.BeganAt + OwnDeviceTime,
         };
 
     private TimeSpan Since(Instant instant) =>

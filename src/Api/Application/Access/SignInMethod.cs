@@ -13,6 +13,8 @@ public sealed record SignInMethod(SessionKind Kind, bool HasSecondFactor)
 
     public static SignInMethod PasswordAlone { get; } = new(SessionKind.Password, HasSecondFactor: false);
 
+    public static SignInMethod WithoutPassword { get; } = new(SessionKind.WithoutPassword, HasSecondFactor: false);
+
     /// <summary>The caller has checked the password, and the code if the account has an authenticator app.</summary>
     public static SignInMethod PasswordAndAnyCode(Account account) =>
         new(SessionKind.Password, HasSecondFactor: account.SecondFactor is not null);

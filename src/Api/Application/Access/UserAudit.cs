@@ -112,6 +112,20 @@ internal static class UserAudit
         )
     );
 
+    internal static readonly AuditAct SlipUsed = new("slip-used", (row, _) =>
+        new(
+            $"Mã QR trên phiếu của đồng chí {row.PersonName} đã được dùng để đăng nhập.",
+            $"The QR code on {row.PersonName}'s slip was used to sign in."
+        )
+    );
+
+    internal static readonly AuditAct DeviceReplaced = new("device-replaced", (row, _) =>
+        new(
+            $"Đồng chí {row.PersonName} đăng nhập máy mới bằng mã gửi đến địa chỉ của mình.",
+            $"{row.PersonName} used a code to sign in on a new device."
+        )
+    );
+
     internal static readonly AuditAct PasswordRecovered = new("password-recovered", (row, _) =>
         new(
             $"Đồng chí {row.PersonName} đặt lại mật khẩu bằng mã gửi đến địa chỉ của mình.",

@@ -23,6 +23,7 @@ internal static class UsersRegistration
             .AddSingleton<Passkeys>()
             .AddSingleton<EditLocks>()
             .AddSingleton<LostDevices>()
+            .AddSingleton<SlipLinks>()
             .AddSingleton<SentForms>();
         services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
         services

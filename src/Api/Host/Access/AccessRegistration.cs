@@ -21,6 +21,8 @@ internal static class AccessRegistration
     private const string TokenKeyName = "Access:TokenKey";
     private const string SessionCookie = "session";
 
+    private static readonly TimeSpan CookieRenewal = TimeSpan.FromHours(1);
+
     public static IServiceCollection AddAccess(this IServiceCollection services, IConfiguration configuration)
     {
         CheckTokenKey(configuration[TokenKeyName]);
@@ -34,6 +36,7 @@ internal static class AccessRegistration
         services.AddSingleton<PasskeyForms>();
         services.AddSingleton<SentCodes>();
         services.AddSingleton<SignIns>();
+        services.AddSingleton<SlipSignIns>();
         services.AddSingleton<BrowserSessions>();
         services.AddSingleton<TokenSessions>();
         services.AddSingleton<IAuthorizationHandler, KnownViewerHandler>();
@@ -62,8 +65,13 @@ internal static class AccessRegistration
                 options.Cookie.HttpOnly = true;
                 options.Cookie.SameSite = SameSiteMode.Lax;
                 options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
-                // The session on the server decides when a cookie ends.
-                options.SlidingExpiration = false;
+                // The session on the server decides when a cookie ends. Only that of an own device moves with each visit.
+                options.SlidingExpiration = true;
+                options.Events.OnCheckSlidingExpiration = context =>
+                {
+                    context.ShouldRenew = context.Properties.IsPersistent && context.ElapsedTime >= CookieRenewal;
+                    return Task.CompletedTask;
+                };
                 options.LoginPath = "/sign-in";
                 options.AccessDeniedPath = "/status/403";
                 options.ReturnUrlParameter = "to";

@@ -34,7 +34,7 @@ internal sealed class SessionRefusalHandler : IAuthorizationMiddlewareResultHand
         if (authorizeResult.Forbidden && viewer is null)
             await http.ChallengeAsync();
         else if (viewer is { HasOneTimePassword: true })
-            await RedirectOrRefuseAsync(http, "/account/password", NewPasswordRequired);
+            await RedirectOrRefuseAsync(http, ProofPages.Password, NewPasswordRequired);
         else if (viewer is not null && authorizeResult.AuthorizationFailure is { FailCalled: true })
             await RedirectOrRefuseAsync(
                 http,

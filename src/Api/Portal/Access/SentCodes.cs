@@ -59,7 +59,7 @@ public sealed class SentCodes(
         return Send(userName, MayRecover(account) ? account : null, newAddress: null);
     }
 
-    /// <summary>The caller has checked the password.</summary>
+    /// <summary>The caller has checked that this is the owner.</summary>
     public Result<string> SendForAddress(HttpContext http, Account account, string address) =>
         throttle.MaySendCode(account.UserName, ClientNetwork.Of(http.Connection.RemoteIpAddress))
             ? Send(account.UserName, account, address)

@@ -24,8 +24,8 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             "password",
             new("Cấp mật khẩu một lần", "Issue one-time password"),
             new(
-                "Mật khẩu cũ, ứng dụng xác thực, khóa truy cập không dùng được nữa và mọi phiên đang mở kết thúc. Mật khẩu mới chỉ hiện một lần.",
-                "The old password, the authenticator app and all passkeys will stop working, and all sessions will be signed out. The new password is shown only once."
+                "Mật khẩu cũ, ứng dụng xác thực, khóa truy cập không dùng được nữa và mọi phiên đang mở kết thúc. Phiếu mới, kể cả cho điện thoại mới, chỉ hiện một lần.",
+                "The old password, the authenticator app and all passkeys will stop working, and all sessions will be signed out. The new slip, which also serves a new phone, is shown only once."
             ),
             new("Cấp mật khẩu", "Issue password"),
             new("Đã cấp mật khẩu.", "Password issued.")

@@ -7,6 +7,9 @@ public sealed record FrameView(string Organisation, string Name, IReadOnlyList<s
 {
     /// <summary>The first post, without its organisation.</summary>
     public string? Role { get; init; }
+
+    /// <summary>Signing out then needs a warning.</summary>
+    public bool HasNoPassword { get; init; }
 }
 
 internal sealed class FrameQueries(ViewContexts views)
@@ -30,6 +33,7 @@ internal sealed class FrameQueries(ViewContexts views)
         )
         {
             Role = viewer.Posts.Select(post => context.Role(post.Role)).FirstOrDefault(),
+            HasNoPassword = viewer.HasNoPassword,
         };
     }
 }

@@ -15,6 +15,8 @@ public sealed record Account(
     int Place = 0
 )
 {
+    private static readonly TimeSpan FirstFactorTime = TimeSpan.FromDays(1);
+
     /// <summary>Every session carries this stamp. Changing it ends all the account's sessions.</summary>
     public string Stamp { get; init; } = "";
 
@@ -38,6 +40,9 @@ public sealed record Account(
     /// <summary>While this is set, the account has no access to restricted content.</summary>
     public Unconfirmed? Unconfirmed { get; init; }
 
+    /// <summary>The owner has no password and no office account, as after signing in with the QR code on a slip.</summary>
+    public bool HasNoPassword => this is { PasswordHash: null, OneTime: false, Sub: null };
+
     /// <summary>
     /// Sets a password that somebody else gives out. This ends every session, and removes every other way in: the second factors, the
     /// recovery address and the link to the identity provider.
@@ -57,7 +62,16 @@ public sealed record Account(
         };
 
     /// <summary>The owner has just shown more than a password: a one-time password, or their voice to whoever confirms them.</summary>
-    public Account VouchedFor(Instant now) => this with { FirstFactorUntil = now + TimeSpan.FromDays(1) };
+    public Account VouchedFor(Instant now) => this with { FirstFactorUntil = now + FirstFactorTime };
+
+    public bool WasVouchedForWithin(TimeSpan time, Instant now) => now + FirstFactorTime < FirstFactorUntil + time;
+
+    /// <summary>Whoever runs the mail server or the gateway could read the code of a recovery, but has no second factor.</summary>
+    public Account Recovered() =>
+        this with
+        {
+            Unconfirmed = Unconfirmed ?? (SecondFactor is null ? new(SeenBy: null) : null),
+        };
 
     /// <summary>The password alone adds the first factor. Unless that is expected now, it may be a thief's, and must be confirmed.</summary>
     public Account WithFirstFactor(Instant now) =>
@@ -97,6 +111,13 @@ public sealed class AccountStore(IDatabase database)
     );
     private static readonly Statement AllUnconfirmed = new(
         $"select {Columns} where a.enabled and a.unconfirmed is not null order by p.sorted"
+    );
+    private static readonly Statement ReadShutOut = new(
+        """
+        select person from accounts where enabled and password_hash is null and not one_time and sub is null
+        and (user_name, stamp) not in (select user_name, stamp from sessions where ends_at > $1:long)
+        and (user_name, stamp) not in (select user_name, stamp from passkeys where not lost)
+        """
     );
     private static readonly Statement ReadVersion = new(
         "select (select coalesce(max(number), 0) from administration_acts), (select count(*) from accounts where one_time)"
@@ -152,6 +173,11 @@ public sealed class AccountStore(IDatabase database)
         await database.ReadAllAsync(ByPersons.Of(persons, row => found.TryAdd(row.Person(2), Read(row))));
         return found;
     }
+
+    /// <summary>The people who have no password and are signed in nowhere, so that they need a new slip.</summary>
+    /// <param name="now">in real time</param>
+    public async Task<HashSet<PersonId>> ShutOutAsync(Instant now) =>
+        [.. await database.ListAsync(ReadShutOut.With(now), row => row.Person(0))];
 
     /// <summary>Changes when an account is given, changed or first used.</summary>
     public Task<(int LastAct, long Unused)> VersionAsync() =>
@@ -229,6 +255,9 @@ public sealed class AccountStore(IDatabase database)
 
     internal static Query Reading(string issuer, string sub, Action<Account> onAccount) =>
         new(BySubject.With(issuer, sub), row => onAccount(Read(row)));
+
+    internal static Query ReadingShutOut(Instant now, Action<PersonId> onPerson) =>
+        new(ReadShutOut.With(now), row => onPerson(row.Person(0)));
 
     internal static Query ReadingAll(Action<Account> onAccount) => new(All.With(), row => onAccount(Read(row)));
 

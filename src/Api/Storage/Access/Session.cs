@@ -14,6 +14,9 @@ public enum SessionKind
 
     /// <summary>A browser signed in with a passkey.</summary>
     Passkey = 3,
+
+    /// <summary>A browser signed in with the QR code on a slip, or with a recovery code that was sent to its owner.</summary>
+    WithoutPassword = 4,
 }
 
 /// <summary>Where a sign-in comes from.</summary>
@@ -38,7 +41,7 @@ public sealed record Session
     /// <summary>The last request of a browser, to the minute.</summary>
     public required Instant SeenAt { get; init; }
 
-    /// <summary>The session ends then, however much it is used.</summary>
+    /// <summary>The session ends then. Only use on the owner's own device moves it.</summary>
     public required Instant EndsAt { get; init; }
     public required SignInOrigin Origin { get; init; }
 

@@ -33,7 +33,9 @@ public sealed class SessionStore(IDatabase database)
         values ($1:text, $2:text, $3:text, $4:int, $5:long, $6:long, $7:long, $8:text, $9:text, $10:int, $11:flag, $12:flag, $13:text, $14:text)
         """
     );
-    private static readonly Statement PutSeen = new("update sessions set seen_at = $2:long where id = $1:text");
+    private static readonly Statement PutSeen = new(
+        "update sessions set seen_at = $2:long, ends_at = case when own_device then $3:long else ends_at end where id = $1:text"
+    );
     private static readonly Statement PutStamp = new("update sessions set stamp = $2:text where id = $1:text");
     private static readonly Statement PutOwnDevice = new(
         "update sessions set own_device = $2:flag, ends_at = $3:long where id = $1:text"
@@ -65,12 +67,13 @@ public sealed class SessionStore(IDatabase database)
     /// Updates the session's last request. A failed or slow write does not throw, so people can keep reading while the disk is full or the
     /// standby is unavailable.
     /// </summary>
-    public async Task<bool> TryTouchAsync(string id, Instant now)
+    /// <param name="ownDeviceUntil">the new end, if the session is on the owner's own device</param>
+    public async Task<bool> TryTouchAsync(string id, Instant now, Instant ownDeviceUntil)
     {
         using var timeout = new CancellationTokenSource(MaxTouch);
         try
         {
-            await database.WriteAsync([PutSeen.With(id, now)], timeout.Token);
+            await database.WriteAsync([PutSeen.With(id, now, ownDeviceUntil)], timeout.Token);
             return true;
         }
         catch (Exception failure) when (failure is DbException or OperationCanceledException)

@@ -45,6 +45,13 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
             .OrderByDescending(post => directory.AncestorsAt(post.Organisation, today).Count);
     }
 
+    /// <summary>Whether a post of this person approves, confirms, inspects or administers, now or from a later day.</summary>
+    public bool HasPostWithSecondFactor(PersonId person) =>
+        directory
+            .AllPostsOf(person)
+            .Where(post => post.To is null || post.To >= today)
+            .Any(post => NeedsApprover(post.Role) || IsAssistant(post.Role));
+
     private static bool IsAssistant(string role) =>
         role is Roles.StandingDeputySecretary or Roles.OrganisationHead or Roles.OrganisationOfficer;
 

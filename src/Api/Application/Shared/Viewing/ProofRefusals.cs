@@ -16,4 +16,10 @@ public static class ProofRefusals
         "Việc này cần đăng nhập lại. Trên máy riêng, hệ thống chỉ nhớ đăng nhập cho việc thường.",
         "Sign in again to do this. Your own device stays signed in only for ordinary work."
     );
+
+    public static readonly Refusal Password = new(
+        SignInAgain.Code,
+        "Không có mật khẩu thì chỉ làm được việc thường. Đồng chí vào Tài khoản của tôi → Đặt mật khẩu.",
+        "Without a password, you can do only ordinary work. Go to My account → Set a password."
+    );
 }

@@ -59,6 +59,9 @@ public sealed record Viewer(
     /// <summary>Somebody else has seen the password, and no other person has confirmed the account since.</summary>
     public bool HasUnconfirmedAccount { get; init; }
 
+    /// <summary>The viewer signed in with a slip's QR code or a recovery code, and has never chosen a password.</summary>
+    public bool HasNoPassword { get; init; }
+
     /// <summary>The viewer signed in on their own device too long ago.</summary>
     public bool MustSignInAgain { get; init; }
 
@@ -81,6 +84,7 @@ public sealed record Viewer(
     public Refusal WhyUnconfirmed =>
         this switch
         {
+            { HasNoPassword: true } => ProofRefusals.Password,
             { MustSignInAgain: true } => ProofRefusals.SignInAgain,
             { LacksSecondFactor: true } => ProofRefusals.SecondFactor,
             _ => Refusals.Unconfirmed,

@@ -6,6 +6,7 @@ namespace Procedures.Api.Portal.Shared.Callers;
 /// <summary>The pages on which a session that is valid only for ordinary work gets its full rights.</summary>
 public static class ProofPages
 {
+    public const string Password = "/account/password";
     public const string SecondFactor = "/account/second-factor";
     public const string Confirmation = "/account?open=confirmation";
 
@@ -13,6 +14,7 @@ public static class ProofPages
     public static string For(Viewer viewer, string to) =>
         viewer switch
         {
+            { HasNoPassword: true } => Password,
             { MustSignInAgain: true } => Addresses.With("/sign-in", ("to", to)),
             { HasUnconfirmedFactor: true, LacksSecondFactor: false } => Confirmation,
             _ => Addresses.With(SecondFactor, ("to", to)),

@@ -17,7 +17,8 @@ namespace Procedures.Api.Storage.Access.Users;
 public sealed record UsersFound(
     IReadOnlyDictionary<PersonId, (string Name, string? State, string? Email)> People,
     IReadOnlyDictionary<PersonId, Account> Accounts,
-    HashSet<string> UserNames
+    HashSet<string> UserNames,
+    IReadOnlySet<PersonId> ShutOut
 );
 
 /// <summary>
@@ -129,17 +130,19 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         var people = new Dictionary<PersonId, (string, string?, string?)>();
         var accounts = new Dictionary<PersonId, Account>();
         var names = new HashSet<string>();
+        var shutOut = new HashSet<PersonId>();
         await transaction.ReadAsync([
             AccountStore.ReadingAll(account =>
             {
                 names.Add(account.UserName);
                 accounts.TryAdd(account.Person, account);
             }),
+            AccountStore.ReadingShutOut(clock.Real, person => shutOut.Add(person)),
             .. ReadPeople.Of(persons, row =>
                 people[row.Person(0)] = (row.Text(1), row.TextOrNull(2), row.TextOrNull(3))
             ),
         ]);
-        return new(people, accounts, names);
+        return new(people, accounts, names, shutOut);
     }
 
     /// <summary>The names to sign in with that begin like this one.</summary>
