@@ -129,7 +129,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     public async Task A_code_signs_a_new_phone_in_without_a_password_and_shuts_the_old_one_out()
     {
         const string Address = "moi@example.org";
-        var user = SecretaryOf(26);
+        var user = SecretaryOf(18);
         var old = await SignInWithSlipAsync(user);
         await old.OpenAsync("/account?open=recovery");
         await old.SendAsync(("code", await host.CodeOfAsync(Address, () => old.SendAsync(("address", Address)))));
@@ -147,7 +147,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     public async Task A_code_for_a_new_phone_does_not_get_round_a_password()
     {
         const string Address = "cu@example.org";
-        var user = SecretaryOf(27);
+        var user = SecretaryOf(19);
         await host.ConfirmAddressAsync(user, Address);
         var phone = await host.OpenAsync(ForgottenPasswordPage.ForNewDevice);
         var code = await host.CodeOfAsync(Address, () => phone.SendAsync(("userName", user)));
@@ -162,7 +162,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     [Fact]
     public async Task Without_a_password_an_address_is_added_only_just_after_signing_in()
     {
-        var phone = await SignInWithSlipAsync(SecretaryOf(28));
+        var phone = await SignInWithSlipAsync(SecretaryOf(20));
         await phone.OpenAsync("/account?open=recovery");
         var now = host.Time.GetUtcNow();
 

@@ -3,10 +3,10 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Access.Secrecy;
+using Procedures.Api.Tests.Designing;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Walkers;
-using static Procedures.Api.Tests.Register.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Access;
 
@@ -18,7 +18,10 @@ public sealed class SlipTests(RequiredFactorTests.StrictDemo host) : IClassFixtu
 
     private static int usedCells;
 
-    private readonly string secretary = SecretaryOf(10 + Interlocked.Increment(ref usedCells));
+    private readonly string secretary = host
+        .Accounts.Where(account => account.Text("role") == "cell-secretary")
+        .ElementAt(Interlocked.Increment(ref usedCells))
+        .Text("userName");
 
     [Fact]
     public async Task Opening_the_link_names_the_owner_and_changes_nothing()

@@ -41,7 +41,7 @@ public sealed class SlipJourney(Browser browser)
         await page.GotoAsync($"/administration/users/{person}/password");
         while (!page.Url.Contains("asked=", StringComparison.Ordinal))
         {
-            await page.Locator("main form button.main, main form button.danger").First.ClickAsync();
+            await page.Locator("main form button.main").ClickAsync();
             await page.WaitUntilLoadedAsync();
         }
         await official.ApproveAsAsync();
