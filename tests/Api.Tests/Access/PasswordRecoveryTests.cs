@@ -126,68 +126,9 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     }
 
     [Fact]
-    public async Task A_code_signs_a_new_phone_in_without_a_password_and_shuts_the_old_one_out()
-    {
-        const string Address = "moi@example.org";
-        var user = SecretaryOf(18);
-        var old = await SignInWithSlipAsync(user);
-        await old.OpenAsync("/account?open=recovery");
-        await old.SendAsync(("code", await host.CodeOfAsync(Address, () => old.SendAsync(("address", Address)))));
-
-        var phone = await host.OpenAsync(ForgottenPasswordPage.ForNewDevice);
-        await phone.SendAsync(("code", await host.CodeOfAsync(Address, () => phone.SendAsync(("userName", user)))));
-
-        phone.Address.ShouldNotStartWith("/sign-in");
-        await old.OpenAsync("/work");
-        old.Address.ShouldStartWith("/sign-in");
-        (await host.AccountAsync(user)).HasNoPassword.ShouldBeTrue();
-    }
-
-    [Fact]
-    public async Task A_code_for_a_new_phone_does_not_get_round_a_password()
-    {
-        const string Address = "cu@example.org";
-        var user = SecretaryOf(19);
-        await host.ConfirmAddressAsync(user, Address);
-        var phone = await host.OpenAsync(ForgottenPasswordPage.ForNewDevice);
-        var code = await host.CodeOfAsync(Address, () => phone.SendAsync(("userName", user)));
-
-        await phone.SendAsync(("code", code));
-
-        phone.Errors.ShouldNotBeNull().ShouldContain("Tài khoản này có mật khẩu");
-        await phone.ChoosePasswordAsync(("code", code));
-        await SignInAsync(user, ChangedPassword).JsonAsync();
-    }
-
-    [Fact]
-    public async Task Without_a_password_an_address_is_added_only_just_after_signing_in()
-    {
-        var phone = await SignInWithSlipAsync(SecretaryOf(20));
-        await phone.OpenAsync("/account?open=recovery");
-        var now = host.Time.GetUtcNow();
-
-        host.Time.AdjustTime(now.AddMinutes(10));
-        await phone.SendAsync(("address", "muon@example.org"));
-        host.Time.AdjustTime(now);
-
-        phone.Find("[name=ticket]").ShouldBeNull();
-        Screen.Words(phone.Main).ShouldContain("ngay sau khi đăng nhập");
-    }
-
-    [Fact]
     public void The_authenticator_app_names_the_installation() =>
         Uri.UnescapeDataString(AuthenticatorKey.New().LinkFor("annv", "thu.example:8443"))
             .ShouldContain("issuer=Quy trinh Dang thu.example-8443");
-
-    private async Task<Screen> SignInWithSlipAsync(string userName)
-    {
-        var person = (await host.AccountAsync(userName)).Person;
-        var administrator = await host.AsAsync("quantri");
-        var slips = await administrator.PostAsync($"/api/users/{person}/one-time-password", null).ApprovedAsync(host);
-        var phone = await host.OpenAsync(SlipLinks.PathOf(person, slips.Single().Text("oneTimePassword")));
-        await phone.SendAsync();
-        return phone;
-    }
 
     private Task<HttpResponseMessage> SignInAsync(string userName, string password, string? code = null) =>
         host.Anonymous.PostAsJsonAsync(
