@@ -55,7 +55,7 @@ public sealed class DemoReportTests(LivedInHost host)
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/");
         page.Text.ShouldContain("tháng 12/2025");
 
-        await page.FollowAsync("Xem thời hạn");
+        await page.FollowAsync("Đôn đốc trước hạn");
 
         page.Texts(".late-work > li").ShouldHaveSingleItem().ShouldContain("Phạm Văn Việt");
     }

@@ -50,6 +50,22 @@ public sealed class WorkLimitsTests
     }
 
     [Theory]
+    [InlineData(4, false)]
+    [InlineData(3, true)]
+    [InlineData(0, true)]
+    [InlineData(-1, false)]
+    public void A_statutory_limit_is_at_risk_at_its_last_step_when_few_days_remain(int statutory, bool isAtRisk)
+    {
+        var limits = LimitsOf("decision", 1, statutory);
+
+        var risk = LimitRisk.Find("decision", limits, Admission, Today, ShippedRules.Calendar, rule =>
+            ShippedRules.Book.At(rule, Today)
+        );
+
+        (risk is { Limit.Statutory: true, DaysNeeded: null }).ShouldBe(isAtRisk);
+    }
+
+    [Theory]
     [InlineData("check", true)]
     [InlineData("decide", true)]
     [InlineData("archive", false)]

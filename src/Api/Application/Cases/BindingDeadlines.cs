@@ -58,7 +58,7 @@ internal static class BindingDeadlines
     public static DeadlineView? Paused(DeadlineView? own, ViewContext context) =>
         own is null ? null : own with { State = DeadlineViews.Paused, Words = context.Say("Tạm dừng", "Paused") };
 
-    /// <summary>Returns a sentence about a statutory span that is at risk, ends today, or has passed. Otherwise null.</summary>
+    /// <summary>Returns a sentence about a statutory limit that is at risk, or a statutory span that has passed. Otherwise null.</summary>
     public static string? Warning(WorkItem item, CaseState @case, Definition definition, ViewContext context)
     {
         if (@case.Status != CaseStatus.Running)
@@ -66,13 +66,13 @@ internal static class BindingDeadlines
         var today = context.Today;
         var limits = WorkLimits.Of(item, @case, definition);
         var calendar = context.CalendarOf(@case.Organisation);
-        var shortfall = Shortfall.Find(item.Step, limits, definition, today, calendar, rule =>
+        var risk = LimitRisk.Find(item.Step, limits, definition, today, calendar, rule =>
             context.Rules.TryAt(rule, today, out var value, context.Province) ? value : null
         );
-        var reached = limits.All.FirstOrDefault(span =>
-            span is { Kind: LimitKind.Span, Statutory: true } && span.Due <= today
+        var passed = limits.All.FirstOrDefault(span =>
+            span is { Kind: LimitKind.Span, Statutory: true } && span.Due < today
         );
-        if ((shortfall?.Limit ?? reached) is not { } limit)
+        if ((risk?.Limit ?? passed) is not { } limit)
             return null;
         var name = context.Say(LimitWords.Name(limit, definition));
         var left = context.Say(LimitWords.Left(limit.DaysLeft(today, calendar))).ToLowerInvariant();
@@ -84,7 +84,7 @@ internal static class BindingDeadlines
                 "Quá hạn do quy định được sửa, chưa tính là chậm.",
                 "A rule was corrected, so this does not count as late yet."
             )
-            : shortfall?.Words.In(context.Language);
+            : risk?.Words.In(context.Language);
         return $"{name}: {limit.Due.Print()}, {left}. {remark}".TrimEnd();
     }
 }

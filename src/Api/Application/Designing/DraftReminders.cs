@@ -124,7 +124,7 @@ public sealed class DraftReminders(
         await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
         List<DraftEmailView> views = [];
         foreach (var (to, content) in emails)
-            views.Add(new(day, to, content.Subject, await renderer.HtmlAsync(content)));
+            views.Add(new(day, to, content.ShortSubject, await renderer.HtmlAsync(content)));
         return views;
     }
 }

@@ -13,6 +13,7 @@ internal static class LeadingRegistration
             .AddSingleton<OverdueQueries>()
             .AddSingleton<OverdueGroups>()
             .AddSingleton<FollowUpQueries>()
+            .AddSingleton<FollowUpOffers>()
             .AddSingleton<FollowUpCommands>()
             .AddSingleton<OverdueReassignment>()
             .AddSingleton<UnitMetricsReader>()

@@ -111,11 +111,11 @@ public abstract class MorningMailTests
             ]);
         TimesSentTo(mornings, TimersHost.Officer)
             .ShouldBe(
-                ["06/01 07:45", "09/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"],
-                "the notice of the first day, the brief of the week in which the limit ends, then what is late below"
+                ["06/01 07:45", "09/02 07:45", "10/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"],
+                "the notice of the first day, the brief of the week in which the limit ends, the warning, then what is late below"
             );
         TimesSentTo(mornings, CommitteeSecretary)
-            .ShouldBe(["09/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"]);
+            .ShouldBe(["09/02 07:45", "10/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"]);
         TimesSentTo(mornings, TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune))
             .ShouldBe(
                 ["09/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"],
@@ -264,6 +264,24 @@ public abstract class MorningMailTests
             $"Chi bộ thôn Bình Minh: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc"
         );
         mail.Text.ShouldContain($"Xem: https://quytrinh.example/cases?due=late&organisation={DemoProvince.MainCell}");
+    }
+
+    [Fact]
+    public async Task The_responsible_leader_is_warned_once_in_mid_week_and_higher_leaders_are_not()
+    {
+        await using var server = await SmtpPeer.StartAsync();
+        await using var host = await StartAsync(server.Settings());
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
+
+        var run = await host.MoveToAsync("2026-02-13T08:00");
+
+        var warnings = (await server.MailsAsync(run.Mails)).Where(mail => mail.Text.Contains("Có thể trễ hạn")).ToArray();
+        var warning = warnings.Where(mail => mail.To[0].Name == CommitteeSecretary.Name).ShouldHaveSingleItem();
+        warning.Subject.ShouldStartWith($"Có thể trễ hạn pháp định: Người xin vào Đảng 014 ({@case.Number})");
+        warning.Text.ShouldContain($"Đang chờ {TimersHost.Secretary.Name}: Lễ kết nạp");
+        warning.Text.ShouldContain("Còn 3 ngày làm việc");
+        var higher = TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune);
+        warnings.ShouldNotContain(mail => mail.To[0].Name == higher.Name);
     }
 
     [Fact]

@@ -11,6 +11,9 @@ public sealed record MailContent
     public required Language Language { get; init; }
     public required string Subject { get; init; }
 
+    /// <summary>The subject as it is sent.</summary>
+    public string ShortSubject => MailSubjects.Shorten(Subject);
+
     /// <summary>For a notice: the step that sent it.</summary>
     public string? Kind { get; init; }
     public required string Greeting { get; init; }

@@ -18,8 +18,13 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var parked = mail.Parked.Where(items.Cases.ContainsKey).ToArray();
         var ofTasks = Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.OfTask));
         var ofReminders = Section("reminders", reminders.Length, items.OfNotices(reminders, MainReminder));
+        var warnings = mail.Warnings.Where(warning => items.Cases.ContainsKey(warning.Case)).ToArray();
+        var ofWarnings = Section("at-risk", warnings.Length, warnings.Select(items.OfWarning));
         // what the subject names comes first
-        MailSection[] first = MainReminder is null ? [ofTasks, ofReminders] : [ofReminders, ofTasks];
+        MailSection[] first =
+            MainReminder is not null ? [ofReminders, ofTasks, ofWarnings]
+            : warnings.Any(warning => warning.Case == mail.Cause?.Case) ? [ofWarnings, ofTasks, ofReminders]
+            : [ofTasks, ofReminders, ofWarnings];
         MailSection[] sections =
         [
             .. first,

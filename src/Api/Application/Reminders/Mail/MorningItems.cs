@@ -61,6 +61,34 @@ internal sealed record MorningItems(
         }
     }
 
+    /// <summary>For a leader: the case, why its limit is at risk, and who has the work.</summary>
+    public MailItem OfWarning(MorningWarning warning)
+    {
+        var summary = Cases[warning.Case];
+        var definition = ReferenceData.Definitions.Find(summary.DefinitionVersion);
+        var limit = warning.Risk.Limit;
+        var tasks = warning.Assignees.GroupBy(assignee => assignee.Step, assignee => assignee.Person);
+        string?[] details =
+        [
+            Joined(", ", definition?.Name.In(Language), OrganisationOf(summary)),
+            .. tasks.Select(task => $"{Say("Đang chờ", "Waiting for")} {NamesOf(task)}: {StepName(task.Key)}"),
+            $"{LimitWords.Name(limit, definition).In(Language)}: {limit.Due.Print()}",
+            warning.Risk.Words.In(Language),
+        ];
+        return new(
+            Lead: $"{NameOf(summary)} ({summary.Number})",
+            Text: Joined("\n", details),
+            Button: new(Say("Xem và đôn đốc", "View and follow up"), Addresses.OfCase(warning.Case)),
+            State: DaysLeftText(limit, ReferenceData.CalendarOf(summary.Organisation, Day)),
+            Pressing: limit.Due <= Day
+        );
+
+        string StepName(string step) => definition?.Nodes.GetValueOrDefault(step)?.Label.In(Language) ?? step;
+
+        string NamesOf(IEnumerable<PersonId> people) =>
+            Joined(", ", [.. people.Take(MaxNames).Select(ReferenceData.Directory.NameOf)]);
+    }
+
     /// <param name="inSubject">the notice that the subject names, which always keeps its own line and button</param>
     public IEnumerable<MailItem> OfNotices(IEnumerable<MorningNotice> notices, MorningNotice? inSubject = null) =>
         notices
@@ -121,10 +149,11 @@ internal sealed record MorningItems(
 
     private string? Warning(string step, WorkLimits limits, Definition definition, WorkingCalendar calendar)
     {
-        var shortfall = Shortfall.Find(step, limits, definition, Day, calendar, rule =>
+        var risk = LimitRisk.Find(step, limits, definition, Day, calendar, rule =>
             ReferenceData.Rules.TryAt(rule, Day, out var value, ReferenceData.Province) ? value : null
         );
-        return shortfall?.Words.In(Language);
+        // the task's line already says when few days remain
+        return risk?.DaysNeeded is null ? null : risk.Words.In(Language);
     }
 
     /// <summary>If a task has several time limits, names the one that the days left refer to.</summary>

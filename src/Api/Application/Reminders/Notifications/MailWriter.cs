@@ -27,6 +27,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                     MorningMail morning => morning
                         .Tasks.Select(task => task.Case)
                         .Concat(morning.Parked)
+                        .Concat(morning.Warnings.Select(warning => warning.Case))
                         .Concat(morning.Cause is { } cause ? [cause.Case] : [])
                         .Concat(morning.Notices.Select(notice => notice.Case)),
                     _ => [],

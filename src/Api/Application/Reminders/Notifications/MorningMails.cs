@@ -4,6 +4,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;
+using Procedures.Deadlines;
 using Procedures.Digests;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
@@ -88,6 +89,11 @@ public sealed class MorningMails(
             .ToArray();
         var (mailed, optedOut) = await deadlines.MailedLinesAsync(cancel);
         var board = new DigestBoard(items, current.Directory, today);
+        var reachedUnits = leaders
+            .Values.Where(leader => readers.ContainsKey(leader.Person))
+            .SelectMany(leader => leader.Leads)
+            .ToHashSet();
+        var warnings = new LimitWarnings(await late.StatutoryAheadAsync(today), reachedUnits, current, today);
         var people = leaders
             .Keys.Concat(items.SelectMany(item => item.Handlers))
             .Concat(unmailed.Select(group => group.Key))
@@ -119,14 +125,10 @@ public sealed class MorningMails(
             var rhythm = MailChoices.RhythmOf(preferences.GetValueOrDefault(person), current, today);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
             var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
-            return new(concerned, rhythm, today)
+            ToldLine[] told = [.. OnlySent(mailed[person], unsent[person])];
+            var reader = new MorningRecipient(concerned, rhythm, today)
             {
-                Lines = Digest.Lines(
-                    board.For(concerned),
-                    OnlySent(mailed[person], unsent[person]),
-                    today,
-                    dueSoonDays
-                ),
+                Lines = Digest.Lines(board.For(concerned), told, today, dueSoonDays),
                 Waiting = [.. waiting[person]],
                 Unsent = [.. unsent[person]],
                 // a host that was down on Monday begins the week when it is back
@@ -134,6 +136,7 @@ public sealed class MorningMails(
                 BriefUnit = briefUnit,
                 NextBriefDay = briefUnit is null ? null : Weeks.NextStart(today, IsWorkingDay),
             };
+            return reader with { Warnings = warnings.For(reader, told) };
         }
     }
 
@@ -223,7 +226,7 @@ public sealed class MorningMails(
         string.Create(CultureInfo.InvariantCulture, $"morning/{person}/{day:yyyyMMdd}");
 
     internal static int DueSoonDays(ReferenceData current, DateOnly today) =>
-        current.Rules.At("digest.due-soon", today, current.Province).Duration.Duration.Amount;
+        current.Rules.At(LimitRisk.FewDaysRule, today, current.Province).Duration.Duration.Amount;
 
     internal static DateOnly LookAheadDate(ReferenceData current, DateOnly today, int dueSoonDays) =>
         current.Calendars.Province.AddWorkingDays(today, dueSoonDays).AddDays(MarginDays);

@@ -11,6 +11,9 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
     /// <summary>The deadlines that concern them.</summary>
     public ImmutableArray<DigestLine> Lines { get; init; } = [];
 
+    /// <summary>The statutory limits of other people's work that their email would name.</summary>
+    public ImmutableArray<LimitWarning> Warnings { get; init; } = [];
+
     /// <summary>Reminders and notices that wait for their next email.</summary>
     public ImmutableArray<WaitingMail> Waiting { get; init; } = [];
 
@@ -35,7 +38,13 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
 
     /// <summary>False if the person's work need not even be loaded.</summary>
     public bool MayHaveNews =>
-        IsBriefDue || !Waiting.IsEmpty || !Unsent.IsEmpty || Lines.Any(line => IsNews(line) || line.Item.Due == Today);
+        IsBriefDue
+        || !Waiting.IsEmpty
+        || !Unsent.IsEmpty
+        || MustBeWarned
+        || Lines.Any(line => IsNews(line) || line.Item.Due == Today);
+
+    private bool MustBeWarned => Warnings.Any(warning => warning.CausesMail);
 
     /// <summary>An email has reported their own overdue work, and it is still not done.</summary>
     private bool IsBehind => Lines.Any(line => !line.Item.Secret && IsOwn(line) && IsLate(line) && !IsNewlyLate(line));
@@ -56,6 +65,7 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
             return false;
         return tasks.Any(work => work.IsNews)
             || lines.Any(IsNews)
+            || (!restricted && MustBeWarned)
             || waiting.Any(news => restricted || !WaitsForBrief(news, tasks));
     }
 
@@ -67,6 +77,8 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
         CaseNews[] ordinary = [.. News.Where(news => !news.IsRestricted).OrderByDescending(news => news.IsImportant)];
         foreach (var news in ordinary.Where(news => news.IsUrgent))
             yield return news.Cause;
+        foreach (var warning in Warnings.Where(warning => warning.CausesMail))
+            yield return new(warning.Line.Case, new("Có thể trễ hạn pháp định", "Statutory deadline at risk"));
         foreach (var work in tasks.Where(work => work.IsNews))
             yield return new(work.Case, new("Việc mới", "New"));
         foreach (var work in tasks.Where(work => work.Due == Today))
@@ -92,6 +104,12 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
         from line in Lines
         where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsOwn(line))
         select new ToldLine(line.Item.Case, line.Item.Deadline, line.Consequence, line.Item.Due, Today);
+
+    public IEnumerable<ToldLine> MailedWarnings() =>
+        from warning in Warnings
+        where warning.IsNews
+        let line = warning.Line
+        select new ToldLine(line.Case, line.Deadline, Consequence.DueSoon, line.Risk.Limit.Due, Today);
 
     /// <summary>A reader of the brief learns there about other people's work, and about work that has long been late.</summary>
     private bool IsNews(DigestLine line)

@@ -73,7 +73,7 @@ public sealed class MorningWriter(
         var brief = reader.IsBriefDue ? await BriefAsync(reader, ownTasks, round) : null;
         if (brief is not null || reader.WantsMail(ownTasks, restricted: false))
         {
-            changes.Lines.AddRange(reader.MailedLines());
+            changes.Lines.AddRange(reader.MailedLines().Concat(reader.MailedWarnings()));
             if (Compose(reader, ownTasks, brief, round) is { } model)
                 Add(key, brief is null ? MailKinds.Morning : MailKinds.Brief, model);
         }
@@ -184,7 +184,7 @@ public sealed class MorningWriter(
             Language.Vietnamese
         );
         var hasNews = brief.News.Count > 0 || !brief.Needs.Lines.IsEmpty || !brief.Changes.Lines.IsEmpty;
-        return hasNews || brief.Reports is not null ? brief : null;
+        return hasNews || !reader.Warnings.IsEmpty || brief.Reports is not null ? brief : null;
     }
 
     /// <summary>Null when there is nothing to say.</summary>
@@ -200,10 +200,12 @@ public sealed class MorningWriter(
         CaseNews[] news = [.. reader.News.Where(entry => !entry.IsRestricted)];
         OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
         ImmutableArray<MorningNotice> notices = [.. MorningNotices.NotCoveredBy(listed, news)];
+        MorningWarning[] warnings = [.. reader.Warnings.Select(warning => warning.Line)];
         if (brief is not null)
             return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked)
             {
                 Brief = brief,
+                Warnings = warnings,
                 Cause = news.FirstOrDefault(entry => entry.IsUrgent)?.Cause,
             };
 
@@ -213,7 +215,7 @@ public sealed class MorningWriter(
             plan.Units.IsEmpty || round.Late is null
                 ? []
                 : [.. highest.SelectMany(unit => round.Late.ByResponsibleUnit(new(unit)))];
-        if (plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length == 0)
+        if (plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length + warnings.Length == 0)
             return null;
         return new(
             reader.Today,
@@ -225,6 +227,7 @@ public sealed class MorningWriter(
         )
         {
             Cause = reader.Causes(ownTasks).FirstOrDefault(),
+            Warnings = warnings,
             LateInAll = late.Sum(group => group.Items.Count),
         };
     }

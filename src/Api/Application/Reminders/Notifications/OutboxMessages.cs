@@ -82,7 +82,7 @@ public sealed class OutboxMessages(
             Date = mail.QueuedAt,
             From = smtp.Sender,
             To = [recipient],
-            Subject = content.Subject,
+            Subject = content.ShortSubject,
             TextBody = text,
             HtmlBody = html,
             Calendar = content.Calendar is { } meeting ? MeetingCalendar.Of(meeting, smtp.Sender, recipient) : null,

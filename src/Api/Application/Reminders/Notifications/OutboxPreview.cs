@@ -56,7 +56,7 @@ public sealed class OutboxPreview(
         await using var rendering = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(rendering.ServiceProvider, loggers);
         var (text, html) = await renderer.BodiesAsync(content);
-        return new RenderedMail(mail.Id, mail.Address ?? "", mail.Name, mail.QueuedAt, content.Subject, text, html)
+        return new RenderedMail(mail.Id, mail.Address ?? "", mail.Name, mail.QueuedAt, content.ShortSubject, text, html)
         {
             Language = language,
             Content = renderer.WithFictionNote(content),

@@ -33,10 +33,18 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
     public static IReadOnlyList<DueRow> Of(
         IEnumerable<DeadlineRowView> deadlines,
         Func<string, bool> isRating,
+        IReadOnlyList<FollowUpOffer> offers,
         Language language
-    ) => Fold(deadlines.Select(row => Of(row, isRating(row.Case.Procedure))), language);
+    )
+    {
+        var rows =
+            from row in deadlines
+            let offer = offers.FirstOrDefault(offer => offer.Case == row.Case.Id && offer.Deadline == row.Deadline.Id)
+            select Of(row, isRating(row.Case.Procedure), offer);
+        return Fold(rows, language);
+    }
 
-    private static DueRow Of(DeadlineRowView row, bool isOfRating) =>
+    private static DueRow Of(DeadlineRowView row, bool isOfRating, FollowUpOffer? offer) =>
         new(
             row.Case.Id,
             row.Case.Number,
@@ -50,6 +58,8 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
         {
             Due = row.Deadline.Due,
             Deadline = row.Deadline,
+            FollowUps = offer?.Earlier ?? [],
+            FollowUpAddress = offer?.Address,
             Rating = isOfRating
                 ? new(new OrganisationId(row.Case.Organisation.Id))
                 {
@@ -83,7 +93,8 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
             Subject = CellRatings.NameOf(members.Length, language),
             Holders = members.All(row => row.Holders == members[0].Holders) ? members[0].Holders : "",
             FollowUps = [.. members.SelectMany(row => row.FollowUps).Distinct()],
-            FollowUpAddress = members.Any(row => row.FollowUpAddress is not null)
+            // before the deadline, each member's row has its own button
+            FollowUpAddress = members.Any(row => row is { FollowUpAddress: not null, Deadline: null })
                 ? members[0].Rating!.FollowUpAddress
                 : null,
             HandOverAddress = null,

@@ -22,7 +22,7 @@ public sealed record FollowUpRequest(
 );
 
 /// <summary>
-/// Sends follow-ups to the assignees of overdue tasks or the heads of their units, and records the answers. Each
+/// Sends follow-ups to the assignees of tasks or the heads of their units, and records the answers. Each
 /// command is one transaction, which adds a comment to the cases of those tasks.
 /// </summary>
 public sealed class FollowUpCommands(
@@ -56,7 +56,7 @@ public sealed class FollowUpCommands(
         if (Validate(request) is { } invalid)
             return invalid;
         var context = views.Context(viewer, Language.Vietnamese);
-        var work = await late.ReadAsync(request.Filter.Unit, context.Today);
+        var work = await late.ToFollowUpAsync(request.Filter, context, mayBeCached: false);
         var candidates = FollowUpQueries.Candidates(work, request.Filter, context);
         AssigneeTasks[] recipients = [];
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
@@ -153,7 +153,7 @@ public sealed class FollowUpCommands(
             MailKinds.FollowUp,
             followUp.Person,
             name,
-            new FollowUpMail(followUp, count),
+            new FollowUpMail(followUp, count) { IsAhead = items.Count > 0 && items.All(item => item.Due >= now.Day) },
             now
         );
         var message = gateway.Value.IsConfigured

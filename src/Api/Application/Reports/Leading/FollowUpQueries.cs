@@ -9,9 +9,13 @@ namespace Procedures.Api.Application.Reports.Leading;
 public sealed record FollowUpReceiver(LateHolderView Holder, IReadOnlyList<LateRowView> Items, bool IsHead);
 
 /// <param name="IsCut">there are more overdue tasks than one follow-up can cover</param>
-public sealed record FollowUpPreview(IReadOnlyList<FollowUpReceiver> Receivers, bool IsCut);
+public sealed record FollowUpPreview(IReadOnlyList<FollowUpReceiver> Receivers, bool IsCut)
+{
+    /// <summary>None of the tasks is overdue yet.</summary>
+    public bool IsAhead => Receivers.Count > 0 && Receivers.All(receiver => receiver.Holder.Days == 0);
+}
 
-/// <summary>A follow-up as its recipient sees it, with the work that is still late and still theirs or their unit's.</summary>
+/// <summary>A follow-up as its recipient sees it, with the work that is still open and still theirs or their unit's.</summary>
 /// <param name="OthersHoldSome">some tasks are assigned to people whom the recipient leads</param>
 public sealed record ReceivedFollowUp(FollowUp Urging, IReadOnlyList<LateRowView> Items, bool OthersHoldSome);
 
@@ -29,7 +33,7 @@ public sealed class FollowUpQueries(
     public async Task<FollowUpPreview> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
-        var work = await late.CachedAsync(filter.Unit);
+        var work = await late.ToFollowUpAsync(filter, context, mayBeCached: true);
         var all = Candidates(work, filter, context);
         var followedUpToday = await followUps.FollowedUpOnAsync(context.Today, all.Select(assigned => assigned.Person));
         AssigneeTasks[] waiting = [.. all.Where(assigned => !followedUpToday.Contains(assigned.Person))];

@@ -21,6 +21,11 @@ public static class FollowUpWords
         "Please complete your overdue tasks as soon as possible, or let me know what is holding them up."
     );
 
+    public static readonly Text SuggestedAhead = new(
+        "Đề nghị đồng chí giải quyết việc này đúng hạn, hoặc báo lại vướng mắc.",
+        "Please complete this task on time, or let me know what is holding it up."
+    );
+
     public static readonly Text SuggestedForFigures = new(
         "Đề nghị đồng chí kiểm tra, cho biết nguyên nhân và hướng khắc phục.",
         "Please look into this and let me know the cause and how you plan to address it."
@@ -96,8 +101,8 @@ public static class FollowUpWords
     {
         var followUp = mail.Urging;
         var lead = language.Say(
-            $"Đồng chí {followUp.LeaderName} đôn đốc {mail.Count} việc quá hạn",
-            $"{followUp.LeaderName} is following up on {Plural.Of(mail.Count, "overdue task")}"
+            $"Đồng chí {followUp.LeaderName} đôn đốc {mail.Count} việc{(mail.IsAhead ? "" : " quá hạn")}",
+            $"{followUp.LeaderName} is following up on {Plural.Of(mail.Count, mail.IsAhead ? "task" : "overdue task")}"
         );
         var button =
             followUp.Asks == FollowUpReplyKinds.Nothing

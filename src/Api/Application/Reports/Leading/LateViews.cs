@@ -19,7 +19,7 @@ public sealed record LateHolderView(int Person, string Name, string Post, int Co
 }
 
 /// <param name="Place">the organisation of the case</param>
-/// <param name="Days">working days late</param>
+/// <param name="Days">working days late; 0 for a task that is followed up before its deadline</param>
 public sealed record LateRowView(
     string Case,
     string Number,

@@ -96,6 +96,24 @@ public sealed class OverdueQueries(
         return new(await store.WithinAsync(current.Directory.ReachAt(unit, today), today), current, today);
     }
 
+    /// <summary>
+    /// Returns the work that a follow-up chooses from. If it is about one case, and nobody whom the viewer leads is late
+    /// with the selected tasks, these are the tasks that still have time.
+    /// </summary>
+    internal async Task<OverdueTasks> ToFollowUpAsync(OverdueFilter filter, ViewContext context, bool mayBeCached)
+    {
+        var late = await (mayBeCached ? CachedAsync(filter.Unit) : ReadAsync(filter.Unit, context.Today));
+        if (filter.Case is not { } id || context.Actionable(late.List(filter), filter).Any())
+            return late;
+        // a task under several deadlines counts once, with the earliest
+        var running = (await store.OfCasesAsync([id], context.Today))
+            .Where(filter.Matches)
+            .DistinctBy(item => string.Join(' ', item.Assignees.Select(assignee => assignee.WorkItem)));
+        return new(running, referenceData.Current, context.Today);
+    }
+
+    internal Task<List<OverdueItem>> StatutoryAheadAsync(DateOnly today) => store.StatutoryAheadAsync(today);
+
     internal void ClearCache() => sums.Forget<OverdueTasks>(referenceData.Current.Directory.Root);
 
     internal async Task<LateHolderView[]> AssigneesAsync(

@@ -92,9 +92,11 @@ internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData
 
     public Text ProcedureName(OverdueItem item) => referenceData.Definitions.Find(item.Case.DefinitionVersion)!.Name;
 
-    /// <summary>In working days. Work that is late only by days off counts as one day late.</summary>
+    /// <summary>In working days. Work that is late only by days off counts as one day late. 0 until it is due.</summary>
     public int DaysLate(OverdueItem item) =>
-        Math.Max(1, referenceData.CalendarOf(item.Case.Organisation, today).WorkingDaysBetween(item.Due, today));
+        item.Due >= today
+            ? 0
+            : Math.Max(1, referenceData.CalendarOf(item.Case.Organisation, today).WorkingDaysBetween(item.Due, today));
 
     public Text StepName(OverdueItem item) =>
         NameOf(item.Of, referenceData.Definitions.Find(item.Case.DefinitionVersion)!);

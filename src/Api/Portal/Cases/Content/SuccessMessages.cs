@@ -67,6 +67,7 @@ internal static class SuccessMessages
                 "Case reopened for a late entry. The task is shown below."
             ),
             "move" => new("Đã chuyển hồ sơ.", "Case moved."),
+            "follow-up" => new("Đã gửi lời đôn đốc.", "Follow-up sent."),
             "extend" => new("Đã gia hạn.", "Deadline extended."),
             "reassign" => new("Đã giao việc cho người khác.", "Task reassigned."),
             "delegate" => new(

@@ -115,6 +115,9 @@ public sealed record MorningMail(
     /// <summary>Overdue work in all units, also in those that did not fit. Null in emails of earlier releases.</summary>
     public int? LateInAll { get; init; }
 
+    /// <summary>The statutory limits that other people's work is unlikely to meet, for a leader.</summary>
+    public IReadOnlyList<MorningWarning> Warnings { get; init; } = [];
+
     /// <summary>At the beginning of a week, a leader reads this in place of the tasks and the units.</summary>
     public Brief? Brief { get; init; }
 
@@ -125,8 +128,17 @@ public sealed record MorningMail(
 /// <param name="News">"Vừa quá hạn"</param>
 public sealed record MorningCause(CaseId Case, Text News);
 
-/// <summary>A leader follows up with the receiver about some overdue work.</summary>
-public sealed record FollowUpMail(FollowUp Urging, int Count) : MailModel;
+/// <param name="Assignees">who has the work that the limit covers; empty while the case only waits</param>
+public sealed record MorningWarning(CaseId Case, int Deadline, LimitRisk Risk, ImmutableArray<MorningAssignee> Assignees);
+
+public sealed record MorningAssignee(PersonId Person, string Step);
+
+/// <summary>A leader follows up with the receiver about some work.</summary>
+public sealed record FollowUpMail(FollowUp Urging, int Count) : MailModel
+{
+    /// <summary>None of the work is overdue yet.</summary>
+    public bool IsAhead { get; init; }
+}
 
 /// <param name="News">whether the task is new or returned; null if the receiver already knows of it</param>
 public sealed record MorningTask(

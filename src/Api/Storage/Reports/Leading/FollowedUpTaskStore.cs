@@ -5,15 +5,19 @@ namespace Procedures.Api.Storage.Reports.Leading;
 
 /// <summary>A follow-up, as far as it was about the work of one organisation.</summary>
 /// <param name="Name">of the person who was followed up</param>
-/// <param name="IsLate">that work is still overdue today; always true for figures</param>
-public sealed record FollowedUpTask(FollowUp Urging, string Name, string UnitPath, bool IsLate);
+/// <param name="IsOpen">the deadline of that work is still running; always true for figures</param>
+public sealed record FollowedUpTask(FollowUp Urging, string Name, string UnitPath, bool IsOpen)
+{
+    /// <summary>The work is open, and not overdue yet.</summary>
+    public bool IsAhead { get; init; }
+}
 
 /// <summary>Reads follow-ups by the unit whose work they were about. Restricted work is never among it.</summary>
 public sealed class FollowedUpTaskStore(IDatabase database)
 {
-    private static readonly string StillLate = $"""
-        exists (select 1 from deadlines d where d.case_id = k.case_id and d.deadline = k.deadline
-            and d.due < $1:day and not d.resting and d.{ByClass.Unrestricted})
+    private static readonly string Running = $"""
+        select 1 from deadlines d where d.case_id = k.case_id and d.deadline = k.deadline
+            and not d.resting and d.{ByClass.Unrestricted}
         """;
 
     // "|| ''" makes the database start with the few follow-ups, not with the many cases of the unit
@@ -21,11 +25,12 @@ public sealed class FollowedUpTaskStore(IDatabase database)
         $"""
         select distinct {FollowUpStore.Columns},
             coalesce((select name from persons where id = u.person), ''), c.unit_path,
-            case when c.status = 'running' and {StillLate} then 1 else 0 end
+            case when c.status = 'running' and exists ({Running}) then 1 else 0 end,
+            case when exists ({Running} and d.due >= $1:day) then 1 else 0 end
         from urged_work k
         join urgings u on u.person = k.person and u.day = k.day
         join {CaseRows.ForAnybody} c on c.id = k.case_id
-        where (k.day >= $2:day or {StillLate}) and (c.unit_path || '') >= $3:text and (c.unit_path || '') < $4:text
+        where (k.day >= $2:day or exists ({Running})) and (c.unit_path || '') >= $3:text and (c.unit_path || '') < $4:text
         """
     );
 
@@ -40,12 +45,15 @@ public sealed class FollowedUpTaskStore(IDatabase database)
     public Task<List<(FollowUp Urging, string Name)>> OfFiguresAsync(DateOnly since) =>
         database.ListAsync(ReadOfFigures.With(since), row => (FollowUpStore.Read(row), row.Text(8)));
 
-    /// <summary>The follow-ups from a date on, and older ones whose work is still overdue.</summary>
+    /// <summary>The follow-ups from a date on, and older ones whose work is still open.</summary>
     public Task<List<FollowedUpTask>> WithinAsync(string path, DateOnly since, DateOnly today) =>
         database.ListAsync(ReadWithin.With(today, since, path, UnitPaths.EndOf(path)), row => new FollowedUpTask(
             FollowUpStore.Read(row),
             row.Text(8),
             row.Text(9),
-            IsLate: row.Int(10) == 1
-        ));
+            IsOpen: row.Int(10) == 1
+        )
+        {
+            IsAhead = row.Int(11) == 1,
+        });
 }

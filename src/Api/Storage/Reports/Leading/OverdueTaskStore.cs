@@ -14,9 +14,15 @@ public sealed record OverdueAssignee(
     string Role,
     OrganisationId Organisation,
     int WorkItem
-);
+)
+{
+    public string Step { get; init; } = "";
 
-/// <summary>A deadline that has passed.</summary>
+    /// <summary>The deadline of the task's own step.</summary>
+    public DateOnly? StepDue { get; init; }
+}
+
+/// <summary>A running deadline with its assignees. Figures and lists have only those that have passed.</summary>
 /// <param name="Of">the step or the span</param>
 /// <param name="Assignees">for a span: everybody who has ordinary work that it covers</param>
 public sealed record OverdueItem(
@@ -38,6 +44,8 @@ public sealed record OverdueItem(
     public CaseId? Parent { get; init; }
 
     public bool IsStatutory { get; init; }
+
+    public bool IsSpan { get; init; }
 
     public bool IsAssignedTo(PersonId person) => Assignees.Any(assignee => assignee.Person == person);
 }
@@ -72,9 +80,11 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
 
     private static readonly Statement ReadFollowedUp = new(
         Select(
-            $"{IsLate} and (d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2:int and day = $3:day)"
+            "(d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2:int and day = $3:day)"
         )
     );
+    private static readonly ManyStatement ReadOfCases = new(Select("d.case_id in ($keys:case)"));
+    private static readonly Statement ReadStatutoryAhead = new(Select("d.due >= $1 and d.statutory"));
 
     private static readonly Statement CountPassed = new(
         $"select count(*) from deadlines where due < $1:day and not resting and {ByClass.Unrestricted}"
@@ -85,12 +95,20 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
     {
         var areFew = database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
         var read = areFew ? FromFewLate : await LateWithin.StatementAsync(database, path, today);
-        return await ReadAsync(read.With(today, path, UnitPaths.EndOf(path)), today, cancel);
+        return await ReadAsync([read.With(today, path, UnitPaths.EndOf(path))], today, allowsCatchUp: true, cancel);
     }
 
-    /// <summary>Returns the work of a follow-up that is still overdue.</summary>
+    /// <summary>Returns the work of a follow-up that is still open.</summary>
     public Task<List<OverdueItem>> FollowedUpAsync(FollowUp followUp, DateOnly today) =>
-        ReadAsync(ReadFollowedUp.With(today, followUp.Person, followUp.Day), today, default);
+        ReadAsync([ReadFollowedUp.With(today, followUp.Person, followUp.Day)], today);
+
+    /// <summary>Returns all deadlines of these cases, passed or not.</summary>
+    public Task<List<OverdueItem>> OfCasesAsync(IEnumerable<CaseId> cases, DateOnly today) =>
+        ReadAsync(ReadOfCases.Calls(cases, today), today);
+
+    /// <summary>Returns the statutory deadlines of the whole province that have not passed, the earliest first.</summary>
+    public Task<List<OverdueItem>> StatutoryAheadAsync(DateOnly today) =>
+        ReadAsync([ReadStatutoryAhead.With(today)], today);
 
     /// <summary>A cheap number that changes when overdue work ends.</summary>
     public Task<long> VersionAsync(DateOnly today) => database.SingleAsync(CountPassed.With(today), row => row.Long(0));
@@ -100,13 +118,13 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
             select c.id, c.number, c.subject_name, c.definition_version, c.organisation,
                 c.procedure, d.unit_path, c.subject_person, c.parent,
                 d.deadline, d."of", d.due, d.is_span, a.person, a.role, a.organisation, a.item,
-                coalesce((select name from persons where id = a.person), ''), w.opened_at, w.step, d.statutory
+                coalesce((select name from persons where id = a.person), ''), w.opened_at, w.step, d.statutory, w.due
             from deadlines d
             join {CaseRows.ForAnybody} c on c.id = d.case_id
             left join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Unrestricted}
                 and (d.is_span or w.item = d.work_item)
             left join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
-            where {condition} and {DeadlineRow.IsNotExcusedOn("$1")}
+            where {condition} and {DeadlineRow.IsNotExcusedOn("$1:day")}
                 and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Unrestricted}
             order by d.due, c.number, d.deadline, a.person
             """;
@@ -124,12 +142,18 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         return today <= DeadlineArithmetic.Due(arrivedOn, time, current.CalendarOf(item.Case.Organisation, today));
     }
 
-    private async Task<List<OverdueItem>> ReadAsync(Call call, DateOnly today, CancellationToken cancel)
+    /// <param name="allowsCatchUp">leaves out the assignees who have just received work that was already late</param>
+    private async Task<List<OverdueItem>> ReadAsync(
+        IEnumerable<Call> calls,
+        DateOnly today,
+        bool allowsCatchUp = false,
+        CancellationToken cancel = default
+    )
     {
         var automaticSpans = referenceData.Current.Definitions.AutomaticSpans.ToHashSet();
         var inUse = referenceData.Current.InUse;
         var items = new List<OverdueItem>();
-        await database.ReadAsync(cancel, new Query(call, Add));
+        await database.ReadAllAsync(calls.Select(call => new Query(call, Add)), cancel);
         return items;
 
         // a deadline has one row for each assignee
@@ -143,12 +167,16 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
                 items.Add(ItemOf(row));
             if (row.PersonOrNull(13) is not { } person)
                 return;
-            if (HasJustArrived(items[^1], row.Instant(18).Day, today))
+            if (allowsCatchUp && HasJustArrived(items[^1], row.Instant(18).Day, today))
                 return;
             var definition = referenceData.Current.Definitions.Find(row.Text(3));
             if (row.Flag(12) && definition?.SpanCovers(row.Text(10), row.Text(19)) == false)
                 return;
-            var assignee = new OverdueAssignee(person, row.Text(17), row.Text(14), row.Organisation(15), row.Int(16));
+            var assignee = new OverdueAssignee(person, row.Text(17), row.Text(14), row.Organisation(15), row.Int(16))
+            {
+                Step = row.Text(19),
+                StepDue = row.DayOrNull(21),
+            };
             items[^1] = items[^1] with { Assignees = items[^1].Assignees.Add(assignee) };
         }
     }
@@ -161,5 +189,6 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
             Subject = row.PersonOrNull(7),
             Parent = row.CaseOrNull(8),
             IsStatutory = row.Flag(20),
+            IsSpan = row.Flag(12),
         };
 }

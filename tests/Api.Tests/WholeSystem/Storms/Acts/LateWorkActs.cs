@@ -18,7 +18,11 @@ internal static class LateWorkActs
     {
         var unit = turn.AnyCommittee;
         var leader = turn.Dice.OneOf(turn.Staff.Approver, turn.Staff.Nearest(unit, Roles.CommitteeSecretary));
-        var address = $"/api/late/urge?organisation={unit}&holders={turn.Dice.Chance(30)}";
+        // a follow-up of one case also reaches tasks that are not due yet
+        var address =
+            turn.Dice.Chance(30) && turn.Dice.Pick(turn.Desk.Cases.Open) is { } open
+                ? $"/api/late/urge?case={open.Id}"
+                : $"/api/late/urge?organisation={unit}&holders={turn.Dice.Chance(30)}";
         var receiver = turn.Dice.Pick(await NotYetFollowedUpAsync(turn, leader, address));
 
         var followUp = new

@@ -19,11 +19,11 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         Promised,
         Answered,
         NoAnswerNeeded,
-        NoLongerLate,
+        Ended,
     }
 
-    /// <param name="Latest">the person's latest follow-up; one whose work is still late comes before the others</param>
-    /// <param name="Promise">the latest follow-up that was answered with a day, if its work is still late</param>
+    /// <param name="Latest">the person's latest follow-up; one whose work is still open comes before the others</param>
+    /// <param name="Promise">the latest follow-up that was answered with a day, if its work is still open</param>
     private sealed record Result(FollowedUpTask Latest, FollowUp? Promise, State State);
 
     private readonly ILookup<string, FollowedUpTask> byPath = UnitPaths.RollUp(all, task => task.UnitPath);
@@ -51,9 +51,9 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         return new(results.Length, answered, missed, words, AddressOf(unit)) { LatestAnswers = LatestAnswersIn(unit) };
     }
 
-    /// <summary>The worst state of those whose work is still late. Null if there is nobody.</summary>
+    /// <summary>The worst state of those whose work is still open. Null if there is nobody.</summary>
     public FollowUpView? FollowUpOf(OrganisationId unit) =>
-        ResultsIn(unit) is [{ State: not State.NoLongerLate } worst, ..] ? Describe(worst, AddressOf(unit)) : null;
+        ResultsIn(unit) is [{ State: not State.Ended } worst, ..] ? Describe(worst, AddressOf(unit)) : null;
 
     /// <summary>The same as part of a sentence about the unit.</summary>
     public string? NoteOn(OrganisationId unit) =>
@@ -70,8 +70,8 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
             result.Latest.Name,
             context.Organisation(place),
             result.Latest.Urging.Day,
-            Describe(result, figures.Count > 0 ? $"/?unit={place}" : new OverdueFilter(place).Address),
-            result.Latest.IsLate ? answer : null
+            Describe(result, WorkAddress(result.Latest, place)),
+            result.Latest.IsOpen ? answer : null
         )
         {
             Figures = figures,
@@ -79,10 +79,18 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
             Message = figures.Count > 0 ? result.Latest.Urging.Message : null,
         };
 
+    private static string WorkAddress(FollowedUpTask task, OrganisationId place) =>
+        task switch
+        {
+            { Urging.Figures.Count: > 0 } => $"/?unit={place}",
+            { IsAhead: true } => $"/cases?due=open&organisation={place}",
+            _ => new OverdueFilter(place).Address,
+        };
+
     private string? LatestAnswersIn(OrganisationId unit)
     {
         var answers = TasksIn(unit)
-            .Where(task => task is { IsLate: true, Urging.IsAnswered: true })
+            .Where(task => task is { IsOpen: true, Urging.IsAnswered: true })
             .OrderByDescending(task => (task.Urging.Day, task.Urging.Person))
             .DistinctBy(task => task.Urging.Person)
             .Take(MaxAnswers)
@@ -121,7 +129,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     private Result[] ResultsIn(OrganisationId unit) =>
         [
             .. TasksIn(unit)
-                .OrderByDescending(task => (task.IsLate, task.Urging.Day))
+                .OrderByDescending(task => (task.IsOpen, task.Urging.Day, !task.IsAhead))
                 // each follow-up about figures has its own answer
                 .GroupBy(task => (task.Urging.Person, task.Urging.Figures.Count > 0 ? task.Urging.Day : default))
                 .Select(ResultOf)
@@ -131,10 +139,10 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     private Result ResultOf(IEnumerable<FollowedUpTask> ofPerson)
     {
         var latest = ofPerson.First();
-        var promise = ofPerson.FirstOrDefault(task => task is { IsLate: true, Urging.PromisedDay: not null })?.Urging;
+        var promise = ofPerson.FirstOrDefault(task => task is { IsOpen: true, Urging.PromisedDay: not null })?.Urging;
         var state = latest switch
         {
-            { IsLate: false } => State.NoLongerLate,
+            { IsOpen: false } => State.Ended,
             // only the leader can say whether a figure has improved enough
             { Urging.Figures.Count: > 0 } when promise?.PromisedDay < context.Today => State.PromiseToCheck,
             // a second follow-up does not wipe out a missed promise; only a new promise does
@@ -165,7 +173,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
             State.Promised => context.Say($"Hẹn {day}", $"Promised by {day}"),
             State.Answered => context.Say("Đã trả lời", "Replied"),
             State.NoAnswerNeeded => context.Say("Đã đôn đốc", "Followed up"),
-            State.NoLongerLate => context.Say("Không còn quá hạn", "No longer overdue"),
+            State.Ended => context.Say("Không còn tồn đọng", "No longer pending"),
         };
         return new(words, address) { IsMissed = result.State == State.Missed };
     }

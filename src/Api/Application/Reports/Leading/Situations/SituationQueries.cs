@@ -106,7 +106,7 @@ public sealed class SituationQueries(
             from sent in await followUpStore.OfFiguresAsync(since)
             let place = new OrganisationId(sent.Urging.Figures[0].Unit)
             where tree.Find(place) is not null
-            select new FollowedUpTask(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsLate: true);
+            select new FollowedUpTask(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsOpen: true);
         return [.. ofWork, .. ofFigures];
     }
 

@@ -63,7 +63,7 @@ internal static class StatutoryNews
                 $"{Plural.Of(count, "statutory deadline ends", "statutory deadlines end")} within {NearLimitStore.Days} days"
             ),
             count == 1 ? detail : context.Say($"sớm nhất: {detail}", $"the first: {detail}"),
-            context.Say("Xem thời hạn", "View deadlines"),
+            context.Say("Đôn đốc trước hạn", "Follow up in time"),
             Addresses.With("/cases", ("due", "near"), ("organisation", $"{top.Unit}"))
         )
         {

@@ -29,6 +29,7 @@ internal static class OverdueTaskEndpoints
         [FromQuery(Name = "holder")]
         public int? Holder { get; set; }
 
+        /// <summary>A case ID. If none of its selected work items is overdue, a follow-up covers those that are not due yet.</summary>
         [FromQuery(Name = "case")]
         public Guid? Case { get; set; }
 
@@ -56,9 +57,9 @@ internal static class OverdueTaskEndpoints
     {
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Overdue work");
         api.MapGet("late/urge", PreviewFollowUp).Describe("PreviewUrging", "Preview a follow-up and its recipients");
-        api.MapPost("late/urge", FollowUp).Describe("Urge", "Follow up on overdue work items");
+        api.MapPost("late/urge", FollowUp).Describe("Urge", "Follow up on overdue work items, or on those of one case");
         api.MapGet("urgings", ListOwn)
-            .Describe("ListOwnUrgings", "List follow-ups you have received on work items that are still overdue");
+            .Describe("ListOwnUrgings", "List follow-ups you have received on work items that are still open");
         api.MapPost("urgings/{day}/answer", Answer)
             .Describe("AnswerUrging", "Reply to the follow-up sent on a given date");
         api.MapGet("late/hand-over", PreviewHandOver)

@@ -1,0 +1,162 @@
+using Procedures.Api.Storage.Reminders.Mail;
+using Procedures.Api.Storage.Reports.Leading;
+using Procedures.Api.Storage.Rules;
+using Procedures.Deadlines;
+using Procedures.Digests;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Reminders.Notifications;
+
+/// <summary>A statutory limit at risk, as it concerns one leader on one morning.</summary>
+/// <param name="IsNews">the leader has not read of it, or only while more than a few days remained</param>
+/// <param name="CausesMail">it cannot wait for the leader's next email</param>
+internal sealed record LimitWarning(MorningWarning Line, bool IsNews, bool CausesMail);
+
+/// <summary>Decides which leader reads of which statutory limit before it ends.</summary>
+internal sealed class LimitWarnings
+{
+    private const int MaxOfOwnStaff = 30;
+    private const int MaxOfLowerUnits = 5;
+
+    private readonly ReferenceData referenceData;
+    private readonly DateOnly today;
+    private readonly int fewDays;
+    private readonly IReadOnlySet<OrganisationId> reachedUnits;
+    private readonly Dictionary<OrganisationId, PersonId[]> heads = [];
+    private readonly ILookup<OrganisationId, Running> byResponsibleUnit;
+    private readonly Running[] atRisk;
+
+    /// <param name="limits">the statutory limits that have not passed, the earliest first</param>
+    /// <param name="reachedUnits">the units of which at least one leader can get an email</param>
+    public LimitWarnings(
+        IEnumerable<OverdueItem> limits,
+        IReadOnlySet<OrganisationId> reachedUnits,
+        ReferenceData referenceData,
+        DateOnly today
+    )
+    {
+        (this.reachedUnits, this.referenceData, this.today) = (reachedUnits, referenceData, today);
+        fewDays = MorningMails.DueSoonDays(referenceData, today);
+        Running[] all = [.. limits.Select(Judge)];
+        atRisk = Array.FindAll(all, limit => limit.IsAtRisk);
+        byResponsibleUnit = all.SelectMany(limit => ResponsibleUnits(limit.Item), (limit, unit) => (limit, unit))
+            .ToLookup(pair => pair.unit, pair => pair.limit);
+    }
+
+    private OrganisationDirectory Tree => referenceData.Directory;
+
+    /// <summary>Returns the limits that the reader answers for. In a brief, the most urgent ones of lower units follow.</summary>
+    public ImmutableArray<LimitWarning> For(MorningRecipient reader, IEnumerable<ToldLine> told)
+    {
+        var toldOn = told.Where(line => line.Consequence == Consequence.DueSoon)
+            .ToDictionary(line => (line.Case, line.Deadline, line.Due), line => (DateOnly?)line.On);
+        // A province's leaders answer for the heads of all its committees, which would mean an email every day.
+        var leadsProvince = reader.BriefUnit == Tree.Root;
+        var looksAhead = reader.IsBriefDue && (leadsProvince || reader.Rhythm == MailChoice.Weekly);
+        Running[] ofStaff =
+        [
+            .. reader
+                .Leader.Leads.SelectMany(unit => byResponsibleUnit[unit])
+                .Where(limit => limit.IsAtRisk || (looksAhead && DaysLeft(limit, reader.NextBriefDay!.Value) < fewDays))
+                .Where(IsOfOthers)
+                .Distinct()
+                .OrderBy(limit => limit.Item.Due),
+        ];
+        if (!reader.IsBriefDue)
+            return [.. ofStaff.Select(WarningOf).Where(warning => warning.IsNews).Take(MaxOfOwnStaff)];
+
+        var unitPath = Tree.PathAt(reader.BriefUnit!.Value, today);
+        var ofLowerUnits = atRisk
+            .Where(limit => limit.Item.UnitPath.StartsWith(unitPath, StringComparison.Ordinal) && IsOfOthers(limit))
+            .Except(ofStaff)
+            .Select(limit => new LimitWarning(limit.Line, IsNews: false, CausesMail: false));
+        return [.. ofStaff.Select(WarningOf).Take(MaxOfOwnStaff), .. ofLowerUnits.Take(MaxOfLowerUnits)];
+
+        bool IsOfOthers(Running limit) => !IsInvolved(reader.Person, limit.Item);
+
+        LimitWarning WarningOf(Running limit)
+        {
+            var last = toldOn.GetValueOrDefault((limit.Item.Case.Id, limit.Item.Deadline, limit.Item.Due));
+            var isNear = DaysLeft(limit, today) <= fewDays;
+            var isNews = last is null || (isNear && DaysLeft(limit, last.Value) > fewDays);
+            var cannotWait = leadsProvince
+                ? isNear && last is null && PlacesOf(limit.Item).Contains(Tree.Root)
+                : isNear || reader.BriefUnit is null;
+            return new(limit.Line, isNews, isNews && cannotWait);
+        }
+    }
+
+    /// <summary>Of parallel tasks, the one with the longest way to go gives the reason.</summary>
+    private Running Judge(OverdueItem item)
+    {
+        var definition = referenceData.Definitions.Find(item.Case.DefinitionVersion)!;
+        var limit = new TimeLimit(item.IsSpan ? LimitKind.Span : LimitKind.Step, item.Of, item.Due, Statutory: true);
+        var tasks = item.Assignees.Select(assignee => (assignee.Step, assignee.StepDue)).Distinct();
+        var risk = tasks
+            .DefaultIfEmpty((Step: "", StepDue: null))
+            .Select(task => RiskAt(task.Step, task.StepDue))
+            .OfType<LimitRisk>()
+            .MaxBy(found => found.DaysNeeded ?? 0);
+        var line = new MorningWarning(
+            item.Case.Id,
+            item.Deadline,
+            risk ?? new(limit, DaysNeeded: null),
+            [.. item.Assignees.Select(assignee => new MorningAssignee(assignee.Person, assignee.Step)).Distinct()]
+        );
+        return new(item, line, IsAtRisk: risk is not null);
+
+        LimitRisk? RiskAt(string step, DateOnly? stepDue)
+        {
+            WorkLimits limits = new(
+                item.IsSpan && stepDue is { } due ? [new(LimitKind.Step, step, due, Statutory: false), limit] : [limit]
+            );
+            return LimitRisk.Find(step, limits, definition, today, CalendarOf(item), rule =>
+                referenceData.Rules.TryAt(rule, today, out var value, referenceData.Province) ? value : null
+            );
+        }
+    }
+
+    /// <summary>The assignees' units, and those above up to the first whose head is not involved and whose leaders get email.</summary>
+    private IEnumerable<OrganisationId> ResponsibleUnits(OverdueItem item)
+    {
+        foreach (var place in PlacesOf(item))
+        {
+            foreach (var unit in Tree.AncestorsAt(place, today).Prepend(place))
+            {
+                yield return unit;
+                if (reachedUnits.Contains(unit) && !HeadsOf(unit).Any(head => IsInvolved(head, item)))
+                    break;
+            }
+        }
+    }
+
+    /// <summary>The leaders of an assignee in another branch may not see the case, so the case's own unit stands in.</summary>
+    private IEnumerable<OrganisationId> PlacesOf(OverdueItem item) =>
+        item
+            .Assignees.Select(assignee => assignee.Organisation)
+            .Where(place => Tree.IsWithin(item.Case.Organisation, place, today))
+            .DefaultIfEmpty(item.Case.Organisation)
+            .Distinct();
+
+    /// <summary>Returns the holder of the unit's highest post, or whoever stands in.</summary>
+    private PersonId[] HeadsOf(OrganisationId unit)
+    {
+        if (heads.TryGetValue(unit, out var known))
+            return known;
+        var highest = Tree
+            .Roles.Leading.Where(role => Tree.PostAt(unit, role, today).Any())
+            .OrderBy(role => Tree.Roles.Find(role)!.Order)
+            .Take(1);
+        var holders = highest.SelectMany(role => Tree.Holders(role, unit, today));
+        return heads[unit] = [.. holders.Where(holder => holder.How != Holder.OnBehalf).Select(holder => holder.Person)];
+    }
+
+    private static bool IsInvolved(PersonId person, OverdueItem item) =>
+        item.IsAssignedTo(person) || item.Subject == person;
+
+    private int DaysLeft(Running limit, DateOnly day) => limit.Line.Risk.Limit.DaysLeft(day, CalendarOf(limit.Item));
+
+    private WorkingCalendar CalendarOf(OverdueItem item) => referenceData.CalendarOf(item.Case.Organisation, today);
+
+    private sealed record Running(OverdueItem Item, MorningWarning Line, bool IsAtRisk);
+}

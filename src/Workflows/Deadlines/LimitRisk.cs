@@ -1,0 +1,42 @@
+using Procedures.Definitions;
+using Procedures.Rules;
+
+namespace Procedures.Deadlines;
+
+/// <summary>A statutory limit that a case is unlikely to meet. Pages and emails warn by this one rule.</summary>
+/// <param name="DaysNeeded">the estimate of a <see cref="Shortfall"/>; null if the only reason is that few days remain</param>
+public sealed record LimitRisk(TimeLimit Limit, int? DaysNeeded)
+{
+    /// <summary>The rule that says how many working days are few.</summary>
+    public const string FewDaysRule = "digest.due-soon";
+
+    /// <summary>The reason, to be shown after the name and the day of the limit.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public Text Words =>
+        DaysNeeded is { } days
+            ? new Shortfall(Limit, days).Words
+            : new(
+                "Có thể trễ hạn pháp định: thời gian còn lại rất ít.",
+                "The statutory deadline is at risk: little time remains."
+            );
+
+    /// <summary>Returns the first limit that the remaining steps do not fit, or else the first with few days left. Otherwise null.</summary>
+    /// <param name="ruleInForce">returns a rule's value of today, or null</param>
+    public static LimitRisk? Find(
+        string step,
+        WorkLimits limits,
+        Definition definition,
+        DateOnly today,
+        WorkingCalendar calendar,
+        Func<string, RuleValue?> ruleInForce
+    )
+    {
+        if (Shortfall.Find(step, limits, definition, today, calendar, ruleInForce) is { } shortfall)
+            return new(shortfall.Limit, shortfall.DaysNeeded);
+        var fewDays = ruleInForce(FewDaysRule)?.Duration.Duration.Amount ?? 0;
+        var near = limits.All.FirstOrDefault(limit =>
+            limit.Statutory && limit.Due >= today && limit.DaysLeft(today, calendar) <= fewDays
+        );
+        return near is null ? null : new(near, DaysNeeded: null);
+    }
+}
