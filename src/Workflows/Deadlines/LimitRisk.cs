@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Definitions;
 using Procedures.Rules;
 
@@ -11,12 +12,12 @@ public sealed record LimitRisk(TimeLimit Limit, int? DaysNeeded)
     public const string FewDaysRule = "digest.due-soon";
 
     /// <summary>The reason, to be shown after the name and the day of the limit.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
+    [JsonIgnore]
     public Text Words =>
         DaysNeeded is { } days
             ? new Shortfall(Limit, days).Words
             : new(
-                "Có thể trễ hạn pháp định: thời gian còn lại rất ít.",
+                "Có thể trễ hạn pháp định: không còn nhiều thời gian.",
                 "The statutory deadline is at risk: little time remains."
             );
 

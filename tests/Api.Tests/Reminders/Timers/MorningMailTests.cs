@@ -111,8 +111,8 @@ public abstract class MorningMailTests
             ]);
         TimesSentTo(mornings, TimersHost.Officer)
             .ShouldBe(
-                ["06/01 07:45", "09/02 07:45", "10/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"],
-                "the notice of the first day, the brief of the week in which the limit ends, the warning, then what is late below"
+                ["06/01 07:45", "09/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"],
+                "the notice of the first day, the brief of the week in which the limit ends, then what is late below"
             );
         TimesSentTo(mornings, CommitteeSecretary)
             .ShouldBe(["09/02 07:45", "10/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"]);
@@ -282,6 +282,19 @@ public abstract class MorningMailTests
         warning.Text.ShouldContain("Còn 3 ngày làm việc");
         var higher = TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune);
         warnings.ShouldNotContain(mail => mail.To[0].Name == higher.Name);
+    }
+
+    [Fact]
+    public async Task The_deputy_is_warned_in_place_of_a_secretary_who_takes_no_news_of_the_unit()
+    {
+        await using var host = await StartAsync();
+        await host.Get<LeaderDigests>().SwitchAsync(host.ViewerOf(CommitteeSecretary), on: false);
+        await host.OpenCeremonyAsync(ReceivedOn);
+
+        await host.MoveToAsync("2026-02-13T08:00");
+
+        TimesSentTo(await MorningsAsync(host), TimersHost.As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee))
+            .ShouldBe(["09/02 07:45", "10/02 07:45"]);
     }
 
     [Fact]

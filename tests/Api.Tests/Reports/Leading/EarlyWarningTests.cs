@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Web;
 using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Operation.Demo;
@@ -66,7 +68,7 @@ public abstract class EarlyWarningTests(AHost host)
     {
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/cases?due=open&organisation=2");
         var address = page.Values(".late-work .acts a", "href").First(href => href.Contains("/urge"));
-        var id = System.Web.HttpUtility.ParseQueryString(address)["case"];
+        var id = HttpUtility.ParseQueryString(address)["case"];
 
         await page.OpenAsync(address);
         page.Values("[name=people]").ShouldNotBeEmpty();
@@ -87,7 +89,7 @@ public abstract class EarlyWarningTests(AHost host)
         await host.TryAsync(user, $"/api/late/urge?case={id}", followUp).ProblemAsync(422, "nobody-to-urge");
     }
 
-    private async Task<(string Id, System.Text.Json.JsonElement Assignee)> CaseAsync()
+    private async Task<(string Id, JsonElement Assignee)> CaseAsync()
     {
         var cases = await host.GetAsync(Leader, "/api/cases?procedure=admission&organisation=15");
         var id = cases.Items().Single(row => row.Text("number") == Number).Text("id");

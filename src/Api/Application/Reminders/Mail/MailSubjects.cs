@@ -14,8 +14,8 @@ internal static class MailSubjects
         if (subject.Length <= MaxLength)
             return subject;
         // an earlier full stop is an abbreviation, or leaves too little to go by
-        if (subject.LastIndexOf(". ", MaxLength, StringComparison.Ordinal) is > MaxEnding and var stop)
-            return subject[..stop];
+        if (subject.LastIndexOf(". ", StringComparison.Ordinal) is > MaxEnding and var stop)
+            return Shorten(subject[..stop]);
         var ending = subject.IndexOf(' ', subject.Length - MaxEnding) is >= 0 and var space ? subject[(space + 1)..] : "";
         var room = MaxLength - Gap.Length - ending.Length;
         var beginning = subject.LastIndexOf(' ', room) is > 0 and var end ? subject[..end] : Spelling.Cut(subject, room);

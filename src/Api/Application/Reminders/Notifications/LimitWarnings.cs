@@ -21,21 +21,21 @@ internal sealed class LimitWarnings
     private readonly ReferenceData referenceData;
     private readonly DateOnly today;
     private readonly int fewDays;
-    private readonly IReadOnlySet<OrganisationId> reachedUnits;
-    private readonly Dictionary<OrganisationId, PersonId[]> heads = [];
+    private readonly IReadOnlySet<PersonId> dailyReaders;
+    private readonly Dictionary<OrganisationId, PersonId[][]> leadersByRank = [];
     private readonly ILookup<OrganisationId, Running> byResponsibleUnit;
     private readonly Running[] atRisk;
 
     /// <param name="limits">the statutory limits that have not passed, the earliest first</param>
-    /// <param name="reachedUnits">the units of which at least one leader can get an email</param>
+    /// <param name="dailyReaders">the people who can get an email about their units on any working morning</param>
     public LimitWarnings(
         IEnumerable<OverdueItem> limits,
-        IReadOnlySet<OrganisationId> reachedUnits,
+        IReadOnlySet<PersonId> dailyReaders,
         ReferenceData referenceData,
         DateOnly today
     )
     {
-        (this.reachedUnits, this.referenceData, this.today) = (reachedUnits, referenceData, today);
+        (this.dailyReaders, this.referenceData, this.today) = (dailyReaders, referenceData, today);
         fewDays = MorningMails.DueSoonDays(referenceData, today);
         Running[] all = [.. limits.Select(Judge)];
         atRisk = Array.FindAll(all, limit => limit.IsAtRisk);
@@ -82,7 +82,8 @@ internal sealed class LimitWarnings
             var cannotWait = leadsProvince
                 ? isNear && last is null && PlacesOf(limit.Item).Contains(Tree.Root)
                 : isNear || reader.BriefUnit is null;
-            return new(limit.Line, isNews, isNews && cannotWait);
+            var isFirst = ResponsibleUnits(limit.Item).Any(unit => FirstToWarn(unit, limit.Item) == reader.Person);
+            return new(limit.Line, isNews, isNews && cannotWait && isFirst);
         }
     }
 
@@ -116,7 +117,7 @@ internal sealed class LimitWarnings
         }
     }
 
-    /// <summary>The assignees' units, and those above up to the first whose head is not involved and whose leaders get email.</summary>
+    /// <summary>The assignees' units, and those above up to the first whose head is not involved and which has somebody to warn.</summary>
     private IEnumerable<OrganisationId> ResponsibleUnits(OverdueItem item)
     {
         foreach (var place in PlacesOf(item))
@@ -124,7 +125,7 @@ internal sealed class LimitWarnings
             foreach (var unit in Tree.AncestorsAt(place, today).Prepend(place))
             {
                 yield return unit;
-                if (reachedUnits.Contains(unit) && !HeadsOf(unit).Any(head => IsInvolved(head, item)))
+                if (FirstToWarn(unit, item) is not null && !LeadersOf(unit)[0].Any(head => IsInvolved(head, item)))
                     break;
             }
         }
@@ -138,17 +139,26 @@ internal sealed class LimitWarnings
             .DefaultIfEmpty(item.Case.Organisation)
             .Distinct();
 
-    /// <summary>Returns the holder of the unit's highest post, or whoever stands in.</summary>
-    private PersonId[] HeadsOf(OrganisationId unit)
+    /// <summary>One leader of a unit gets an email for a warning. The others read of it in their next one.</summary>
+    private PersonId? FirstToWarn(OrganisationId unit, OverdueItem item) =>
+        LeadersOf(unit)
+            .SelectMany(ofRank => ofRank)
+            .Where(leader => dailyReaders.Contains(leader) && !IsInvolved(leader, item))
+            .Cast<PersonId?>()
+            .FirstOrDefault();
+
+    /// <summary>Returns the holders of each leading post, or whoever stands in. The highest post comes first.</summary>
+    private PersonId[][] LeadersOf(OrganisationId unit)
     {
-        if (heads.TryGetValue(unit, out var known))
+        if (leadersByRank.TryGetValue(unit, out var known))
             return known;
-        var highest = Tree
-            .Roles.Leading.Where(role => Tree.PostAt(unit, role, today).Any())
-            .OrderBy(role => Tree.Roles.Find(role)!.Order)
-            .Take(1);
-        var holders = highest.SelectMany(role => Tree.Holders(role, unit, today));
-        return heads[unit] = [.. holders.Where(holder => holder.How != Holder.OnBehalf).Select(holder => holder.Person)];
+        var byRank =
+            from role in Tree.Roles.Leading
+            where Tree.PostAt(unit, role, today).Any()
+            orderby Tree.Roles.Find(role)!.Order
+            let holders = Tree.Holders(role, unit, today).Where(holder => holder.How != Holder.OnBehalf)
+            select holders.Select(holder => holder.Person).ToArray();
+        return leadersByRank[unit] = [.. byRank];
     }
 
     private static bool IsInvolved(PersonId person, OverdueItem item) =>

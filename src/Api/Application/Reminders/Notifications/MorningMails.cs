@@ -89,11 +89,6 @@ public sealed class MorningMails(
             .ToArray();
         var (mailed, optedOut) = await deadlines.MailedLinesAsync(cancel);
         var board = new DigestBoard(items, current.Directory, today);
-        var reachedUnits = leaders
-            .Values.Where(leader => readers.ContainsKey(leader.Person))
-            .SelectMany(leader => leader.Leads)
-            .ToHashSet();
-        var warnings = new LimitWarnings(await late.StatutoryAheadAsync(today), reachedUnits, current, today);
         var people = leaders
             .Keys.Concat(items.SelectMany(item => item.Handlers))
             .Concat(unmailed.Select(group => group.Key))
@@ -101,6 +96,11 @@ public sealed class MorningMails(
             .Concat(unsent.Select(group => group.Key))
             .Distinct();
         var preferences = await choices.AllAsync(cancel);
+        var dailyReaders = leaders
+            .Keys.Where(person => readers.ContainsKey(person) && !optedOut.Contains(person))
+            .Where(person => RhythmOf(person) == MailChoice.Daily)
+            .ToHashSet();
+        var warnings = new LimitWarnings(await late.StatutoryAheadAsync(today), dailyReaders, current, today);
         MorningRecipient[] toNotify =
         [
             .. people
@@ -110,6 +110,8 @@ public sealed class MorningMails(
         ];
 
         return await WriteToAllAsync(toNotify, readers.ContainsKey, current, now, cancel);
+
+        string RhythmOf(PersonId person) => MailChoices.RhythmOf(preferences.GetValueOrDefault(person), current, today);
 
         MorningRecipient? ReaderOf(PersonId person)
         {
@@ -122,7 +124,7 @@ public sealed class MorningMails(
             var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(IsWorkingDay);
             // leaders who switched off news of other people's tasks still get news of their own
             var concerned = optedOut.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
-            var rhythm = MailChoices.RhythmOf(preferences.GetValueOrDefault(person), current, today);
+            var rhythm = RhythmOf(person);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
             var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
             ToldLine[] told = [.. OnlySent(mailed[person], unsent[person])];
