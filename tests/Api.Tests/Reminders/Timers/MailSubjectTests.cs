@@ -12,7 +12,7 @@ public sealed class MailSubjectTests
     )]
     [InlineData(
         "Lấy ý kiến của tổ chức chính trị - xã hội nơi làm việc và chi ủy nơi cư trú, Trần Thị Bình: Còn 3 ngày làm việc",
-        "Lấy ý kiến của tổ chức chính trị - xã hội nơi làm việc và… Thị Bình: Còn 3 ngày làm việc"
+        "Lấy ý kiến của tổ chức chính trị - xã hội nơi làm việc… Trần Thị Bình: Còn 3 ngày làm việc"
     )]
     public void A_long_subject_loses_its_last_sentence_or_its_middle(string subject, string sent) =>
         MailSubjects.Shorten(subject).ShouldBe(sent);

@@ -5,20 +5,34 @@ internal static class MailSubjects
 {
     public const int MaxLength = 90;
 
-    private const int MaxEnding = 32;
+    private const int MinSentence = 32;
+    private const int MaxEnding = 50;
     private const string Gap = "… ";
 
-    /// <summary>Drops the last sentences, and then words from the middle, because the end has the case number or the days left.</summary>
+    private static readonly string[] Separators = [" – ", ", ", ": "];
+
+    /// <summary>Drops the last sentences, and then words from the middle, because the end has the case or the days left.</summary>
     public static string Shorten(string subject)
     {
         if (subject.Length <= MaxLength)
             return subject;
         // an earlier full stop is an abbreviation, or leaves too little to go by
-        if (subject.LastIndexOf(". ", StringComparison.Ordinal) is > MaxEnding and var stop)
+        if (subject.LastIndexOf(". ", StringComparison.Ordinal) is > MinSentence and var stop)
             return Shorten(subject[..stop]);
-        var ending = subject.IndexOf(' ', subject.Length - MaxEnding) is >= 0 and var space ? subject[(space + 1)..] : "";
+        var ending = EndingOf(subject);
         var room = MaxLength - Gap.Length - ending.Length;
         var beginning = subject.LastIndexOf(' ', room) is > 0 and var end ? subject[..end] : Spelling.Cut(subject, room);
         return (beginning.TrimEnd(',', ':', '–', ' ') + Gap + ending).TrimEnd();
+    }
+
+    /// <summary>Returns the last parts that fit whole, so that no name loses its beginning.</summary>
+    private static string EndingOf(string subject)
+    {
+        var starts =
+            from separator in Separators
+            let at = subject.IndexOf(separator, subject.Length - MaxEnding - separator.Length, StringComparison.Ordinal)
+            where at >= 0
+            select at + separator.Length;
+        return subject[starts.DefaultIfEmpty(subject.Length).Min()..];
     }
 }
