@@ -28,6 +28,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
                         .Tasks.Select(task => task.Case)
                         .Concat(morning.Lost?.Named.Select(task => task.Case) ?? [])
                         .Concat(morning.Parked)
+                        .Concat(morning.Warnings.Select(warning => warning.Case))
                         .Concat(morning.Cause is { } cause ? [cause.Case] : [])
                         .Concat(morning.Notices.Select(notice => notice.Case)),
                     _ => [],

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reminders.Mail;
 using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;
+using Procedures.Deadlines;
 using Procedures.Digests;
 
 namespace Procedures.Api.Application.Reminders.Notifications;
@@ -102,6 +103,11 @@ public sealed class MorningMails(
             .Concat(unsent.Select(group => group.Key))
             .Distinct();
         var preferences = await choices.AllAsync(cancel);
+        var dailyReaders = leaders
+            .Keys.Where(person => readers.ContainsKey(person) && !optedOut.Contains(person))
+            .Where(person => RhythmOf(person) == MailChoice.Daily)
+            .ToHashSet();
+        var warnings = new LimitWarnings(await late.StatutoryAheadAsync(today), dailyReaders, current, today);
         MorningRecipient[] toNotify =
         [
             .. people
@@ -114,6 +120,8 @@ public sealed class MorningMails(
 
         return await WriteToAllAsync(toNotify, readers.ContainsKey, current, now, cancel);
 
+        string RhythmOf(PersonId person) => MailChoices.RhythmOf(preferences.GetValueOrDefault(person), current, today);
+
         MorningRecipient? ReaderOf(PersonId person)
         {
             var leader = leaders.GetValueOrDefault(person)
@@ -125,17 +133,13 @@ public sealed class MorningMails(
             var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(IsWorkingDay);
             // leaders who switched off news of other people's tasks still get news of their own
             var concerned = optedOut.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
-            var rhythm = MailChoices.RhythmOf(preferences.GetValueOrDefault(person), current, today);
+            var rhythm = RhythmOf(person);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
             var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
-            return new(concerned, rhythm, today)
+            ToldLine[] told = [.. OnlySent(mailed[person], unsent[person])];
+            var reader = new MorningRecipient(concerned, rhythm, today)
             {
-                Lines = Digest.Lines(
-                    board.For(concerned),
-                    OnlySent(mailed[person], unsent[person]),
-                    today,
-                    dueSoonDays
-                ),
+                Lines = Digest.Lines(board.For(concerned), told, today, dueSoonDays),
                 Waiting = [.. waiting[person]],
                 Unsent = [.. unsent[person]],
                 // a host that was down on Monday begins the week when it is back
@@ -143,6 +147,7 @@ public sealed class MorningMails(
                 BriefUnit = briefUnit,
                 NextBriefDay = briefUnit is null ? null : Weeks.NextStart(today, IsWorkingDay),
             };
+            return reader with { Warnings = warnings.For(reader, told) };
         }
     }
 
@@ -232,7 +237,7 @@ public sealed class MorningMails(
         string.Create(CultureInfo.InvariantCulture, $"morning/{person}/{day:yyyyMMdd}");
 
     internal static int DueSoonDays(ReferenceData current, DateOnly today) =>
-        current.Rules.At("digest.due-soon", today, current.Province).Duration.Duration.Amount;
+        current.Rules.At(LimitRisk.FewDaysRule, today, current.Province).Duration.Duration.Amount;
 
     internal static DateOnly LookAheadDate(ReferenceData current, DateOnly today, int dueSoonDays) =>
         current.Calendars.Province.AddWorkingDays(today, dueSoonDays).AddDays(MarginDays);

@@ -78,7 +78,7 @@ public sealed class MorningWriter(
         var brief = reader.IsBriefDue ? await BriefAsync(reader, ownTasks, round) : null;
         if (brief is not null || reader.WantsMail(ownTasks, restricted: false))
         {
-            changes.Lines.AddRange(reader.MailedLines());
+            changes.Lines.AddRange(reader.MailedLines().Concat(reader.MailedWarnings()));
             if (Compose(reader, ownTasks, brief, round) is { } model)
                 Add(key, brief is null ? MailKinds.Morning : MailKinds.Brief, model);
         }
@@ -190,7 +190,7 @@ public sealed class MorningWriter(
             Language.Vietnamese
         );
         var hasNews = brief.News.Count > 0 || !brief.Needs.Lines.IsEmpty || !brief.Changes.Lines.IsEmpty;
-        return hasNews || brief.Reports is not null ? brief : null;
+        return hasNews || !reader.Warnings.IsEmpty || brief.Reports is not null ? brief : null;
     }
 
     /// <summary>Null when there is nothing to say.</summary>
@@ -207,11 +207,13 @@ public sealed class MorningWriter(
         OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
         ImmutableArray<MorningNotice> notices = [.. MorningNotices.NotCoveredBy(listed, news)];
         var lost = MovedWorkMails.LostAmong(reader.Moves);
+        MorningWarning[] warnings = [.. reader.Warnings.Select(warning => warning.Line)];
         if (brief is not null)
             return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked)
             {
                 Brief = brief,
                 Lost = lost,
+                Warnings = warnings,
                 Cause = news.FirstOrDefault(entry => entry.IsUrgent)?.Cause,
             };
 
@@ -221,7 +223,8 @@ public sealed class MorningWriter(
             plan.Units.IsEmpty || round.Late is null
                 ? []
                 : [.. highest.SelectMany(unit => round.Late.ByResponsibleUnit(new(unit)))];
-        if (plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length == 0 && lost is null)
+        var lines = plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length + warnings.Length;
+        if (lines == 0 && lost is null)
             return null;
         return new(
             reader.Today,
@@ -234,6 +237,7 @@ public sealed class MorningWriter(
         {
             Cause = reader.Causes(ownTasks).FirstOrDefault(),
             Lost = lost,
+            Warnings = warnings,
             LateInAll = late.Sum(group => group.Items.Count),
         };
     }
