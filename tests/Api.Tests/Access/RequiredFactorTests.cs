@@ -178,7 +178,7 @@ public sealed class RequiredFactorTests(RequiredFactorTests.StrictDemo host)
         await host.Factory.Services.ShowSecondFactorAsync("quantri");
         var mails = (await administrator.GetAsync("/api/outbox?kind=account").JsonAsync()).Items();
         var mail = mails.Where(mail => mail.Id("person") == account.Person.Value).ShouldHaveSingleItem();
-        var sent = await administrator.GetStringAsync($"/administration/outbox?open={mail.GetProperty("id")}");
+        var sent = await administrator.GetStringAsync($"/administration/outbox/{mail.GetProperty("id")}");
         WebUtility.HtmlDecode(sent).ShouldContain("thêm một khóa truy cập");
     }
 

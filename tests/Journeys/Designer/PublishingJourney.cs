@@ -300,7 +300,7 @@ public sealed class PublishingJourney(Browser browser)
             .First;
         while (await row.CountAsync() == 0)
             await page.Locator("a[rel=next]").ClickAsync();
-        await row.Locator("a[href*='open=']").ClickAsync();
+        await row.Locator("a[href^='/administration/outbox/']").ClickAsync();
         await page.Locator(".mailbody").WaitForAsync();
     }
 

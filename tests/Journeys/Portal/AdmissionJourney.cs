@@ -63,7 +63,7 @@ public sealed class AdmissionJourney(Browser browser)
                 await (await Official.CreateAsync(browser, app.Url, width)).SignInAsync(Accounts.Administrator)
             ).Page;
             await reader.GotoAsync("/administration/outbox");
-            await reader.Locator("main table a[href*='open=']").First.ClickAsync();
+            await reader.Locator("main table a[href^='/administration/outbox/']").First.ClickAsync();
             await Assertions.Expect(reader.Locator("main")).ToContainTextAsync("Thư chỉ gửi vào ngày làm việc");
             await reader.ShouldFitItsWidthAsync();
             await reader.ShouldBeAccessibleAsync();

@@ -85,6 +85,7 @@ internal sealed partial class RouteCatalogue
         "/work-items/{id}/preview",
         "/api/work-items/{id}/preview",
         "/administration/users/{person}/{act}/{of}",
+        "/administration/outbox/{id}",
         // nobody holds late work
         "/api/late/hand-over",
         // nobody has closed cases in bulk
@@ -178,7 +179,6 @@ internal sealed partial class RouteCatalogue
             "?Step=restricted/examine",
             "?Sheets=true",
         ],
-        ["/administration/outbox"] = ["?open=1"],
         ["/administration/posts"] = ["?state=enabled"],
         ["/api/outbox"] = ["?state=queued"],
         ["/api/statistics/step-totals"] = ["?procedure=circle", "?procedure=restricted"],

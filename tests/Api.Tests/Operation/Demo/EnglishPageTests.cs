@@ -47,7 +47,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
         ["/guide/{Of}"] = 20,
         ["/work-items/{Id}"] = 4,
         ["/cases/{Id}"] = 8,
-        ["/administration/outbox"] = 60,
+        ["/administration/outbox/{Id:long}"] = 50,
     };
 
     [Fact]

@@ -38,7 +38,7 @@ public sealed class FictionTests(MarkedDemoHost host) : IClassFixture<MarkedDemo
         await administrator.PostAsJsonAsync("/api/simulation/clock", new { advance = "P1D" });
         var mail = (await administrator.GetAsync("/api/outbox").JsonAsync()).Items()[0];
 
-        var page = await host.ScreenAsync("quantri", $"/administration/outbox?open={mail.GetProperty("id")}");
+        var page = await host.ScreenAsync("quantri", $"/administration/outbox/{mail.GetProperty("id")}");
 
         page.Main.TextContent.ShouldContain(Note);
     }

@@ -236,7 +236,7 @@ public sealed class VoteBaseTests(AHost host) : IClassFixture<AHost>
                     (
                         await host.ScreenAsync(
                             TheRecords.Administrator,
-                            $"/administration/outbox?open={mail.GetProperty("id")}"
+                            $"/administration/outbox/{mail.GetProperty("id")}"
                         )
                     ).Find("[aria-labelledby=subject]")!
                 )

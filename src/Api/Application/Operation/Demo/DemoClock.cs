@@ -29,7 +29,7 @@ public sealed class DemoClock(
         var reminders = new OutboxSearch(Receiver: null, MailKinds.Reminder, Day: null);
         var listing = await outbox.ListAsync(reader.ForReads(), state: null, cursor: null, search: reminders);
         return preview.IsAvailable && listing.Items is [var newest, ..]
-            ? $"/administration/outbox?open={newest.Id}"
+            ? $"/administration/outbox/{newest.Id}"
             : null;
     }
 }

@@ -36,7 +36,7 @@ public sealed class DemoEscalations(
                 mail.Person == leader.Person && mail.Kind is MailKinds.Morning or MailKinds.Brief
             );
             if (morning is not null)
-                return $"/administration/outbox?open={morning.Id}";
+                return $"/administration/outbox/{morning.Id}";
         }
         return null;
     }
