@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Reminders.Chat;
 using Procedures.Api.Application.Reminders.Mail;
 using Procedures.Api.Application.Reminders.Mail.Gateway;
 using Procedures.Api.Application.Reminders.Mail.Smtp;
@@ -27,6 +28,7 @@ public static class MailRegistration
         );
         services.AddSingleton<FictionNote>();
         services.AddSingleton<MailWriter>();
+        services.AddSingleton<ChatMessages>();
         services.AddSingleton<OutboxQueries>();
         services.AddSingleton<OutboxCommands>();
         services.AddSingleton<IListExport, OutboxExport>();

@@ -49,7 +49,7 @@ let refreshing: Promise<void> | undefined;
 let hasFailed = false;
 
 /** A service worker needs HTTPS or localhost. */
-export const canKeepCopies = 'serviceWorker' in navigator && 'caches' in window;
+export const canKeepCopies = Boolean(navigator.serviceWorker) && 'caches' in window;
 
 export const ownDevice = (): Device | undefined => (device?.person === person ? device : undefined);
 

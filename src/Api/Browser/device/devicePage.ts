@@ -4,6 +4,7 @@ import { button, element, formatTime, render, translate } from '../page';
 import { DEVICE_PAGE } from '../worker/cache';
 import { canKeepCopies, forgetDevice, markAsOwn, ownDevice, refreshCopies, refreshState, type Device } from './copies';
 import { isIosTab } from './homeScreen';
+import { isInAppBrowser, realBrowserAdvice } from './inAppBrowser';
 import { requestPersistence, storageWarning } from './persistence';
 
 export function showDevicePage(): void {
@@ -41,6 +42,11 @@ function downloadAgain(): Promise<void> {
 }
 
 function invitation(): HTMLElement[] {
+  if (isInAppBrowser) {
+    // even with a service worker, a chat app cannot open its link without a signal
+    const limit = translate('Ở đây không làm việc được khi mất mạng.', 'This browser cannot work offline.');
+    return [element('p', { className: 'note soon' }, `${limit} ${realBrowserAdvice()}`)];
+  }
   const unsupported = translate(
     'Trình duyệt này không mang việc theo được. Cần dùng địa chỉ https, và không dùng cửa sổ ẩn danh.',
     'This browser cannot store tasks offline. Use an https address, and turn off private browsing.',

@@ -1,34 +1,52 @@
 // In the app on an iPhone's home screen, a download opens a viewer that has no way back. So files go to the share sheet there.
+// In the browser inside a chat app, a download may do nothing. So a note says where it works.
 import { onNativeSubmit } from '../forms/submitting';
 import { button, element, main, translate } from '../page';
 import { isIosApp } from './homeScreen';
+import { isInAppBrowser, realBrowserAdvice } from './inAppBrowser';
+import { isCancelled } from './sharing';
 
 const FILE_LINK = /^\/files\/|\/signed\/|\/(word|pdf|excel)$/;
 const FILE_FORM = /\/(word|pdf|rows|excel\/file|forms\/file)$/;
 
-const note = element('p', { className: 'note soon floating' });
+const note = element('p', { className: 'note soon floating no-print' });
 note.setAttribute('role', 'status');
 
 /** iOS 14 cannot share files. */
 const usesShareSheet = (): boolean => isIosApp && 'canShare' in navigator;
 
-export function shareDownloads(): void {
-  if (!usesShareSheet()) return;
+export function helpWithDownloads(): void {
+  if (usesShareSheet()) {
+    onDownload((event, address, fields) => {
+      event.preventDefault();
+      void download(address, fields);
+    });
+  } else if (isInAppBrowser) {
+    // nothing tells whether the app can do it, so it may still try
+    onDownload(adviseRealBrowser);
+    for (const print of document.querySelectorAll('[data-print]')) print.addEventListener('click', adviseRealBrowser);
+  }
+}
+
+function onDownload(handle: (event: Event, address: string, fields?: FormData) => void): void {
   document.addEventListener('click', (event) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null;
     if (!link || event.defaultPrevented || link.origin !== location.origin) return;
-    if (!link.hasAttribute('download') && !FILE_LINK.test(link.pathname)) return;
-    event.preventDefault();
-    void download(link.href);
+    if (link.hasAttribute('download') || FILE_LINK.test(link.pathname)) handle(event, link.href);
   });
   onNativeSubmit((event, form, clicked) => {
     const action = new URL(clicked.getAttribute('formaction') ?? form.getAttribute('action') ?? '', location.href);
     if (form.getAttribute('method') !== 'post' || !FILE_FORM.test(action.pathname)) return;
-    event.preventDefault();
     const fields = new FormData(form);
     if (clicked.name) fields.append(clicked.name, clicked.value);
-    void download(action.href, fields);
+    handle(event, action.href, fields);
   });
+}
+
+function adviseRealBrowser(): void {
+  const question = translate('Không tải hoặc in được?', 'Nothing was saved or printed?');
+  const close = button(translate('Đóng', 'Close'), () => note.remove());
+  show(`${question} ${realBrowserAdvice()} `, close);
 }
 
 /** Hands over a file that is on the device. */
@@ -40,11 +58,16 @@ export async function saveFile(file: File): Promise<void> {
 /** Hands over a file that is on the server. */
 export async function saveFrom(href: string, name: string): Promise<void> {
   if (usesShareSheet()) await download(href);
-  else element('a', { href, download: name }).click();
+  else clickDownload(href, name);
 }
 
 function saveNatively(file: File): void {
-  element('a', { href: URL.createObjectURL(file), download: file.name }).click();
+  clickDownload(URL.createObjectURL(file), file.name);
+}
+
+function clickDownload(href: string, name: string): void {
+  element('a', { href, download: name }).click();
+  if (isInAppBrowser) adviseRealBrowser();
 }
 
 async function download(address: string, fields?: FormData): Promise<void> {
@@ -80,8 +103,7 @@ async function share(file: File): Promise<void> {
   try {
     await navigator.share(content);
   } catch (error) {
-    const hasCancelled = error instanceof DOMException && error.name === 'AbortError';
-    if (hasCancelled) return;
+    if (isCancelled(error)) return;
     // The sheet opens only just after a tap, and a slow download takes longer.
     const save = button(translate('Lưu hoặc gửi tệp', 'Save or share'), () => share(file));
     show(`${file.name} `, save);

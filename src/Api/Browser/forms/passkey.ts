@@ -31,7 +31,7 @@ async function answer(options: Options, form: HTMLFormElement): Promise<void> {
 export function offerPasskey(): void {
   const button = document.querySelector<HTMLButtonElement>('[data-passkey]');
   const form = button?.form;
-  if (!button || !form || !('PublicKeyCredential' in window)) return;
+  if (!button || !form || !window.PublicKeyCredential) return;
   const options = JSON.parse(button.dataset['passkey'] ?? '') as Options;
   // a passkey belongs to the installation's domain name, so it cannot be used at another name or at an IP address
   const domain = 'user' in options ? options.rp.id : options.rpId;

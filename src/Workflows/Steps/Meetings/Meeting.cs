@@ -259,6 +259,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     private static bool IsConvened(StepContext context) => context.Part?.Id != Convene;
 
+    /// <summary>Returns the invitation that is in force, also if it went out by other means. It lists no recipients.</summary>
+    public MeetingCalled? InvitationIn(CaseState @case) => MeetingInvitation.InForce(this, @case);
+
     /// <summary>Returns the planned date, from the last invitation, a postponement or the workflow.</summary>
     internal DateOnly? PlannedDate(StepContext context)
     {

@@ -61,7 +61,13 @@ public static class MeetingFields
         },
         new(Time, FieldType.Text, new("Giờ họp", "Time")) { Help = new("Ví dụ 19 giờ 30", "E.g. 19:30") },
         new(Place, FieldType.Text, new("Nơi họp", "Venue")),
-        new(Agenda, FieldType.LongText, new("Nội dung", "Agenda")),
+        new(Agenda, FieldType.LongText, new("Nội dung", "Agenda"))
+        {
+            Help = new(
+                "Lời mời gửi đi ghi đúng như ở đây. Không ghi tên người được xem xét hay nội dung mật.",
+                "The invitation repeats this word for word. Do not name anyone under review, or anything restricted."
+            ),
+        },
         new(Guests, FieldType.Text, new("Khách mời", "Guests")),
         new(
             InvitedElsewhere,
@@ -70,8 +76,8 @@ public static class MeetingFields
         )
         {
             Help = new(
-                "Hệ thống không gửi thư nữa. Nội dung để dán có ở “Xem trước văn bản”.",
-                "No emails will be sent. Preview the paper to copy the invitation text."
+                "Hệ thống không gửi thư nữa. Triệu tập xong sẽ có lời mời để sao chép.",
+                "No emails will be sent. You can copy the invitation once the meeting is convened."
             ),
         },
     ];

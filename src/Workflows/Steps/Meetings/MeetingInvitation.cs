@@ -26,6 +26,12 @@ internal static class MeetingInvitation
         };
     }
 
+    public static MeetingCalled? InForce(Meeting meeting, CaseState @case) =>
+        @case.PartsOf(meeting.Id).LastOrDefault(part => part.Part == Meeting.Convene) is { } invited
+        && Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day
+            ? WithDetails(new(meeting.Id, MeetingNews.Convened, day, To: []), invited.Data)
+            : null;
+
     /// <summary>Notifies the invited people that the meeting is postponed or called off.</summary>
     public static MeetingCalled CalledOff(
         Meeting meeting,
@@ -103,8 +109,10 @@ internal static class MeetingInvitation
         MeetingNews news,
         DateOnly on,
         JsonElement invitation
-    ) =>
-        new(meeting.Id, news, on, Invitees(meeting, context))
+    ) => WithDetails(new(meeting.Id, news, on, Invitees(meeting, context)), invitation);
+
+    private static MeetingCalled WithDetails(MeetingCalled called, JsonElement invitation) =>
+        called with
         {
             Time = TextOf(invitation, MeetingFields.Time),
             Place = TextOf(invitation, MeetingFields.Place),

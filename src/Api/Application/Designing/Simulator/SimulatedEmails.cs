@@ -65,7 +65,8 @@ internal sealed class SimulatedEmails(
             ),
             MeetingCalled called => InvitationContent.Of(
                 new InvitationMail(called, Sequence: 0, mail.State.OpenedAt),
-                mailContext
+                mailContext,
+                openSteps: []
             ),
             _ => throw new InvalidOperationException($"{mail.Event.GetType().Name} does not send an email."),
         };

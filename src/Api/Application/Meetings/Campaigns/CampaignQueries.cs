@@ -116,6 +116,11 @@ public sealed class CampaignQueries(
         return HasOwnName(stored, workflow) ? new(stored.Name) : workflow.Name;
     }
 
+    private Text? PublicNameOf(StoredCampaign stored) =>
+        referenceData.Current.Definitions.Find(stored.Version) is { } workflow && !workflow.Class.IsNeedToKnow()
+            ? workflow.Name
+            : null;
+
     private static bool HasOwnName(StoredCampaign stored, Definition workflow) =>
         !stored.Name.StartsWith($"{workflow[stored.Step].Label.Vi} {workflow.Prefix} ", StringComparison.Ordinal);
 
@@ -458,6 +463,7 @@ public sealed class CampaignQueries(
         )
         {
             Counted = CampaignWords.Counted(definition, context),
+            PublicName = PublicNameOf(stored),
             Structure =
             [
                 .. definition.Structure.Select(column => new ColumnView(column.Id, context.Say(column.Label))

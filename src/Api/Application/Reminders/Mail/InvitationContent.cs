@@ -10,12 +10,13 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class InvitationContent
 {
-    public static MailContent Of(InvitationMail invitation, MailContext context)
+    public static MailContent Of(InvitationMail invitation, MailContext context, IReadOnlyList<OpenStep> openSteps)
     {
         var meeting = invitation.Called;
         var day = meeting.On.InWords(context.Language);
         var title = context.IsRestricted ? context.Say("Họp", "Meeting") : context.ProcedureName;
         var words = context.Words(MailKinds.Invitation);
+        var agenda = AgendaOf(meeting, context, openSteps);
         return new MailContent
         {
             Language = context.Language,
@@ -23,14 +24,7 @@ internal static class InvitationContent
             Greeting = words.Say("greeting", ("name", context.Name)),
             Lead = Lead(meeting, words, day, title),
             Lines = [.. Lines(meeting, context)],
-            Paragraphs =
-                meeting.Agenda is { } agenda && !context.IsRestricted && meeting.News != MeetingNews.CalledOff
-                    ?
-                    [
-                        words.Say("agenda"),
-                        .. agenda.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
-                    ]
-                    : [],
+            Paragraphs = agenda.Length == 0 ? [] : [words.Say("agenda"), .. agenda],
             Footer = words.Say(IsOfCell(meeting, context) ? "footer" : "footerOfBody"),
             Calendar = new CalendarMeeting(
                 context.Addresses.MessageId($"meeting.{context.Case.Id}.{meeting.Step}"),
@@ -40,13 +34,18 @@ internal static class InvitationContent
                 TypedTime.Read(meeting.Time),
                 title,
                 meeting.Place,
-                context.IsRestricted ? null : meeting.Agenda
+                agenda.Length == 0 ? null : string.Join('\n', agenda)
             )
             {
                 IsCancelled = meeting.News == MeetingNews.CalledOff,
             },
         };
     }
+
+    private static string[] AgendaOf(MeetingCalled called, MailContext context, IReadOnlyList<OpenStep> openSteps) =>
+        context.IsRestricted || called.News == MeetingNews.CalledOff
+            ? []
+            : PublicAgenda.Of(called, context.Case, openSteps, context.ReferenceData.Definitions.Find, context.Language);
 
     private static bool IsOfCell(MeetingCalled called, MailContext context) =>
         context.Definition?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting

@@ -110,7 +110,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
             ),
             InvitationMail late when mail.HasWaitedForAddress && late.Called.On < mail.QueuedAt.Day => null,
             InvitationMail invitation => WriteForCase(invitation.Called.Step, invitation.Called.On, context =>
-                InvitationContent.Of(invitation, context)
+                InvitationContent.Of(invitation, context, source.OpenSteps)
             ),
             _ => null,
         };
