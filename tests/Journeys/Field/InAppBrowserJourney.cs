@@ -34,6 +34,8 @@ public sealed class InAppBrowserJourney(Browser browser)
 
         await ConveneAsync(official);
         await CopyInvitationAsync(page);
+        await OpenTaskAsync(page, "Sinh hoạt chi bộ: Kết quả buổi họp");
+        await Expect(page.Locator("[data-share-text]")).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Họp ở nơi không có mạng?" }).ClickAsync();
         await Expect(page.Locator("[data-device]")).ToContainTextAsync(RealBrowser);
         await api.MoveClockAsync("2026-02-04");

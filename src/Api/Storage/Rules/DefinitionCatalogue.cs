@@ -110,6 +110,10 @@ public sealed class DefinitionCatalogue
     public Definition? Find(string versionId) =>
         versions.TryGetValue(versionId, out var found) ? found.Value : FindEmbedded(versionId, Find);
 
+    /// <summary>Returns the procedure in whose step this one is embedded, or else this one.</summary>
+    public Definition OuterOf(Definition definition) =>
+        Find(definition.VersionId.Split(ProcedureHead.Within)[0]) ?? definition;
+
     /// <summary>Checks whether a version exists, without parsing it.</summary>
     public bool Has(string versionId) => versions.ContainsKey(versionId);
 

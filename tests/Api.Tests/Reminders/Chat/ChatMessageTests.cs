@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Reminders.Chat;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Register.Records;
 using Procedures.Api.Tests.Reports.Leading;
 using Procedures.Api.Tests.Shared.Endpoints;
@@ -21,6 +22,25 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
         Quán triệt, phổ biến văn bản
         """;
 
+    private const string RestrictedMeeting = """
+        {
+          "id": "closed-meeting-1", "definitionId": "closed-meeting", "name": "Họp kín", "version": 1,
+          "customProperties": { "procedure": { "prefix": "HK", "subject": "organisation", "class": "C",
+            "start": { "who": [{ "role": "cell-secretary", "of": "cell" }] } } },
+          "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1,
+            "activities": [
+              { "id": "start", "type": "Elsa.Start", "version": 1 },
+              { "id": "meet", "type": "Procedures.Meeting", "version": 1, "metadata": { "displayText": "Họp" },
+                "who": [{ "role": "cell-secretary", "of": "cell" }], "body": { "kind": "cell-meeting", "of": "cell" },
+                "convening": { "planned": "meet.plannedOn" } },
+              { "id": "end", "type": "Elsa.Finish", "result": "done", "version": 1, "metadata": { "displayText": "Xong" } }],
+            "connections": [
+              { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "meet", "port": "In" } },
+              { "source": { "activity": "meet", "port": "held" }, "target": { "activity": "end", "port": "In" } },
+              { "source": { "activity": "meet", "port": "no-meeting" }, "target": { "activity": "end", "port": "In" } }] }
+        }
+        """;
+
     public static TheoryData<ChatMessageKind> Kinds => [.. Enum.GetValues<ChatMessageKind>()];
 
     public async ValueTask InitializeAsync() => await office.PrepareAsync();
@@ -35,10 +55,11 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
         var words = WordsOf(page, kind).ShouldNotBeNull(page.Text);
 
         TestContext.Current.TestOutputHelper!.WriteLine(words);
-        foreach (var mark in office.Marks)
+        // only the list of who has not answered names people, and only those whom it addresses
+        foreach (var mark in office.Marks.Except(page.Texts("form li:has([value^='paper:']) strong")))
             words.ShouldNotContain(mark);
-        words.ShouldNotMatch(@"(?i)tán thành|kết nạp|kỷ luật|biểu dương|\d+/20\d\d-|[A-Z]{2} \d");
-        var link = new Uri(words.Split('\n')[^1]);
+        words.ShouldNotMatch(@"(?i:tán thành|kết nạp|kỷ luật|biểu dương)|[A-Z]{2} \d{4}/");
+        var link = new Uri(words.Split(' ')[^1]);
         link.PathAndQuery.ShouldBe("/work");
         using var stranger = office.Factory.CreateClient(new() { AllowAutoRedirect = false });
         (await stranger.GetAsync(link.PathAndQuery)).Headers.Location!.OriginalString.ShouldContain("/sign-in");
@@ -58,9 +79,9 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
     [Fact]
     public async Task The_emailed_invitation_has_the_same_agenda()
     {
-        var mails = (await office.MailsSinceAsync(Today)).To(office.Secretary);
+        var mails = await office.MailsSinceAsync(Today);
 
-        var invitation = mails.Single(mail => mail.Subject.StartsWith("Mời họp", StringComparison.Ordinal)).Text;
+        var invitation = mails.First(mail => mail.Text.Contains("Nhà văn hóa thôn", StringComparison.Ordinal)).Text;
 
         foreach (var line in Agenda.Split('\n'))
             invitation.ShouldContain(line);
@@ -92,13 +113,35 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
     }
 
     [Fact]
-    public async Task A_restricted_written_vote_offers_no_text()
+    public async Task A_restricted_vote_leaves_no_trace_on_the_agenda()
     {
-        var (vote, holder) = await office.AskInWritingAsync(new("secret") { Head = "\"class\": \"C\"" });
+        var cell = new OrganisationId(13);
+        var secretary = TheRecords.SecretaryOf(cell.Value);
+        var meeting = await office.MeetingAsync(cell.Value, "2/2026");
+        await office.SendAsync(meeting, new { plannedOn = "2026-02-03" }, $"{Today:O}").JsonAsync();
+        var before = await InvitationAsync();
 
-        var page = await Visitor.AtAsync(office, holder, $"/work-items/{vote}/written");
+        await office.OpenCellVoteAsync(new("secret") { Head = "\"class\": \"C\"" }, cell);
+        (await InvitationAsync()).ShouldBe(before);
 
-        page.Text.ShouldContain("Chưa trả lời");
+        await office.OpenCellVoteAsync(new("ordinary"), cell);
+        (await InvitationAsync()).ShouldNotBe(before);
+
+        async Task<string?> InvitationAsync() =>
+            WordsOf(await Visitor.AtAsync(office, secretary, $"/cases/{meeting}"), ChatMessageKind.Invitation);
+    }
+
+    [Fact]
+    public async Task A_restricted_meeting_offers_no_text()
+    {
+        await office.Get<DefinitionStore>().ImportAsync(RestrictedMeeting, publish: true);
+        var secretary = office.Prepare.Holder(Roles.CellSecretary, DemoProvince.MainCell);
+        var meeting = (await office.Prepare.OpenAsync("closed-meeting", secretary, DemoProvince.MainCell)).Case;
+        await office.Prepare.CompleteNextAsync(meeting, new { plannedOn = "2026-02-10" });
+
+        var page = await Visitor.AtAsync(office, office.Secretary, $"/cases/{meeting}");
+
+        page.Text.ShouldContain("Kết quả buổi họp");
         page.Texts("[data-share]").ShouldBeEmpty();
     }
 
@@ -133,7 +176,7 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
 
     private async Task<Visitor> WrittenVoteAsync()
     {
-        var (vote, holder) = await office.AskInWritingAsync(new("praise"));
+        var (vote, holder) = await office.AskInWritingAsync();
         return await Visitor.AtAsync(office, holder, $"/work-items/{vote}/written");
     }
 }

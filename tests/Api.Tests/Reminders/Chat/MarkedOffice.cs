@@ -38,8 +38,9 @@ public sealed class MarkedOffice : AHost
     public Task PrepareAsync() => preparing ??= FillAsync();
 
     /// <summary>Asks the standing committee in writing about a member. Whoever asks has already disagreed.</summary>
-    internal async Task<(WorkItemKey Vote, string Holder)> AskInWritingAsync(VoteProcedure procedure)
+    internal async Task<(WorkItemKey Vote, string Holder)> AskInWritingAsync()
     {
+        var procedure = new VoteProcedure("praise");
         await Prepare.PublishAsync(procedure);
         var holder = Prepare.Holder(procedure.Holder, DemoProvince.MainCommittee);
         var member = (await this.PlainMembersAsync(Cell))[0];
@@ -55,6 +56,15 @@ public sealed class MarkedOffice : AHost
         await this.DoAsync(user, $"/api/work-items/{vote}/written", new { data });
         await this.DoAsync(user, $"/api/work-items/{vote}/written/answer", new { answer = "disagree", remark = Mark });
         return (vote, user);
+    }
+
+    /// <summary>Opens a case about a member, which waits for the cell's vote.</summary>
+    internal async Task OpenCellVoteAsync(VoteProcedure procedure, OrganisationId cell)
+    {
+        var ofCell = procedure with { Body = Bodies.CellMeeting, Holder = Roles.CellSecretary };
+        await this.Get<DefinitionStore>().ImportAsync(ofCell.Json.Replace("grassroots", "cell"), publish: true);
+        var member = (await this.PlainMembersAsync(cell.Value))[0];
+        await Prepare.OpenAboutAsync(ofCell.Id, Prepare.Holder(ofCell.Holder, cell), cell, member);
     }
 
     private async Task FillAsync()

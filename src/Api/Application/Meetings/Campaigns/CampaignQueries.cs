@@ -116,10 +116,12 @@ public sealed class CampaignQueries(
         return HasOwnName(stored, workflow) ? new(stored.Name) : workflow.Name;
     }
 
-    private Text? PublicNameOf(StoredCampaign stored) =>
-        referenceData.Current.Definitions.Find(stored.Version) is { } workflow && !workflow.Class.IsNeedToKnow()
-            ? workflow.Name
-            : null;
+    private Text? PublicNameOf(StoredCampaign stored)
+    {
+        var workflow = referenceData.Current.Definitions.Find(stored.Version)!;
+        var isRestricted = workflow.Class.IsNeedToKnow() || workflow.SecretSteps().Contains(stored.Step);
+        return isRestricted ? null : workflow.Name;
+    }
 
     private static bool HasOwnName(StoredCampaign stored, Definition workflow) =>
         !stored.Name.StartsWith($"{workflow[stored.Step].Label.Vi} {workflow.Prefix} ", StringComparison.Ordinal);

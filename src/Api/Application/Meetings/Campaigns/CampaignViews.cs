@@ -144,7 +144,7 @@ public sealed record BoardView(
     /// <summary>Its cases are about people, not organisations.</summary>
     public bool OfPeople { get; init; }
 
-    /// <summary>The name of its procedure, without the typed title; null if that procedure is restricted.</summary>
+    /// <summary>The name of its procedure, without the typed title; null if it is restricted.</summary>
     internal Text? PublicName { get; init; }
 
     /// <summary>The plan compared with what was reached; null if there is no comparison.</summary>

@@ -41,13 +41,14 @@ public sealed class ChatMessages(
             return null;
 
         var openSteps = await sources.OpenStepsAsync(found.State.Organisation);
-        var agenda = PublicAgenda.Of(called, found.State, openSteps, referenceData.Current.Definitions.Find, language);
+        var agenda = PublicAgenda.Of(called, found.State, openSteps, referenceData.Current.Definitions, language);
         var organisation = views.Context(viewer, language).OrganisationName(found.State.Organisation);
         var name = found.Definition.Name.In(language).LowerFirst();
         var day = called.On.InWords(language);
         var when = called.Time is { } time ? $"{time}, {day}" : day;
         var message = Write(
             ChatMessageKind.Invitation,
+            language,
             [
                 language.Say(
                     $"{organisation} mời các đồng chí dự {name}.",
@@ -67,6 +68,7 @@ public sealed class ChatMessages(
     public ChatMessage FollowUp(Language language) =>
         Write(
             ChatMessageKind.FollowUp,
+            language,
             [
                 language.Say(
                     "Chào đồng chí, tôi vừa nhắc việc trên hệ thống. Nhờ đồng chí vào xem và trả lời sớm giúp tôi nhé.",
@@ -79,6 +81,7 @@ public sealed class ChatMessages(
     public ChatMessage HandOver(Language language) =>
         Write(
             ChatMessageKind.HandOver,
+            language,
             [
                 language.Say(
                     "Chào đồng chí, tôi vừa chuyển việc sang đồng chí trên hệ thống. Nhờ đồng chí vào xem giúp nhé.",
@@ -101,6 +104,7 @@ public sealed class ChatMessages(
         var isPartial = board.Next is not null || subCases?.Next is not null;
         return Write(
             ChatMessageKind.AwaitedUnits,
+            language,
             [
                 language.Say(
                     $"Các đồng chí ơi, việc “{name.Vi}” còn chờ các đơn vị sau:",
@@ -124,6 +128,7 @@ public sealed class ChatMessages(
         var day = round.Until.InWords(language);
         return Write(
             ChatMessageKind.AwaitedMembers,
+            language,
             [
                 language.Say(
                     "Các đồng chí ơi, phiếu xin ý kiến còn chờ các đồng chí sau:",
@@ -138,9 +143,10 @@ public sealed class ChatMessages(
     /// <summary>
     /// Every text ends with the same link. It asks for a sign-in and then shows the reader's own tasks, so it reveals nothing.
     /// </summary>
-    private ChatMessage Write(ChatMessageKind kind, IEnumerable<string?> lines)
+    private ChatMessage Write(ChatMessageKind kind, Language language, IEnumerable<string?> lines)
     {
-        var link = addresses.HasAddress ? addresses.OfWork : null;
+        var label = language.Say("Xem thêm (cần tài khoản)", "Details (you need an account)");
+        var link = addresses.HasAddress ? $"{label}: {addresses.OfWork}" : null;
         return new(kind, string.Join('\n', lines.Append(link).OfType<string>()));
     }
 

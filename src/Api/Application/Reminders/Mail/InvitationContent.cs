@@ -45,7 +45,7 @@ internal static class InvitationContent
     private static string[] AgendaOf(MeetingCalled called, MailContext context, IReadOnlyList<OpenStep> openSteps) =>
         context.IsRestricted || called.News == MeetingNews.CalledOff
             ? []
-            : PublicAgenda.Of(called, context.Case, openSteps, context.ReferenceData.Definitions.Find, context.Language);
+            : PublicAgenda.Of(called, context.Case, openSteps, context.ReferenceData.Definitions, context.Language);
 
     private static bool IsOfCell(MeetingCalled called, MailContext context) =>
         context.Definition?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting

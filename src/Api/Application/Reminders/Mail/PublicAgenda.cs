@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Reminders.Mail;
+using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
@@ -29,35 +30,37 @@ internal static class PublicAgenda
         MeetingCalled called,
         CaseState @case,
         IEnumerable<OpenStep> openSteps,
-        Func<string, Definition?> findDefinition,
+        DefinitionCatalogue definitions,
         Language language
     )
     {
         var typed = (called.Agenda ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        if (findDefinition(@case.DefinitionVersion)?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting)
+        if (definitions.Find(@case.DefinitionVersion)?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting)
             return typed;
 
         var isRegular = meeting is { Body.IsCell: true, Convening.ByItself: not null };
         var opening = typed.Length == 0 && isRegular ? Usual : [];
         Text[] items = meeting.IsSitting && @case.Agenda is { IsEmpty: false } ? [ItemsOfSitting] : [];
         var waiting = openSteps
-            .Select(open => BusinessOf(open, findDefinition(open.DefinitionVersion), meeting))
+            .Select(open => BusinessOf(open, meeting, definitions))
             .OfType<Text>()
             .OrderBy(business => business.Vi, StringComparer.Ordinal);
         return [.. typed.Concat(opening.Concat(items).Concat(waiting).Select(line => line.In(language))).Distinct()];
     }
 
     /// <summary>Returns null if the work is restricted, or does not wait for this meeting.</summary>
-    private static Text? BusinessOf(OpenStep open, Definition? definition, Meeting meeting)
+    private static Text? BusinessOf(OpenStep open, Meeting meeting, DefinitionCatalogue definitions)
     {
+        var definition = definitions.Find(open.DefinitionVersion);
         if (definition?.Nodes.GetValueOrDefault(open.Step) is not HumanStep step)
             return null;
-        if (step.Class.IsNeedToKnow() || definition.SecretSteps().Contains(step.Id))
+        var procedure = definitions.OuterOf(definition);
+        if (procedure.Class.IsNeedToKnow() || step.Class.IsNeedToKnow())
             return null;
         var isLine = open.IsOnSheet && meeting.Lines is { } sheet && step.Together?.Sheet == sheet;
         var isVote = meeting.TakesVotes && step is Vote { Body.IsCell: true };
         if (!isLine && !isVote)
             return null;
-        return definition.SubjectKind == Subject.OrganisationKind ? definition.Name : AboutPeople;
+        return procedure.SubjectKind == Subject.OrganisationKind ? procedure.Name : AboutPeople;
     }
 }
