@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Reminders.Chat;
+using Procedures.Api.Application.Reminders.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Register.Records;
@@ -37,6 +38,7 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
             "connections": [
               { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "meet", "port": "In" } },
               { "source": { "activity": "meet", "port": "held" }, "target": { "activity": "end", "port": "In" } },
+              { "source": { "activity": "meet", "port": "not-held" }, "target": { "activity": "end", "port": "In" } },
               { "source": { "activity": "meet", "port": "no-meeting" }, "target": { "activity": "end", "port": "In" } }] }
         }
         """;
@@ -79,6 +81,7 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
     [Fact]
     public async Task The_emailed_invitation_has_the_same_agenda()
     {
+        await office.Get<OutboxSender>().SendDueAsync();
         var mails = await office.MailsSinceAsync(Today);
 
         var invitation = mails.First(mail => mail.Text.Contains("Nhà văn hóa thôn", StringComparison.Ordinal)).Text;
@@ -110,6 +113,20 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
         var page = await Visitor.AtAsync(office, TheRecords.SecretaryOf(Cell), $"/cases/{meeting}");
 
         WordsOf(page, ChatMessageKind.Invitation)!.ShouldContain("Nội dung:\n1. Làm đường\n- Thu đảng phí\n");
+    }
+
+    [Fact]
+    public async Task The_invitation_to_a_sitting_does_not_say_which_cases_it_decides()
+    {
+        var vote = await office.OpenCommitteeVoteAsync(new("honour"));
+        var sitting = await office.Prepare.SittingAsync(DemoProvince.MainCommittee, [vote], day: new(2026, 2, 10));
+        await office.Prepare.CompleteNextAsync(sitting.Case);
+
+        var clerk = office.UserWith(Roles.Clerk, DemoProvince.MainCommittee.Value);
+        var page = await Visitor.AtAsync(office, clerk, $"/cases/{sitting.Case}");
+
+        WordsOf(page, ChatMessageKind.Invitation)!
+            .ShouldContain("Nội dung:\n- Công tác tháng tới\n- Xem xét các hồ sơ trình hội nghị\nĐồng chí");
     }
 
     [Fact]

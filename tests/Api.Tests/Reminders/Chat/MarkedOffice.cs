@@ -41,10 +41,8 @@ public sealed class MarkedOffice : AHost
     internal async Task<(WorkItemKey Vote, string Holder)> AskInWritingAsync()
     {
         var procedure = new VoteProcedure("praise");
-        await Prepare.PublishAsync(procedure);
+        var vote = await OpenCommitteeVoteAsync(procedure);
         var holder = Prepare.Holder(procedure.Holder, DemoProvince.MainCommittee);
-        var member = (await this.PlainMembersAsync(Cell))[0];
-        var vote = await Prepare.OpenAboutAsync(procedure.Id, holder, DemoProvince.MainCell, member);
         var user = UserWith(procedure.Holder, DemoProvince.MainCommittee.Value);
         var item = await this.GetAsync(user, $"/api/work-items/{vote}");
         var others = item.GetProperty("vote")
@@ -56,6 +54,14 @@ public sealed class MarkedOffice : AHost
         await this.DoAsync(user, $"/api/work-items/{vote}/written", new { data });
         await this.DoAsync(user, $"/api/work-items/{vote}/written/answer", new { answer = "disagree", remark = Mark });
         return (vote, user);
+    }
+
+    internal async Task<WorkItemKey> OpenCommitteeVoteAsync(VoteProcedure procedure)
+    {
+        await Prepare.PublishAsync(procedure);
+        var holder = Prepare.Holder(procedure.Holder, DemoProvince.MainCommittee);
+        var member = (await this.PlainMembersAsync(Cell))[0];
+        return await Prepare.OpenAboutAsync(procedure.Id, holder, DemoProvince.MainCell, member);
     }
 
     /// <summary>Opens a case about a member, which waits for the cell's vote.</summary>
