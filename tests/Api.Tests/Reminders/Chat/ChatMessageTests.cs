@@ -120,7 +120,7 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
     {
         var vote = await office.OpenCommitteeVoteAsync(new("honour"));
         var sitting = await office.Prepare.SittingAsync(DemoProvince.MainCommittee, [vote], day: new(2026, 2, 10));
-        await office.Prepare.CompleteNextAsync(sitting.Case);
+        await office.Prepare.CompleteNextAsync(sitting.Case, new { agenda = "Công tác tháng tới" });
 
         var clerk = office.UserWith(Roles.Clerk, DemoProvince.MainCommittee.Value);
         var page = await Visitor.AtAsync(office, clerk, $"/cases/{sitting.Case}");
