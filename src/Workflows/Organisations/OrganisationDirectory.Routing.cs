@@ -232,7 +232,9 @@ public sealed partial class OrganisationDirectory
         return whenNamed.Any() && whenNamed.All(post => post.To < on && !IsRenewed(post));
 
         bool IsRenewed(Position ended) =>
-            ofSubstitute.Any(post => post.Covers(on) && post.Role == ended.Role && post.Organisation == ended.Organisation);
+            ofSubstitute.Any(post =>
+                post.Covers(on) && post.Role == ended.Role && post.Organisation == ended.Organisation
+            );
     }
 
     /// <summary>Who holds a post of an organisation on that day, present or not.</summary>

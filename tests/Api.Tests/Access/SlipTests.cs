@@ -219,7 +219,9 @@ public sealed class SlipTests(RequiredFactorTests.StrictDemo host) : IClassFixtu
     {
         var person = (await host.AccountAsync(userName)).Person;
         var administrator = await WithSecondFactorAsync(host.UserWith("administrator"));
-        await administrator.PostAsync($"/api/users/{person}/one-time-password", null).ProblemAsync(409, "awaits-approval");
+        await administrator
+            .PostAsync($"/api/users/{person}/one-time-password", null)
+            .ProblemAsync(409, "awaits-approval");
         var request = (await administrator.GetAsync("/api/approvals").JsonAsync()).Items()[0].GetProperty("number");
         var approver = await WithSecondFactorAsync(SecondPerson.OfProvince);
         var answer = await approver.PostAsync($"/api/approvals/{request}/approve", null).JsonAsync();

@@ -42,7 +42,6 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         await TapAsync(TaskLink(confirmer, "HN 2026/0001"));
         await Assertions.Expect(confirmer.Locator(".fate.adopted")).ToHaveCountAsync(12);
         await TapAsync(SubmitButton(confirmer));
-        await TapAsync(confirmer.Locator("main form button.main"));
 
         await Assertions.Expect(confirmer.Locator(".said")).ToContainTextAsync("thông qua 12/12 hồ sơ");
         foreach (var vote in votes)

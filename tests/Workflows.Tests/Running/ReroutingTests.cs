@@ -117,7 +117,10 @@ public sealed class ReroutingTests
     public void The_administrator_does_not_get_the_work_of_an_office_without_accounts()
     {
         var @case = Of(Procedure);
-        @case.WithoutAccount = [.. ATree.Posts.Where(post => post.Role != Roles.Administrator).Select(post => post.Person)];
+        @case.WithoutAccount =
+        [
+            .. ATree.Posts.Where(post => post.Role != Roles.Administrator).Select(post => post.Person),
+        ];
         Reroutes(@case).ShouldBeFalse();
     }
 
@@ -128,7 +131,10 @@ public sealed class ReroutingTests
     {
         var ended = ATree.Post(20, 120, 6, Roles.Teller, to: new(2026, 3, 2));
         Position[] renewed = isRenewed ? [ATree.Post(21, 120, 6, Roles.Teller, Start)] : [];
-        var absence = new Absence(Secretary.Person!.Value, Start, End, Newcomer.Person) { SubstitutePosts = [ended.Id] };
+        var absence = new Absence(Secretary.Person!.Value, Start, End, Newcomer.Person)
+        {
+            SubstitutePosts = [ended.Id],
+        };
         var @case = Of(Procedure, [.. ATree.Posts, ended, .. renewed], [absence]);
         Reroutes(@case.On("03-03-2026"));
         AssigneesOf(@case).ShouldBe(assignees);

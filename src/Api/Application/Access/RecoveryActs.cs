@@ -47,7 +47,8 @@ public sealed record ReplaceDevice(PersonId Person, string Stamp) : UserAct(Pers
     public override bool IsOwn => true;
 
     /// <summary>A code never takes the place of a password that exists, or of an authenticator app.</summary>
-    public static bool IsOpenTo(Account account) => account is { Enabled: true, HasNoPassword: true, SecondFactor: null };
+    public static bool IsOpenTo(Account account) =>
+        account is { Enabled: true, HasNoPassword: true, SecondFactor: null };
 
     internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
         new(

@@ -36,7 +36,11 @@ public sealed class SlipLinks(
 
     /// <summary>A PNG picture.</summary>
     public byte[] QrCodeOf(PersonId person, string password) =>
-        PngByteQRCodeHelper.GetQRCode(addresses.Of(PathOf(person, password)), QRCodeGenerator.ECCLevel.M, DotsPerSquare);
+        PngByteQRCodeHelper.GetQRCode(
+            addresses.Of(PathOf(person, password)),
+            QRCodeGenerator.ECCLevel.M,
+            DotsPerSquare
+        );
 
     /// <summary>The person whom a link names, whether or not it is valid.</summary>
     public static PersonId? PersonOf(string slip) =>

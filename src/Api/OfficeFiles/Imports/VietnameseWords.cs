@@ -41,8 +41,7 @@ internal static partial class VietnameseWords
 
     /// <summary>Words of plain letters read the same in every font.</summary>
     private static IEnumerable<string> Words(string text) =>
-        text.Split(Separators, StringSplitOptions.RemoveEmptyEntries)
-            .Where(word => !Ascii.IsValid(word));
+        text.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Where(word => !Ascii.IsValid(word));
 
     private static bool IsSyllable(string word)
     {

@@ -107,7 +107,12 @@ public sealed class ChatMessageTests(MarkedOffice office) : IClassFixture<Marked
     {
         const int Cell = 12;
         var meeting = await office.MeetingAsync(Cell, "2/2026");
-        var invitation = new { plannedOn = "2026-02-03", agenda = "1. Làm đường\nThu đảng phí", invitedElsewhere = true };
+        var invitation = new
+        {
+            plannedOn = "2026-02-03",
+            agenda = "1. Làm đường\nThu đảng phí",
+            invitedElsewhere = true,
+        };
         await office.SendAsync(meeting, invitation, $"{Today:O}").JsonAsync();
 
         var page = await Visitor.AtAsync(office, TheRecords.SecretaryOf(Cell), $"/cases/{meeting}");

@@ -50,7 +50,12 @@ public sealed class MarkedOffice : AHost
             .Select(voter => voter.Id("member"))
             .Except([holder.Value])
             .ToArray();
-        var data = new { chair = others[0], minutesTaker = holder.Value, secondPerson = others[1] };
+        var data = new
+        {
+            chair = others[0],
+            minutesTaker = holder.Value,
+            secondPerson = others[1],
+        };
         await this.DoAsync(user, $"/api/work-items/{vote}/written", new { data });
         await this.DoAsync(user, $"/api/work-items/{vote}/written/answer", new { answer = "disagree", remark = Mark });
         return (vote, user);

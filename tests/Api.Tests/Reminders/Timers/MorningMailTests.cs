@@ -275,7 +275,9 @@ public abstract class MorningMailTests
 
         var run = await host.MoveToAsync("2026-02-13T08:00");
 
-        var warnings = (await server.MailsAsync(run.Mails)).Where(mail => mail.Text.Contains("Có thể trễ hạn")).ToArray();
+        var warnings = (await server.MailsAsync(run.Mails))
+            .Where(mail => mail.Text.Contains("Có thể trễ hạn"))
+            .ToArray();
         var warning = warnings.Where(mail => mail.To[0].Name == CommitteeSecretary.Name).ShouldHaveSingleItem();
         warning.Subject.ShouldStartWith($"Có thể trễ hạn pháp định: Người xin vào Đảng 014 ({@case.Number})");
         warning.Text.ShouldContain($"Đang chờ {TimersHost.Secretary.Name}: Lễ kết nạp");

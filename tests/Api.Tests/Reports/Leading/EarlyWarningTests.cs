@@ -48,7 +48,12 @@ public abstract class EarlyWarningTests(AHost host)
         await leader.OpenAsync(leader.Values(Button, "href").ShouldHaveSingleItem());
         leader.Text.ShouldNotContain("việc quá hạn");
 
-        await leader.PostAsync("urge", ("message", "Làm kịp hạn."), ("asks", "new-day"), ("people", $"{assignee.Id("person")}"));
+        await leader.PostAsync(
+            "urge",
+            ("message", "Làm kịp hạn."),
+            ("asks", "new-day"),
+            ("people", $"{assignee.Id("person")}")
+        );
 
         leader.Text.ShouldContain("Đã gửi lời đôn đốc");
         leader.Texts(Button).ShouldBeEmpty("one follow-up a day");
@@ -56,7 +61,9 @@ public abstract class EarlyWarningTests(AHost host)
         await host.Get<OutboxSender>().SendDueAsync();
         (await host.MailsSinceAsync(DemoProvince.Start)).To(user)[^1].Subject.ShouldEndWith("đôn đốc 1 việc");
         (await Visitor.AtAsync(host, user, "/work")).Text.ShouldContain("Làm kịp hạn.");
-        (await host.TryAsync(user, "/api/urgings/2026-01-05/answer", new { promisedDay = "2026-01-06" })).EnsureSuccessStatusCode();
+        (
+            await host.TryAsync(user, "/api/urgings/2026-01-05/answer", new { promisedDay = "2026-01-06" })
+        ).EnsureSuccessStatusCode();
         await leader.OpenAsync($"/cases/{id}");
         leader.Text.ShouldContain("Hẹn xong ngày 06/01/2026");
         await leader.OpenAsync("/?unit=15");
@@ -83,7 +90,12 @@ public abstract class EarlyWarningTests(AHost host)
     public async Task Somebody_who_does_not_lead_the_assignee_cannot_follow_up_before_the_deadline(string user)
     {
         var (id, assignee) = await CaseAsync();
-        var followUp = new { people = new[] { assignee.Id("person") }, message = "Làm ngay.", asks = "nothing" };
+        var followUp = new
+        {
+            people = new[] { assignee.Id("person") },
+            message = "Làm ngay.",
+            asks = "nothing",
+        };
 
         (await host.GetAsync(user, $"/api/late/urge?case={id}")).Items("receivers").ShouldBeEmpty();
         await host.TryAsync(user, $"/api/late/urge?case={id}", followUp).ProblemAsync(422, "nobody-to-urge");

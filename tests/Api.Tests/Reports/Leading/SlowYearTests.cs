@@ -96,7 +96,7 @@ public sealed class SlowYearTests(AHost host) : IClassFixture<AHost>
         foreach (var (index, day) in days.Index())
         {
             await host.MoveClockAsync($"{day:O}");
-            if (Math.DivRem(index, DaysBetweenAdmissions) is ( < Admissions and var number, 0))
+            if (Math.DivRem(index, DaysBetweenAdmissions) is (< Admissions and var number, 0))
             {
                 var request = new DemoAdmission(number + 1, cells[number % cells.Length], 0).Request(day);
                 (await host.Get<DemoActor>().OpenAsync(Roles.CellSecretary, request)).ShouldBeTrue();
@@ -115,7 +115,10 @@ public sealed class SlowYearTests(AHost host) : IClassFixture<AHost>
     {
         var store = host.Get<OpenCaseStore>();
         var ids = await store.WithinAsync(OrganisationDirectory.Everywhere);
-        return (await store.StatesAsync(ids, default)).Values.OrderBy(@case => @case.Subject.Name, StringComparer.Ordinal);
+        return (await store.StatesAsync(ids, default)).Values.OrderBy(
+            @case => @case.Subject.Name,
+            StringComparer.Ordinal
+        );
     }
 
     /// <summary>Work that no statutory limit covers takes a day, so that more cases reach their limits within the year.</summary>

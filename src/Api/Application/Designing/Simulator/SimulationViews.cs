@@ -209,7 +209,13 @@ public sealed class SimulationViews(
 
     private IEnumerable<SimulatedMailView> Mails(SimulatedMail mail) =>
         from email in new SimulatedEmails(Province, current, addresses, language).Of(mail)
-        select new SimulatedMailView(mail.On, email.To, email.Content.ShortSubject, email.Content.ToPlainText(), mail.Of);
+        select new SimulatedMailView(
+            mail.On,
+            email.To,
+            email.Content.ShortSubject,
+            email.Content.ToPlainText(),
+            mail.Of
+        );
 
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {

@@ -28,8 +28,6 @@ public sealed class DemoClock(
         var reader = views.ProvinceReader() with { Administrator = true };
         var reminders = new OutboxSearch(Receiver: null, MailKinds.Reminder, Day: null);
         var listing = await outbox.ListAsync(reader.ForReads(), state: null, cursor: null, search: reminders);
-        return preview.IsAvailable && listing.Items is [var newest, ..]
-            ? $"/administration/outbox/{newest.Id}"
-            : null;
+        return preview.IsAvailable && listing.Items is [var newest, ..] ? $"/administration/outbox/{newest.Id}" : null;
     }
 }

@@ -97,8 +97,14 @@ public sealed class ChatMessages(
         if (board is not { State: CampaignStates.Running, PublicName: { } name })
             return null;
         var ofUnits = board.Units.Where(row => row.Counts.Open > 0).Select(row => row.Unit);
-        var ofCases = (subCases?.Items ?? []).Where(row => row.State == SubCaseRow.Open).Select(row => row.Organisation);
-        var units = ofUnits.Concat(ofCases).Where(unit => unit.Id != board.Unit.Id).DistinctBy(unit => unit.Id).ToArray();
+        var ofCases = (subCases?.Items ?? [])
+            .Where(row => row.State == SubCaseRow.Open)
+            .Select(row => row.Organisation);
+        var units = ofUnits
+            .Concat(ofCases)
+            .Where(unit => unit.Id != board.Unit.Id)
+            .DistinctBy(unit => unit.Id)
+            .ToArray();
         if (units.Length == 0)
             return null;
         var isPartial = board.Next is not null || subCases?.Next is not null;

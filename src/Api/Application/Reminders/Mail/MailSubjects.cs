@@ -21,7 +21,9 @@ internal static class MailSubjects
             return Shorten(subject[..stop]);
         var ending = EndingOf(subject);
         var room = MaxLength - Gap.Length - ending.Length;
-        var beginning = subject.LastIndexOf(' ', room) is > 0 and var end ? subject[..end] : Spelling.Cut(subject, room);
+        var beginning = subject.LastIndexOf(' ', room) is > 0 and var end
+            ? subject[..end]
+            : Spelling.Cut(subject, room);
         return (beginning.TrimEnd(',', ':', '–', ' ') + Gap + ending).TrimEnd();
     }
 

@@ -34,7 +34,10 @@ internal static class PublicAgenda
         Language language
     )
     {
-        var typed = (called.Agenda ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var typed = (called.Agenda ?? "").Split(
+            '\n',
+            StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
+        );
         if (definitions.Find(@case.DefinitionVersion)?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting)
             return typed;
 

@@ -113,7 +113,7 @@ public sealed class MorningMails(
             .. people
                 .Select(ReaderOf)
                 .OfType<MorningRecipient>()
-                .Where(reader => 
+                .Where(reader =>
                     reader.MayHaveNews || unmailed.Contains(reader.Person) || withMovedWork.Contains(reader.Person)
                 ),
         ];

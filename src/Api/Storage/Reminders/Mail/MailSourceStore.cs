@@ -32,9 +32,11 @@ public sealed class MailSourceStore(IDatabase database)
 
     /// <summary>Returns the steps at which the organisation's own cases wait, without restricted cases.</summary>
     public Task<List<OpenStep>> OpenStepsAsync(OrganisationId organisation) =>
-        database.ListAsync(ReadOpenSteps.With(organisation), row =>
-            new OpenStep(row.Text(0), row.Text(1), IsOnSheet: row.Int(2) == 1)
-        );
+        database.ListAsync(ReadOpenSteps.With(organisation), row => new OpenStep(
+            row.Text(0),
+            row.Text(1),
+            IsOnSheet: row.Int(2) == 1
+        ));
 
     /// <summary>Returns the source data of these emails, by email id.</summary>
     public async Task<Dictionary<long, MailSource>> SourcesAsync(

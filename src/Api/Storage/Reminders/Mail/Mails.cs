@@ -138,7 +138,12 @@ public sealed record LostTasks(int Count, ImmutableArray<MorningTask> Named, boo
 public sealed record MorningCause(CaseId Case, Text News);
 
 /// <param name="Assignees">who has the work that the limit covers; empty while the case only waits</param>
-public sealed record MorningWarning(CaseId Case, int Deadline, LimitRisk Risk, ImmutableArray<MorningAssignee> Assignees);
+public sealed record MorningWarning(
+    CaseId Case,
+    int Deadline,
+    LimitRisk Risk,
+    ImmutableArray<MorningAssignee> Assignees
+);
 
 public sealed record MorningAssignee(PersonId Person, string Step);
 

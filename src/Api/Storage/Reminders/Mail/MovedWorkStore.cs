@@ -105,7 +105,8 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
                 IsLost = row.Flag(7),
                 IsRestricted = ((Confidentiality)row.Int(8)).IsNeedToKnow(),
                 IsOfFormerPost =
-                    row.Text(11) != WorkItemAssigneeRow.ByName && lostPosts.Contains((row.Text(9), row.Organisation(10))),
+                    row.Text(11) != WorkItemAssigneeRow.ByName
+                    && lostPosts.Contains((row.Text(9), row.Organisation(10))),
             };
     }
 }
