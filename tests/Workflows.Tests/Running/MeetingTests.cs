@@ -21,7 +21,8 @@ public sealed class MeetingTests
         bool convened = true,
         Action<ACase>? with = null,
         string? minimum = null,
-        bool mustVote = false
+        bool mustVote = false,
+        bool byItself = true
     )
     {
         var drawing = JsonNode.Parse(Drawing + "}")!.AsObject();
@@ -31,6 +32,8 @@ public sealed class MeetingTests
             drawing["minimum"] = minimum;
         if (convened)
             drawing["convening"] = JsonNode.Parse(Convening[1..])!["convening"]!.DeepClone();
+        if (!byItself)
+            drawing["convening"]!.AsObject().Remove("byItself");
         var drawn = new WorkflowBuilder()
             .Activity("meeting", "Procedures.Meeting", drawing.ToJsonString())
             .Decision("adopted", """{"field":"meeting.motions.resolution.adopted","op":"is","value":true}""")
@@ -116,13 +119,35 @@ public sealed class MeetingTests
     }
 
     [Fact]
+    public void A_regular_meeting_that_is_held_today_goes_on_without_an_invitation()
+    {
+        var @case = Opened().On("12-03-2026").Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
+
+        @case.Answer.Explanation!.En.ShouldBe("Meeting today, 12/03/2026; too late for a formal invitation");
+        Calls(@case).ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("11-03-2026", true)]
+    [InlineData("12-03-2026", false)]
+    [InlineData("13-03-2026", false)]
+    public void Only_a_meeting_that_was_convened_before_its_day_counts_as_announced(string convenedOn, bool expected)
+    {
+        var convened = Opened().On(convenedOn).Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
+
+        var held = convened.On("13-03-2026").Completes("meeting", data: Result());
+
+        Value.At(held.State.Visits["meeting"].Record!.Value, "announced").YesNo.ShouldBe(expected);
+    }
+
+    [Fact]
     public void An_invitation_that_comes_too_late_is_refused()
     {
-        Opened()
+        Opened(byItself: false)
             .On("12-03-2026")
             .RefusesAt(
                 "plannedOn",
-                Opened().On("12-03-2026").Completing("meeting", data: """{"plannedOn":"2026-03-12"}""")
+                Opened(byItself: false).On("12-03-2026").Completing("meeting", data: """{"plannedOn":"2026-03-12"}""")
             )
             .ShouldBe(
                 "An invitation sent on 12/03/2026 is too late for a meeting on 12/03/2026. The notice period is 1 day."
@@ -342,7 +367,7 @@ public sealed class MeetingTests
     [Fact]
     public void An_invalid_meeting_form_has_Vietnamese_error_messages()
     {
-        ErrorAt(Opened().On("12-03-2026"), "plannedOn", """{"plannedOn":"2026-03-12"}""")
+        ErrorAt(Opened(byItself: false).On("12-03-2026"), "plannedOn", """{"plannedOn":"2026-03-12"}""")
             .ShouldBe("Triệu tập ngày 12/03/2026 cho cuộc họp ngày 12/03/2026 là quá gấp; cần báo trước 1 ngày.");
         ErrorAt(Opened(convened: false), "roll[0].reason", Roll("""{"member":203,"state":"excused"}"""))
             .ShouldBe("Đồng chí ghi lý do vắng của Đảng viên 203; không có lý do thì ghi “vắng không lý do”.");

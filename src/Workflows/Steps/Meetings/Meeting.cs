@@ -296,6 +296,15 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         }
         if (Convening!.Notice is { } notice && context.Before(day, notice) < context.Today)
         {
+            // tomorrow this meeting could be entered as held, so refusing it would only make people type another day
+            if (day == context.Today && MayBeUninvited)
+            {
+                var words = new Text(
+                    $"Họp hôm nay, {day.Print()}; không kịp hạn báo trước nên không có giấy mời",
+                    $"Meeting today, {day.Print()}; too late for a formal invitation"
+                );
+                return Settled.Then(Hold, words) with { PrintsNothing = true };
+            }
             var rule = context.Rule(notice).Duration.Duration;
             errors.Add(
                 MeetingFields.PlannedOn,
@@ -447,13 +456,16 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         if (!errors.IsEmpty)
             return null;
         var sessions = Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record);
+        var record = MeetingRecord.Of(roll, count, motions, sessions);
+        if (MayBeUninvited)
+            record = MeetingRecord.WithAnnouncement(record, context, Value.At(data, MeetingFields.MeetingDate).Day);
         return new Settled(
             count.IsValid ? Held : NoMeeting,
             count.IsValid ? WithNotes(context, data, roll, count) : count.Words
         )
         {
             TookPlace = count.IsValid,
-            Record = ResumedMeeting.HandOn(MeetingRecord.Of(roll, count, motions, sessions), this, context),
+            Record = ResumedMeeting.HandOn(record, this, context),
         };
     }
 

@@ -64,8 +64,9 @@ public static class MeetingFields
         new(Agenda, FieldType.LongText, new("Nội dung", "Agenda"))
         {
             Help = new(
-                "Lời mời gửi đi ghi đúng như ở đây. Không ghi tên người được xem xét hay nội dung mật.",
-                "The invitation repeats this word for word. Do not name anyone under review, or anything restricted."
+                "Lời mời ghi đúng như ở đây; để trống thì kỳ họp thường kỳ có ba mục thường lệ. Không ghi tên người được xem xét hay nội dung mật.",
+                "The invitation repeats this word for word; if it is empty, a regular meeting gets its usual three items. "
+                    + "Do not name anyone under review, or anything restricted."
             ),
         },
         new(Guests, FieldType.Text, new("Khách mời", "Guests")),
@@ -87,8 +88,8 @@ public static class MeetingFields
         if (!meeting.MayBeUninvited)
             return OfConvening;
         var help = new Text(
-            "Họp rồi thì ghi ngày đã họp; sẽ không gửi giấy mời.",
-            "If it has taken place, enter that day. No invitation is sent then."
+            "Họp hôm nay hoặc đã họp thì ghi đúng ngày đó; sẽ không gửi giấy mời.",
+            "If it is today or has taken place, enter that day. No invitation is sent then."
         );
         return OfConvening.SetItem(0, OfConvening[0] with { NotBefore = [], Help = help });
     }
@@ -238,6 +239,7 @@ public static class MeetingFields
         [
             .. ResultPaths,
             .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
+            .. meeting.MayBeUninvited ? (RecordPath[])[MeetingRecord.Announced] : [],
             .. meeting.IsOfCommittee ? [] : (RecordPath[])[ResumedMeeting.Path],
             .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))),
             .. MeetingPack.PathsOf(meeting),

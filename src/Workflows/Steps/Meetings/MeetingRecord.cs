@@ -31,6 +31,24 @@ internal static class MeetingRecord
         ],
     };
 
+    internal static readonly RecordPath Announced = new(
+        "announced",
+        "yesNo",
+        new("Đã mời trước ngày họp", "Invited before the day")
+    );
+
+    /// <summary>Adds whether the meeting was convened on an earlier day. One that was entered on its day or later was not.</summary>
+    public static JsonElement WithAnnouncement(JsonElement record, StepContext context, DateOnly? heldOn)
+    {
+        var invitation = context.Finished.LastOrDefault(part => part.Part == Meeting.Convene);
+        var withIt = JsonObject.Create(record)!;
+        withIt[Announced.Path] =
+            invitation is { At.Day: var sentOn }
+            && sentOn < heldOn
+            && sentOn < Value.At(invitation.Data, MeetingFields.PlannedOn).Day;
+        return JsonSerializer.SerializeToElement(withIt);
+    }
+
     /// <param name="before">the record with the attendance counts before this meeting</param>
     public static JsonArray SessionsOf(MeetingRoll roll, JsonElement? before)
     {

@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Storms;
 using Procedures.Figures;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Tests.Cases.Disturbances;
@@ -158,7 +159,9 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         appointment.Case.Visits["decision"].Data.Text("lastDay").ShouldBe(lastDay);
 
         var administrator = admission.Staff.Administrator;
-        var holder = admission.Item()!.Assignees.ShouldHaveSingleItem();
+        var assignees = admission.Item()!.Assignees;
+        assignees.Select(assignee => assignee.How).ShouldBe([Holder.AsHolder, Holder.OnBehalf]);
+        var holder = assignees[0];
         holder.Person.Value.ShouldBe(Member);
         (await shared.PageAsync(administrator, "/work")).ShouldContain("Có việc đang chờ người chưa có tài khoản");
         (await shared.PageAsync(administrator, "/administration/begin")).ShouldContain(

@@ -266,7 +266,8 @@ public abstract class LivedInTests(AHost host)
         var calendar = services.GetRequiredService<ReferenceDataCache>().Current.Calendars.Province;
         mails.ShouldAllBe(mail => calendar.IsWorkingDay(mail.On));
         mails.ShouldAllBe(mail =>
-            new[] { "tasks", "units", "notices", "parked" }.Any(part => mail.Content.Items(part).Length > 0)
+            HasLostTasks(mail.Content)
+            || new[] { "tasks", "units", "notices", "parked", "warnings" }.Any(part => mail.Content.Items(part).Length > 0)
         );
         foreach (var day in mails.GroupBy(mail => (mail.Person, mail.On)).Where(day => day.Count() > 1))
             day.Skip(1)
@@ -276,6 +277,8 @@ public abstract class LivedInTests(AHost host)
         static bool CannotWait(JsonElement task, DateOnly on) =>
             task.TryGetProperty("due", out var due) && string.CompareOrdinal(due.GetString(), $"{on:yyyy-MM-dd}") <= 0;
     }
+
+    private static bool HasLostTasks(JsonElement mail) => mail.TryGetProperty("lost", out _);
 
     [Fact]
     public async Task The_sign_in_page_says_what_waits_for_each_kind_of_official()
