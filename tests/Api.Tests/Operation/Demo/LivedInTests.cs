@@ -267,7 +267,9 @@ public abstract class LivedInTests(AHost host)
         mails.ShouldAllBe(mail => calendar.IsWorkingDay(mail.On));
         mails.ShouldAllBe(mail =>
             HasLostTasks(mail.Content)
-            || new[] { "tasks", "units", "notices", "parked", "warnings" }.Any(part => mail.Content.Items(part).Length > 0)
+            || new[] { "tasks", "units", "notices", "parked", "warnings" }.Any(part =>
+                mail.Content.Items(part).Length > 0
+            )
         );
         foreach (var day in mails.GroupBy(mail => (mail.Person, mail.On)).Where(day => day.Count() > 1))
             day.Skip(1)

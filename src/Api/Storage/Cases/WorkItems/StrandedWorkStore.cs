@@ -1,9 +1,10 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema;
+using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Cases.WorkItems;
 
-/// <summary>Somebody without an enabled account, and the number of their tasks that nobody else can do.</summary>
+/// <summary>Somebody without an enabled account, and the number of their tasks that only a stand-in can do, or nobody.</summary>
 public sealed record StrandedAssignee(
     PersonId Person,
     string Name,
@@ -12,7 +13,7 @@ public sealed record StrandedAssignee(
     int Items
 );
 
-/// <summary>Finds open work that nobody can do, because none of its assignees can sign in. Restricted work is never among it.</summary>
+/// <summary>Finds open work whose assignees cannot sign in, apart from stand-ins. Restricted work is never among it.</summary>
 public sealed class StrandedWorkStore(IDatabase database)
 {
     private const string WithoutAccount =
@@ -57,6 +58,7 @@ public sealed class StrandedWorkStore(IDatabase database)
             where a.box in ('mine', 'queue') and a.person in ({people})
               and not exists (
                 select 1 from work_item_assignees o join accounts c on c.person = o.person and c.enabled
-                where o.case_id = a.case_id and o.item = a.item and o.box in ('mine', 'queue'))
+                where o.case_id = a.case_id and o.item = a.item and o.box in ('mine', 'queue')
+                  and o.how not in ('{Holder.AsDeputy}', '{Holder.OnBehalf}'))
             """;
 }
