@@ -121,9 +121,11 @@ public sealed class MeetingTests
     [Fact]
     public void A_regular_meeting_that_is_held_today_goes_on_without_an_invitation()
     {
-        var @case = Opened().On("12-03-2026").Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
+        var @case = Opened().On("12-03-2026");
 
-        @case.Answer.Explanation!.En.ShouldBe("Meeting today, 12/03/2026; too late for a formal invitation");
+        var convened = @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
+
+        convened.Answer.Explanation!.En.ShouldBe("Meeting today, 12/03/2026; too late for a formal invitation");
         Calls(@case).ShouldBeEmpty();
     }
 
@@ -133,11 +135,12 @@ public sealed class MeetingTests
     [InlineData("13-03-2026", false)]
     public void Only_a_meeting_that_was_convened_before_its_day_counts_as_announced(string convenedOn, bool expected)
     {
-        var convened = Opened().On(convenedOn).Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
+        var @case = Opened().On(convenedOn);
+        @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
 
-        var held = convened.On("13-03-2026").Completes("meeting", data: Result());
+        @case.On("13-03-2026").Completes("meeting", data: Result());
 
-        Value.At(held.State.Visits["meeting"].Record!.Value, "announced").YesNo.ShouldBe(expected);
+        Value.At(@case.State.Visits["meeting"].Record!.Value, "announced").YesNo.ShouldBe(expected);
     }
 
     [Fact]

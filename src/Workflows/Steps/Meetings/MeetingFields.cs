@@ -88,8 +88,8 @@ public static class MeetingFields
         if (!meeting.MayBeUninvited)
             return OfConvening;
         var help = new Text(
-            "Họp hôm nay hoặc đã họp thì ghi đúng ngày đó; sẽ không gửi giấy mời.",
-            "If it is today or has taken place, enter that day. No invitation is sent then."
+            "Họp hôm nay hoặc đã họp thì ghi đúng ngày đó; khi ấy không có giấy mời. Họp hôm nay vẫn nhắn được qua Zalo.",
+            "If it is today or has taken place, enter that day. No formal invitation is sent then, but you can still share today's on Zalo."
         );
         return OfConvening.SetItem(0, OfConvening[0] with { NotBefore = [], Help = help });
     }

@@ -26,6 +26,13 @@ internal static class MeetingInvitation
         };
     }
 
+    /// <summary>Returns the day on which the meeting was convened; null unless that was before the day that it named.</summary>
+    public static DateOnly? SentAheadOn(StepContext context) =>
+        context.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { At.Day: var sentOn } invited
+        && sentOn < Value.At(invited.Data, MeetingFields.PlannedOn).Day
+            ? sentOn
+            : null;
+
     public static MeetingCalled? InForce(Meeting meeting, CaseState @case) =>
         @case.PartsOf(meeting.Id).LastOrDefault(part => part.Part == Meeting.Convene) is { } invited
         && Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day

@@ -64,7 +64,9 @@ internal static class MeetingOffer
                 new(
                     "onPaper",
                     new("Mời bằng giấy", "Invited on paper"),
-                    RowsOf(member => !member.HasMail && RollStates.KnownOf(member) is null)
+                    meeting.MayBeUninvited && MeetingInvitation.SentAheadOn(context) is null
+                        ? []
+                        : RowsOf(member => !member.HasMail && RollStates.KnownOf(member) is null)
                 ),
                 new(
                     "counted",

@@ -40,12 +40,8 @@ internal static class MeetingRecord
     /// <summary>Adds whether the meeting was convened on an earlier day. One that was entered on its day or later was not.</summary>
     public static JsonElement WithAnnouncement(JsonElement record, StepContext context, DateOnly? heldOn)
     {
-        var invitation = context.Finished.LastOrDefault(part => part.Part == Meeting.Convene);
         var withIt = JsonObject.Create(record)!;
-        withIt[Announced.Path] =
-            invitation is { At.Day: var sentOn }
-            && sentOn < heldOn
-            && sentOn < Value.At(invitation.Data, MeetingFields.PlannedOn).Day;
+        withIt[Announced.Path] = MeetingInvitation.SentAheadOn(context) < heldOn;
         return JsonSerializer.SerializeToElement(withIt);
     }
 
