@@ -19,7 +19,7 @@ public sealed class FormsJourney(Browser browser, DemoApp app)
         await page.GetByRole(AriaRole.Link, new() { Name = unit, Exact = true }).ClickAsync();
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Ghi số còn thiếu" }).ClickAsync();
-        await page.GetByLabel("Nông dân, Kỳ này").FillAsync("12");
+        await page.GetByLabel("Nông dân, Cùng kỳ năm trước").FillAsync("12");
         await official.PressAsync("Ghi các số này");
         await Assertions
             .Expect(page.GetByRole(AriaRole.Alert))
