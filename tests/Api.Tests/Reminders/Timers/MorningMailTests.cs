@@ -515,6 +515,36 @@ public abstract class MorningMailTests
         (await DeliveriesAsync(host, @case)).ShouldAllBe(delivery => delivery.Words == "Emailed on 05/02/2026");
     }
 
+    [Fact]
+    public async Task An_email_that_replaces_an_unsent_one_still_tells_of_a_lost_task()
+    {
+        var server = await SmtpPeer.StartAsync();
+        var settings = server.Settings();
+        using var folder = new TemporaryFolder();
+        settings["Smtp:TrustedCertificate"] = folder.File("authority.pem");
+        File.Copy(server.Authority, folder.File("authority.pem"));
+        await server.DisposeAsync();
+        await using var host = await StartAsync(settings);
+        var @case = await host.OpenCeremonyAsync(new DateOnly(2026, 1, 5));
+        await host.MoveToAsync("2026-01-06T17:00");
+        var deputy = TimersHost.As(Roles.CellDeputy, DemoProvince.MainCell);
+        await MovedWorkTests.ReassignAsync(host, @case, deputy, by: TimersHost.Officer with { Administrator = true });
+
+        await host.MoveToAsync("2026-01-09T08:00");
+
+        var last = (await host.EnvelopesAsync())
+            .Where(mail => mail.Person == TimersHost.Secretary.Person && mail.Kind == MailKinds.Morning)
+            .MaxBy(mail => mail.Id)!;
+        last.QueuedAt.Day.ShouldBe(new DateOnly(2026, 1, 9));
+        var sent = await host.Get<IDatabase>()
+            .OneAsync(new Statement("select model from outbox where id = $1:long").With(last.Id), row =>
+                row.DecryptedText(0)
+            );
+        ((MorningMail)MailJson.Read(MailKinds.Morning, sent!)!)
+            .Lost!.Named.ShouldHaveSingleItem()
+            .Case.ShouldBe(@case.Id);
+    }
+
     private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }
 

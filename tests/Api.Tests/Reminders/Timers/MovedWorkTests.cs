@@ -245,7 +245,7 @@ public abstract class MovedWorkTests
     private static Task<Draft?> DraftAsync(TimersHost host, CaseState @case, Actor of) =>
         host.Get<TaskDraftStore>().FindAsync(@case.Id, ItemOf(@case), of.Person!.Value);
 
-    private static async Task ReassignAsync(TimersHost host, CaseState @case, Actor to, Actor by) =>
+    internal static async Task ReassignAsync(TimersHost host, CaseState @case, Actor to, Actor by) =>
         (
             await host.Runner.RunAsync(@case.Id, new Reassign(ItemOf(@case), to.Person!.Value, "Đi học") { By = by })
         ).ShouldBeOfType<RunResult.Done>();

@@ -61,6 +61,25 @@ public sealed class MovedWorkMails(
         return lost.Count == 0 ? null : new(lost[false].Count(), [.. named], lost.Contains(true));
     }
 
+    /// <summary>Adds the lost tasks of the emails that this one replaces, except those that have come back.</summary>
+    internal static LostTasks? WithUnsent(LostTasks? lost, IEnumerable<OutboxMail> unsent, List<OwnWork> ownTasks)
+    {
+        LostTasks[] all =
+        [
+            .. unsent
+                .Select(mail => (MailJson.Read(mail.Kind, mail.Model!) as MorningMail)?.Lost)
+                .Append(lost)
+                .OfType<LostTasks>(),
+        ];
+        var named = all.SelectMany(part => part.Named)
+            .Where(task => !ownTasks.Exists(own => own.Case == task.Case && own.Item == task.Item))
+            .DistinctBy(task => (task.Case, task.Item))
+            .ToArray();
+        var count = named.Length + all.Sum(part => part.Count - part.Named.Length);
+        var ofFormerPost = all.Any(part => part.OfFormerPost);
+        return count == 0 && !ofFormerPost ? null : new(count, [.. named.Take(Morning.MaxTasks)], ofFormerPost);
+    }
+
     /// <summary>The morning email's footer would be untrue: this one is also sent on a day off.</summary>
     internal static MailContent? WithFooter(MailContent? content) =>
         content is null
