@@ -105,8 +105,11 @@ export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
   return columns.length === 0 && list.startsWith('terms.') ? formColumns(paths) : columns;
 }
 
+/** A condition on a row may read this beside the row's columns. */
+const rowNumber = unlisted('rowNumber', t('Số thứ tự của dòng', 'Row number'));
+
 export const columnAt = (list: string | undefined, id: string, paths: Paths): KnownPath | undefined =>
-  list === undefined ? undefined : columnsOf(paths, list).find((column) => column.path === id);
+  list === undefined ? undefined : [...columnsOf(paths, list), rowNumber].find((column) => column.path === id);
 
 export const withPaths = (paths: Paths, more: readonly KnownPath[]): Paths =>
   more.length === 0 ? paths : new Map([...paths, ...more.map((known) => [known.path, known] as const)]);
@@ -117,10 +120,13 @@ export function withRow(paths: Paths, list: string): Paths {
   const columns = columnsOf(paths, list)
     .filter((column) => !(column.path.includes('.') && paths.has(column.path)))
     .toReversed();
-  return withPaths(
-    paths,
-    columns.flatMap((column) => [column, paths.get(`row.${column.path}`) ?? { ...column, path: `row.${column.path}` }]),
-  );
+  return withPaths(paths, [
+    rowNumber,
+    ...columns.flatMap((column) => [
+      column,
+      paths.get(`row.${column.path}`) ?? { ...column, path: `row.${column.path}` },
+    ]),
+  ]);
 }
 
 export const describeMergeField = (name: string, paths: Paths, vocabulary: Vocabulary): string =>

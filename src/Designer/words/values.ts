@@ -27,7 +27,7 @@ export function valuesOf(property: string, vocabulary: Vocabulary): readonly Opt
   if (/(grade|^band|^ceiling)$/i.test(property)) return vocabulary.rules.flatMap((rule) => rule.grades ?? []);
   if (/body$/i.test(property)) return vocabulary.bodies;
   if (/^(role|posts?)$/.test(property)) return vocabulary.roles;
-  if (property === 'type') return vocabulary.types;
+  if (property === 'type' || property === 'firstType') return vocabulary.types;
   if (property === 'marks') return builtIn('mark');
   return Object.hasOwn(vocabulary.builtIn?.values ?? {}, property) ? builtIn(property) : [];
 }

@@ -40,6 +40,13 @@ internal sealed partial class MouseInspector
             await SelectAsync($"{path}.class", line["class"]);
             await FoldAsync(path);
         }
+        // a field can take its choices from a named value, so the names come before the steps
+        await OpenAsync("details.section[data-path=\"terms\"]");
+        foreach (var (name, _) in procedure["terms"]?.AsObject() ?? [])
+        {
+            await Panel.GetByLabel("Tên giá trị mới").FillAsync(name);
+            await Panel.GetByRole(AriaRole.Button, new() { Name = "Thêm", Exact = true }).ClickAsync();
+        }
     }
 
     /// <summary>Fills in the procedure's properties that refer to steps.</summary>
@@ -87,8 +94,6 @@ internal sealed partial class MouseInspector
         await OpenAsync("details.section[data-path=\"terms\"]");
         foreach (var (name, term) in procedure["terms"]?.AsObject() ?? [])
         {
-            await Panel.GetByLabel("Tên giá trị mới").FillAsync(name);
-            await Panel.GetByRole(AriaRole.Button, new() { Name = "Thêm", Exact = true }).ClickAsync();
             var section = Control($"terms.{name}");
             if (!await section.EvaluateAsync<bool>("term => term.open"))
                 await section.Locator("summary").ClickAsync();
