@@ -176,6 +176,7 @@ public sealed class PublishingJourney(Browser browser)
         var row = designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
         // one task still waits, and the other one was completed late
         await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["1", "1"]);
+        await designer.Page.Locator("summary", new() { HasText = "Trên sơ đồ" }).ClickAsync();
         await Assertions.Expect(designer.Page.Locator(".chart .often").First).ToContainTextAsync("2 đang chờ");
         await Assertions.Expect(designer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
         await designer.Page.ShouldSuitAllWidthsAsync();

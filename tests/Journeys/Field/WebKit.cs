@@ -44,9 +44,6 @@ internal sealed class WebKit(ChildProcess driver, HttpClient http) : IAsyncDispo
         await PostAsync($"{element}/click", new { });
     }
 
-    public async Task<string?> ValueAsync(string selector) =>
-        (await RunAsync("return document.querySelector(arguments[0]).value", selector)).GetString();
-
     /// <param name="text">for a file input, the path of the file</param>
     public async Task TypeAsync(string selector, string text) =>
         await PostAsync($"{await FindAsync(selector)}/value", new { text });

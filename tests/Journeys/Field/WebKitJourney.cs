@@ -32,8 +32,7 @@ public sealed class WebKitJourney(DemoApp app)
         await webKit.ClickAsync("[data-all]");
         await webKit.ClickAsync("a[href='#agenda']");
         await webKit.TypeAsync("[name='f.conclusion']", Conclusion);
-        if (await webKit.ValueAsync("[name='f.meetingDate']") == "")
-            await webKit.ClickAsync("[data-day]");
+        await webKit.ClickAsync("[value^='day:meetingDate:']");
         await webKit.ClickAsync("[name='f.allInFavour']");
         await webKit.ClickAsync("details:has([name='upload.meetingPhotos']) > summary");
         await webKit.TypeAsync("[name='upload.meetingPhotos']", folder.File("anh.jpg"));
