@@ -164,7 +164,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         }
         // without an account, the secretary's tasks would go to the officer too
         var account = new { person = people[0], userName = $"bithu.moi{hamlet}" };
-        await api.RequestAsync(Accounts.Administrator, HttpMethod.Post, "/api/users", account);
+        await api.RequestAndApproveAsync("/api/users", account);
         await api.RequestAndApproveAsync(
             $"/api/users/{people[0]}/posts",
             new
