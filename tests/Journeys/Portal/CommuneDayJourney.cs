@@ -57,7 +57,8 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         await user.CheckPageAsync();
         await user.SendAsync();
 
-        await user.GoToAsync("Đợt công tác");
+        await user.GoToAsync("Hồ sơ");
+        await user.PressAsync(user.Content().Locator("a[href='/campaigns']"));
         await user.PressAsync(user.Content().Locator("tbody").GetByRole(AriaRole.Link).First);
         await Assertions.Expect(page.Locator(".headline")).ToContainTextAsync($"0/{Cells}");
         await user.CheckPageAsync();
