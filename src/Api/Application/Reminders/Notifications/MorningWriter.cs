@@ -206,7 +206,9 @@ public sealed class MorningWriter(
         CaseNews[] news = [.. reader.News.Where(entry => !entry.IsRestricted)];
         OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
         ImmutableArray<MorningNotice> notices = [.. MorningNotices.NotCoveredBy(listed, news)];
-        var lost = MovedWorkMails.WithUnsent(MovedWorkMails.LostAmong(reader.Moves), reader.Unsent, ownTasks);
+        // an unsent email may name cases of a post that has ended since
+        var unsent = tree.LostPostsOf(reader.Person, reader.Today) is [] ? reader.Unsent : [];
+        var lost = MovedWorkMails.WithUnsent(MovedWorkMails.LostAmong(reader.Moves), unsent, ownTasks);
         MorningWarning[] warnings = [.. reader.Warnings.Select(warning => warning.Line)];
         if (brief is not null)
             return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked)
