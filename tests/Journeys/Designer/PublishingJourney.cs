@@ -99,13 +99,13 @@ public sealed class PublishingJourney(Browser browser)
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/cases/{early}");
         var deadline = page.Locator(".now-card").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
-        await Assertions.Expect(deadline).ToContainTextAsync("10/01/2026");
+        await Assertions.Expect(deadline).ToContainTextAsync("Thời hạn nội bộ: 10/01/2026");
         await Assertions.Expect(deadline).ToContainTextAsync("Quá hạn");
         (await OtherDeadlinesAsync(app.Url, early)).ShouldBe(otherDeadlines);
         await page.GotoAsync($"/cases/{late}");
         await Assertions
             .Expect(page.Locator(".now-card").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" }))
-            .ToContainTextAsync("20/01/2026");
+            .ToContainTextAsync("Hạn 20/01/2026");
         await page.GotoAsync("/cases?due=any");
         await Assertions
             .Expect(
