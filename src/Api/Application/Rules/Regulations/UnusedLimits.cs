@@ -9,6 +9,9 @@ internal static partial class UnusedLimits
 {
     private const int WordsAround = 12;
 
+    /// <summary>Enough for those words. A text without clause numbers is one clause, which is too long to split for each limit.</summary>
+    private const int LettersAround = 300;
+
     public static UnusedLimitView[] In(RegulationCheck check, Language language)
     {
         // a doubtful match still uses a limit that agrees with it
@@ -27,11 +30,17 @@ internal static partial class UnusedLimits
                 stated.Quantity.Words.In(language),
                 index,
                 clause.Label,
-                string.Join(' ', clause.Text[..stated.Start].Split(' ', '\n').TakeLast(WordsAround)),
-                string.Join(' ', clause.Text[stated.End..].Split(' ', '\n').Take(WordsAround))
+                WordsBefore(clause.Text, stated.Start),
+                WordsAfter(clause.Text, stated.End)
             ),
         ];
     }
+
+    private static string WordsBefore(string text, int end) =>
+        string.Join(' ', text[Math.Max(0, end - LettersAround)..end].Split(' ', '\n').TakeLast(WordsAround));
+
+    private static string WordsAfter(string text, int start) =>
+        string.Join(' ', text[start..Math.Min(text.Length, start + LettersAround)].Split(' ', '\n').Take(WordsAround));
 
     /// <summary>Days are always a limit. Months and years are also spans of service and the like.</summary>
     private static bool IsLimit(StatedQuantity stated, string text) =>
