@@ -13,9 +13,9 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
     /// </summary>
     internal Deadline? MovedByStep(Deadline deadline, HumanStep step)
     {
-        if (step.Deadline?.Due is not { } formula)
-            return null;
         var isBetweenParts = State.Parts?.ContainsKey(step.Id) == true;
+        if (step.Deadline?.Due is not { } formula)
+            return isBetweenParts ? CountFromNewStart(deadline, step) : null;
         var hasLooped =
             State.Visits.GetValueOrDefault(step.Id) is { } visit
             && step.Outcome(visit.Outcome) is { ReturnsToItself: false };
@@ -26,6 +26,15 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
         if (DayOf(formula, current) is not { } day || day == deadline.OriginalDue || day == deadline.Due)
             return null;
         return Run.Counting.RestartReminders(DeadlineCounting.WithFixedDate(current, day));
+    }
+
+    private Deadline? CountFromNewStart(Deadline deadline, HumanStep step)
+    {
+        if (deadline.Length is null || step.Deadline?.StartFor(Values()) is not { } start || start == deadline.Start)
+            return null;
+        var counted = Run.Counting.Count(deadline with { Start = start });
+        var moved = Run.Counting.ExtendIfOverdueOnArrival(counted with { OriginalDue = counted.Due });
+        return Run.Counting.RestartReminders(moved);
     }
 
     /// <param name="head">the first segment of the paths that have changed: an event's id, or "campaign"</param>
