@@ -86,6 +86,7 @@ public static class StorageRegistration
         services.AddSingleton<MeetingStore>();
         services.AddSingleton<WaitingVoteStore>();
         services.AddSingleton<SubjectCaseStore>();
+        services.AddSingleton<YearCaseStore>();
         services.AddSingleton<StaleCaseStore>();
         services.AddSingleton<ClosingStore>();
         services.AddSingleton<SettingStore>();

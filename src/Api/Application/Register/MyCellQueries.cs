@@ -129,15 +129,8 @@ public sealed class MyCellQueries(
             is not { Step: var step }
         )
             return null;
-        var invitation = meeting
-            .Parts?.GetValueOrDefault(step)
-            ?.Finished.LastOrDefault(part => part.Voided is null)
-            ?.Data
-            ?? CaseJson.Empty;
-        var postponement = meeting.Visits.GetValueOrDefault(step)?.Data ?? CaseJson.Empty;
-        var day = Value.At(invitation, MeetingFields.PlannedOn).Day
-            ?? Value.At(postponement, MeetingFields.NewDate).Day
-            ?? meeting.Occasion?.Planned;
+        var invitation = MeetingDays.InvitationOf(meeting, step);
+        var day = MeetingDays.Announced(meeting, definition) ?? meeting.Occasion?.Planned;
         if (day is null)
             return null;
         return new ComingMeeting(

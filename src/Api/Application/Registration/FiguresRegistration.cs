@@ -5,6 +5,7 @@ using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
+using Procedures.Api.Application.Reports.Years;
 using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
@@ -29,6 +30,7 @@ internal static class FiguresRegistration
             .AddSingleton<FormQueries>()
             .AddSingleton<FormFiles>()
             .AddSingleton<HalfYearPapers>();
+        services.AddSingleton<YearQueries>().AddSingleton<YearSources>();
         services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
         services
             .AddSingleton<CaseTables>()

@@ -27,7 +27,8 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
         "Báo cáo",
         "Reports",
         "/statistics",
-        "/ratings"
+        "/ratings",
+        "/year"
     );
     private static readonly MenuEntry Rules = new("/rules", "scale", "Quy định", "Rules", "/regulations");
     private static readonly MenuEntry Administration = new(

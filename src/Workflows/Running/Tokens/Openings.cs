@@ -245,7 +245,7 @@ internal sealed class OpeningCheck(
         );
     }
 
-    private static bool DependsOnSubject(Opening opening) =>
+    public static bool DependsOnSubject(Opening opening) =>
         new[] { opening.On, opening.Planned, opening.Closes }
             .OfType<Term>()
             .SelectMany(term => term.References)
@@ -368,7 +368,7 @@ internal sealed class OpeningCheck(
     }
 
     /// <summary>The occasion without <see cref="Occasion.Once"/>, which may read every member below an organisation.</summary>
-    private Occasion DaysOf(Opening opening, Period? period)
+    public Occasion DaysOf(Opening opening, Period? period)
     {
         var occasion = new Occasion(period);
         occasion = occasion with { Planned = opening.Planned?.Of(Values(Today, occasion)).Day };
@@ -376,7 +376,7 @@ internal sealed class OpeningCheck(
     }
 
     /// <summary>Returns the periods around today. A case may be entered after its period ends, or open before its period begins.</summary>
-    private IEnumerable<Period?> Near(Recurrence? every)
+    public IEnumerable<Period?> Near(Recurrence? every)
     {
         if (every is null)
             return [null];
@@ -388,7 +388,7 @@ internal sealed class OpeningCheck(
         return [every.On(running.Start.AddDays(-1), values), running, next, every.On(next!.End.AddDays(1), values)];
     }
 
-    private CaseValues Values(DateOnly on, Occasion? occasion = null) => ValuesOf(TrialRun(occasion), on);
+    public CaseValues Values(DateOnly on, Occasion? occasion = null) => ValuesOf(TrialRun(occasion), on);
 
     private static CaseValues ValuesOf(Run run, DateOnly on) => new(run, null, null, on, []);
 

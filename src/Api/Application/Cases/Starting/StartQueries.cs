@@ -83,7 +83,7 @@ public sealed class StartQueries(
             .. StartPermissions.OrganisationsFor(definition, context, await PlaceOfAsync(viewer, given)),
         ];
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct();
-        var periods = PeriodsOf(definition, context.Today);
+        var periods = PeriodsOf(definition, given.Period, context);
         var form = new StartForm(
             definition.ForOutsiders(),
             definition.Situations.FirstOrDefault(candidate => candidate.Id == situation)
@@ -169,11 +169,16 @@ public sealed class StartQueries(
         return false;
     }
 
-    private static Period[] PeriodsOf(Definition definition, DateOnly today)
+    /// <param name="named">the period of the link. A procedure with openings offers no other.</param>
+    private static Period[] PeriodsOf(Definition definition, string? named, ViewContext context)
     {
-        if (definition.Start.Every?.InCalendar(today) is not { } running)
+        if (definition.Start.Every?.InCalendar(context.Today) is { } running)
+            return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
+        if (named is null)
             return [];
-        return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
+        var facts = new Facts(context.Organisations, context.Competence, context.Rules, context.Calendars);
+        var outlook = new Outlook(definition, facts, context.Organisations.Root, context.Now);
+        return [.. outlook.NearPeriods().Where(period => period.Id == named).Take(1)];
     }
 
     private static MemberFilter MembersFor(Definition definition, GivenSubject given, ViewContext context)

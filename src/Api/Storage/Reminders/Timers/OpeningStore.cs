@@ -19,6 +19,13 @@ public sealed class OpeningStore(IDatabase database)
         """
     );
 
+    private static readonly ManyStatement ReadRecordsOfKind = new(
+        """
+        select r.id, r.valid_from, r.valid_to, r.data, r.state, r.organisation, r.kind from records r where r.organisation in ($keys:int) and r.kind = $1:text and (r.state is null or r.state = 'under-review')
+        and not exists (select 1 from records n where n.organisation = r.organisation and n.kind = r.kind and n.replaces = r.id) order by r.valid_from, r.id
+        """
+    );
+
     /// <summary>Returns the ids of the organisations or people that already have a case of the period, open or closed.</summary>
     public async Task<HashSet<int>> OpenedAsync(
         string procedure,
@@ -51,9 +58,7 @@ public sealed class OpeningStore(IDatabase database)
                 var key = (row.Text(6), row.Organisation(5));
                 if (!records.TryGetValue(key, out var rows))
                     records.Add(key, rows = []);
-                rows.Add(
-                    new(row.Long(0), key.Item1, row.Day(1), row.DayOrNull(2), row.DecryptedJson(3), row.TextOrNull(4))
-                );
+                rows.Add(RecordOf(row));
             }));
         return directory
             .All.SelectMany(organisation =>
@@ -67,4 +72,20 @@ public sealed class OpeningStore(IDatabase database)
                     (object?)(records.TryGetValue(key, out var rows) ? [.. rows] : ImmutableArray<RegisterRecord>.Empty)
             );
     }
+
+    /// <summary>Reads these organisations' records of one kind, the oldest first.</summary>
+    public async Task<ILookup<OrganisationId, RegisterRecord>> RecordsAsync(
+        string kind,
+        IEnumerable<OrganisationId> organisations,
+        CancellationToken cancel
+    )
+    {
+        var records = new List<(OrganisationId Of, RegisterRecord Record)>();
+        var queries = ReadRecordsOfKind.Of(organisations, row => records.Add((row.Organisation(5), RecordOf(row))), kind);
+        await database.ReadAllAsync(queries, cancel);
+        return records.ToLookup(found => found.Of, found => found.Record);
+    }
+
+    private static RegisterRecord RecordOf(Row row) =>
+        new(row.Long(0), row.Text(6), row.Day(1), row.DayOrNull(2), row.DecryptedJson(3), row.TextOrNull(4));
 }

@@ -1,0 +1,106 @@
+using Procedures.Api.Application.Cases.Occasions;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Reports.Years;
+
+/// <summary>The lines whose days are in the register or in a case: ends of probation and of terms, sittings, deadlines.</summary>
+internal static class DatedLines
+{
+    private static readonly Text TermEnds = new("Hết nhiệm kỳ, đại hội", "End of term and congress");
+
+    public static bool IsSitting(Definition definition) =>
+        definition.HumanSteps.Any(step => step is Meeting { IsSitting: true });
+
+    /// <summary>The day of an entry is the one that its case will watch, or else the day on which the case opens.</summary>
+    public static IEnumerable<YearLine> OfMembers(
+        Definition definition,
+        DailyStart daily,
+        IEnumerable<MemberRecord> members,
+        ReferenceData current,
+        YearScope scope
+    )
+    {
+        var watched = definition.Spans.FirstOrDefault(span => span is { Watch: true, StartsAt: null, Due: not null });
+        var name = watched?.Name ?? definition.Name;
+        var cases = scope.Cases[definition.Id].Where(row => row.IsOpen).ToLookup(row => row.Person);
+        var entries = new List<YearEntry>();
+        foreach (var member in members)
+        {
+            var values = new SubjectValues(SubjectValues.Of(member), current, scope.Today);
+            if (!daily.Members.Holds(values))
+                continue;
+            var opens = daily.On.Of(values).Day;
+            YearCase[] own = [.. cases[member.Id]];
+            if ((watched?.Due?.Of(values).Day ?? opens) is not { } day)
+                scope.Undated.Add((name, member));
+            // a day that is only an opening says nothing about what is left to do
+            else if (scope.Shows(day, isPending: watched is not null || own.Length > 0))
+                entries.Add(
+                    new(member.Cell, day, scope.StateOf(definition, member.Cell, own))
+                    {
+                        HasDay = true,
+                        Opens = opens,
+                        Cases = own,
+                        Person = member.Id,
+                        Name = member.Name,
+                    }
+                );
+        }
+        return YearScope.ByMonth(definition, name, entries);
+    }
+
+    public static IEnumerable<YearLine> OfTerms(
+        Definition definition,
+        ILookup<OrganisationId, RegisterRecord> congresses,
+        YearScope scope
+    )
+    {
+        var cases = scope.Cases[definition.Id].ToLookup(row => row.Organisation);
+        var entries = new List<YearEntry>();
+        foreach (var place in scope.Within.Where(place => definition.Start.For.Contains(scope.TypeOf(place))))
+        {
+            var latest = congresses[place].LastOrDefault();
+            YearCase[] own = [.. cases[place].TakeLast(1)];
+            if (latest is not null && scope.Shows(latest.From, isPending: false))
+            {
+                var state = own is [{ IsOpen: true }] ? YearState.Open : YearState.Done;
+                entries.Add(new(place, latest.From, state) { HasDay = true, Cases = own });
+            }
+            YearCase[] open = [.. own.Where(row => row.IsOpen)];
+            if (latest is null || Value.At(latest.Data, "termUntil").Day is not { } end)
+                scope.WithoutTerm.Add(place);
+            else if (scope.Shows(end, isPending: true))
+                entries.Add(new(place, end, scope.StateOf(definition, place, open)) { HasDay = true, Cases = open });
+        }
+        return YearScope.ByMonth(definition, TermEnds, entries);
+    }
+
+    /// <summary>The unit's own cases, each on the day of its meeting or of its next deadline.</summary>
+    /// <param name="announced">the days of the meetings that are not yet held</param>
+    public static IEnumerable<YearLine> OfCases(
+        Definition definition,
+        IReadOnlyDictionary<CaseId, DateOnly> announced,
+        YearScope scope
+    )
+    {
+        var isSitting = IsSitting(definition);
+        var entries =
+            from row in scope.Cases[definition.Id]
+            where row.Organisation == scope.Unit && row.Id is not null
+            let meetsOn = announced.TryGetValue(row.Id!.Value, out var named) ? named : (DateOnly?)null
+            let day = isSitting ? row.MetOn ?? meetsOn : row.Due
+            where day is not null && scope.Shows(day.Value, row.IsOpen)
+            select new YearEntry(scope.Unit, day!.Value, scope.StateOf(definition, scope.Unit, [row]))
+            {
+                HasDay = true,
+                Cases = [row],
+                Name = row.Name == scope.Tree.NameOf(scope.Unit) ? null : row.Name,
+            };
+        return YearScope.ByMonth(definition, definition.Name, entries);
+    }
+}

@@ -1,0 +1,204 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Reports.Years;
+
+/// <summary>Writes the lines of a year as rows, with the address that each of them opens.</summary>
+internal sealed class YearRows(YearScope scope)
+{
+    /// <summary>Up to this many members or cases of one month are named, not counted.</summary>
+    private const int MostNamed = 3;
+
+    private ViewContext Context => scope.Context;
+
+    /// <summary>The members whose names the rows show.</summary>
+    public HashSet<PersonId> Named { get; } = [];
+
+    public string TitleOf(YearLine line, bool withMonth)
+    {
+        var name = Context.Say(line.Name);
+        return line.Period is { } period && (withMonth || !line.IsOfMonth) ? $"{name}, {Context.Say(period.Name)}" : name;
+    }
+
+    /// <param name="withMonth">the row does not stand under its month</param>
+    public IEnumerable<YearRow> Of(YearLine line, bool withMonth)
+    {
+        var title = TitleOf(line, withMonth);
+        var isFew = line.Entries.Count <= (line.Period is null ? MostNamed : 1);
+        var isOfOthers = scope.IsWide && line.Entries.Any(entry => entry.Place != scope.Unit);
+        if (isFew && !isOfOthers || scope.Within.Count == 1)
+            return InOrder(line.Entries).Select(entry => RowOf(line, entry, title));
+        return [CountOf(line, line.Entries, scope.Unit, title)];
+    }
+
+    /// <summary>Returns the entries of a line. A wide unit gets a count for each unit directly below it.</summary>
+    public IEnumerable<YearRow> Inside(YearLine line)
+    {
+        if (!scope.IsWide)
+            return InOrder(line.Entries).Select(entry => RowOf(line, entry, title: null));
+        return from entry in line.Entries
+            group entry by BranchOf(entry.Place) into branch
+            orderby branch.All(entry => entry.State == YearState.Done), branch.Key
+            from row in branch.Key == scope.Unit
+                ? branch.Select(entry => RowOf(line, entry, title: null))
+                : [CountOf(line, [.. branch], branch.Key, Context.OrganisationName(branch.Key))]
+            select row;
+    }
+
+    private static IEnumerable<YearEntry> InOrder(IEnumerable<YearEntry> entries) =>
+        entries.OrderBy(entry => (entry.State == YearState.Done, entry.Due, entry.Place));
+
+    private OrganisationId BranchOf(OrganisationId place)
+    {
+        while (place != scope.Unit && scope.Tree.ParentAt(place, scope.Today) is { } parent && parent != scope.Unit)
+            place = parent;
+        return place;
+    }
+
+    private YearRow CountOf(YearLine line, IReadOnlyList<YearEntry> entries, OrganisationId unit, string title)
+    {
+        var byState = entries.CountBy(entry => entry.State).ToDictionary();
+        var parts = byState
+            .Where(state => state.Key is not (YearState.Ahead or YearState.NotInUse) || byState.Count > 1)
+            .OrderBy(state => (state.Key != YearState.Done, state.Key))
+            .Select(state => $"{Context.Number(state.Value)} {Context.Say(state.Key.Name()).LowerFirst()}");
+        var counts = string.Join(", ", parts);
+        var listed = entries.SelectMany(entry => entry.Members ?? []).ToArray();
+        return new(title)
+        {
+            Day = entries.All(entry => entry.HasDay && entry.Due == entries[0].Due) ? entries[0].Due : null,
+            Notes = [counts.Length > 0 ? $"{HowMany(entries)}: {counts}" : HowMany(entries), .. NamesOf(listed)],
+            State = byState.Keys.ToArray() is [YearState.Done or YearState.NotInUse] ? entries[0].State : null,
+            IsLate = entries.Any(IsLate),
+            Address = Addresses.With("/year", ("unit", $"{unit}"), ("year", $"{scope.Year}"), ("line", line.Key)),
+        };
+    }
+
+    private string HowMany(IReadOnlyList<YearEntry> entries)
+    {
+        var (vi, en) = entries switch
+        {
+            [{ Person: not null }, ..] => ("đảng viên", "member"),
+            [var first, var second, ..] when first.Place == second.Place => ("hồ sơ", "case"),
+            _ when entries.All(entry => OrganisationTypes.IsCell(scope.TypeOf(entry.Place))) => ("chi bộ", "cell"),
+            _ => ("tổ chức", "organisation"),
+        };
+        return Context.Say($"{Context.Number(entries.Count)} {vi}", Plural.Of(entries.Count, en));
+    }
+
+    /// <param name="title">null inside a line, where the row is called by its member or its organisation</param>
+    private YearRow RowOf(YearLine line, YearEntry entry, string? title)
+    {
+        var name = entry is { Person: { } person, Name: { } own } ? NameOf(person, own) : entry.Name;
+        var place = Context.OrganisationName(entry.Place);
+        var start = StartAddressOf(line, entry);
+        string?[] notes =
+        [
+            title is null ? null : name,
+            entry.Place == scope.Unit || title is null && name is null ? null : place,
+            TimeOf(line, entry),
+            ProgressOf(entry),
+            entry.Members is [] ? Context.Say("Không có đảng viên nào đến lượt", "No member is due") : null,
+        ];
+        return new(title ?? name ?? place)
+        {
+            Day = entry.HasDay ? entry.Due : null,
+            Notes = [.. Joined(notes), .. NamesOf(entry.Members ?? [])],
+            State = entry.State,
+            IsLate = IsLate(entry),
+            Address = entry.Address ?? CaseAddressOf(line, entry) ?? start,
+            Starts = start is not null,
+        };
+    }
+
+    private static string[] Joined(string?[] notes) =>
+        string.Join(" · ", notes.OfType<string>()) is { Length: > 0 } joined ? [joined] : [];
+
+    private string NameOf(PersonId person, string name)
+    {
+        Named.Add(person);
+        return Context.Names().Of(person, name);
+    }
+
+    private IEnumerable<string> NamesOf(IReadOnlyList<ExpectedMember> members)
+    {
+        const int Most = 8;
+        foreach (var member in members.Take(Most))
+        {
+            var values = member.Values.Select(value => $"{Context.Say(value.Label).LowerFirst()} {value.Value}");
+            yield return string.Join(", ", values.Prepend(NameOf(member.Person, member.Name)));
+        }
+        if (members.Count - Most is > 0 and var more)
+            yield return Context.Say($"và {Context.Number(more)} đảng viên khác", $"and {Context.Number(more)} more");
+    }
+
+    /// <summary>An open case is late by its own deadlines. Without them, the entry's last day decides.</summary>
+    private bool IsLate(YearEntry entry)
+    {
+        if (entry.State is not (YearState.Ahead or YearState.Open) || !scope.Within.Contains(entry.Place))
+            return false;
+        var deadline = entry.Person is null ? entry.Cases.Min(row => row.Due) : null;
+        return (deadline ?? entry.Closes ?? entry.Due) < scope.Today;
+    }
+
+    private string? TimeOf(YearLine line, YearEntry entry)
+    {
+        if (entry.State is YearState.Ahead or YearState.NotInUse && entry.Opens is { } opens && opens > scope.Today)
+            return Context.Say($"Lập hồ sơ từ {opens.Print()}", $"The case opens on {opens.Print()}");
+        if (line.Period is not null && entry.Cases.Min(row => row.Due) is { } due && due != entry.Due)
+            return Context.Say($"Hạn gần nhất {due.Print()}", $"Next deadline: {due.Print()}");
+        return null;
+    }
+
+    private string? ProgressOf(YearEntry entry)
+    {
+        if (entry.Cases.Count < 2)
+            return null;
+        var done = $"{entry.Cases.Count(row => !row.IsOpen)}/{entry.Cases.Count}";
+        return Context.Say($"{done} hồ sơ đã xong", $"{done} cases finished");
+    }
+
+    private static string? CaseAddressOf(YearLine line, YearEntry entry) =>
+        entry.Cases switch
+        {
+            [] => null,
+            [{ Id: { } id }] => $"/cases/{id}",
+            _ => Addresses.With(
+                "/cases",
+                ("procedure", line.Definition!.Id),
+                ("organisation", $"{entry.Place}"),
+                ("since", entry.Cases.Min(row => row.OpenedAt.Day).ToIso()),
+                ("until", entry.Cases.Max(row => row.OpenedAt.Day).ToIso()),
+                ("each", "true")
+            ),
+        };
+
+    private string? StartAddressOf(YearLine line, YearEntry entry)
+    {
+        if (entry.State != YearState.Ahead || entry.Opens > scope.Today || line.Definition is not { } definition)
+            return null;
+        if (entry.Members is [] || !StartPermissions.OrganisationsFor(definition, Context, entry.Place).Any())
+            return null;
+        var subject = entry.Person is { } person ? ("member", $"{person}") : ("organisation", $"{entry.Place}");
+        return Addresses.With($"/cases/start/{definition.Id}", subject, ("period", line.Period?.Id));
+    }
+}
+
+/// <summary>The words for the states of the year's entries.</summary>
+public static class YearStates
+{
+    public static Text Name(this YearState state) =>
+        state switch
+        {
+            YearState.Ahead => new("Chưa có hồ sơ", "Not started"),
+            YearState.NotInUse => new("Chưa áp dụng", "Not in use"),
+            YearState.Open => new("Đang làm", "In progress"),
+            YearState.Done => new("Đã xong", "Done"),
+            YearState.NotHeld => new("Không họp", "Not held"),
+            YearState.NoEntry => PeriodEnds.NameOf(PeriodEnds.NoEntry)!,
+        };
+}

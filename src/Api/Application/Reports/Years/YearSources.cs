@@ -1,0 +1,186 @@
+using Procedures.Api.Application.Cases.Occasions;
+using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Reports.Figures.Locks;
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Cases.FactLoading;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Reminders.Timers;
+using Procedures.Api.Storage.Reports.Figures;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Figures;
+using Procedures.Figures.Locks;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Reports.Years;
+
+/// <summary>Reads what a unit's year follows from: the workflows, the register and the cases. Restricted procedures are left out.</summary>
+public sealed class YearSources(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    YearCaseStore yearCases,
+    CaseStore cases,
+    OpeningStore records,
+    DueWorkStore members,
+    FigureLockStore locks
+)
+{
+    internal YearScope ScopeOf(OrganisationId unit, int year, ViewContext context, CancellationToken cancel)
+    {
+        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), context.Now);
+        return new(unit, year, context, referenceData.Current.Facts(), loader);
+    }
+
+    internal async Task<List<YearLine>> LinesAsync(YearScope scope, CancellationToken cancel)
+    {
+        Definition[] all = [.. referenceData.Current.Definitions.Published.Where(definition => !definition.Class.IsNeedToKnow())];
+        var recurring = all.Select(definition => RecurringLines.Of(definition, scope)).OfType<RecurringLines>().ToArray();
+        var daily = all.Where(definition => definition.Start.Daily is not null).ToArray();
+        var congresses = all.Where(Outlook.BeginsTerm).ToArray();
+        scope.Cases = await CasesAsync(scope, recurring, [.. daily, .. congresses, .. all.Where(DatedLines.IsSitting)], cancel);
+        var announced = await AnnouncedDaysAsync(scope, all, cancel);
+
+        var lines = new List<YearLine>();
+        foreach (var procedure in recurring)
+        {
+            var lacksDay = await LacksDayAsync(procedure, scope, cancel);
+            lines.AddRange((await procedure.LinesAsync(lacksDay)).Select(line => WithAnnouncedDays(line, announced)));
+        }
+        foreach (var definition in daily)
+        {
+            var start = definition.Start.Daily!;
+            var candidates = await MembersAsync(start, scope, cancel);
+            lines.AddRange(DatedLines.OfMembers(definition, start, candidates, referenceData.Current, scope));
+        }
+        var terms = await records.RecordsAsync(RecordKinds.Congress, scope.Within, cancel);
+        lines.AddRange(congresses.SelectMany(definition => DatedLines.OfTerms(definition, terms, scope)));
+        var others = all.Except(recurring.Select(procedure => procedure.Definition)).Except(daily).Except(congresses);
+        lines.AddRange(others.SelectMany(definition => DatedLines.OfCases(definition, announced, scope)));
+        lines.AddRange(await FormsAsync(scope, cancel));
+        return lines;
+    }
+
+    private async Task<ILookup<string, YearCase>> CasesAsync(
+        YearScope scope,
+        RecurringLines[] recurring,
+        Definition[] dated,
+        CancellationToken cancel
+    )
+    {
+        var reader = scope.Context.Viewer.ForReads();
+        var path = scope.Tree.PathAt(scope.Unit, scope.Today);
+        string[] ofPeriods = [.. recurring.Select(procedure => procedure.Definition.Id)];
+        string[] ofDays = [.. dated.Select(definition => definition.Id)];
+        // a case can open long before its period
+        var since = scope.From.AddYears(-1);
+        var found = await yearCases.ListAsync(reader, path, !scope.IsWide, [.. ofPeriods, .. ofDays], since, cancel);
+        if (scope.IsWide)
+        {
+            var periods = recurring.SelectMany(procedure => procedure.Periods).Select(period => period.Id).Distinct();
+            found.AddRange(await yearCases.CountBelowAsync(reader, path, ofPeriods, [.. periods], cancel));
+            found.AddRange(await yearCases.OpenBelowAsync(reader, path, ofDays, cancel));
+        }
+        return found.ToLookup(row => row.Procedure);
+    }
+
+    /// <summary>Reads the days for which the open meetings have been called.</summary>
+    private async Task<Dictionary<CaseId, DateOnly>> AnnouncedDaysAsync(
+        YearScope scope,
+        Definition[] all,
+        CancellationToken cancel
+    )
+    {
+        var meetings = all.Where(definition => definition.HumanSteps.Any(step => step is Meeting))
+            .Where(definition => definition.Start.OpensByItself || DatedLines.IsSitting(definition))
+            .SelectMany(definition => scope.Cases[definition.Id])
+            .Where(row => row.IsOpen && (!scope.IsWide || row.Organisation == scope.Unit));
+        var reader = scope.Context.Viewer.ForReads() with { HidesRestricted = true };
+        var states = await cases.StatesAsync(reader, [.. meetings.Select(row => row.Id).OfType<CaseId>()], cancel);
+        var days = new Dictionary<CaseId, DateOnly>();
+        foreach (var (id, state) in states)
+            if (
+                referenceData.Current.Definitions.Find(state.DefinitionVersion) is { } definition
+                && MeetingDays.Announced(state, definition) is { } day
+            )
+                days.Add(id, day);
+        return days;
+    }
+
+    private static YearLine WithAnnouncedDays(YearLine line, Dictionary<CaseId, DateOnly> announced)
+    {
+        YearEntry OnItsDay(YearEntry entry) =>
+            entry.Cases is [{ Id: { } id }] && announced.TryGetValue(id, out var day)
+                ? entry with { Due = day, HasDay = true }
+                : entry;
+        return new(line.Key, line.Name, line.Definition, [.. line.Entries.Select(OnItsDay)]) { Period = line.Period };
+    }
+
+    /// <summary>The engine plans with a rule's usual day where an organisation has none. The year does not show that guess.</summary>
+    private async Task<Func<OrganisationId, bool>> LacksDayAsync(
+        RecurringLines procedure,
+        YearScope scope,
+        CancellationToken cancel
+    )
+    {
+        var lacking = new HashSet<OrganisationId>();
+        foreach (var (kind, value) in procedure.Planning)
+        {
+            var found = await records.RecordsAsync(kind, scope.Within, cancel);
+            foreach (var place in scope.Within)
+            {
+                ImmutableArray<RegisterRecord> own = [.. found[place]];
+                scope.Facts.Add(new RecordsFact(kind, null, place), own);
+                if (own is not [.., var latest] || Value.At(latest.Data, value).IsEmpty)
+                    lacking.Add(place);
+            }
+        }
+        return lacking.Contains;
+    }
+
+    /// <summary>A wide unit reads only the members in the state that the condition requires, and nobody if it requires none.</summary>
+    private async Task<IEnumerable<MemberRecord>> MembersAsync(DailyStart daily, YearScope scope, CancellationToken cancel)
+    {
+        if (!scope.IsWide)
+            return await scope.AskAsync(() => Outlook.MembersOf(scope.Facts, scope.Within, scope.Today));
+        if (DailyOpenings.StateRequiredBy(daily.Members) is not { } state)
+            return [];
+        return await members
+            .MembersAsync(state, scope.Today, cancel)
+            .Where(member => scope.Within.Contains(member.Cell))
+            .ToListAsync(cancel);
+    }
+
+    /// <summary>The report forms that the unit locks after each half-year.</summary>
+    private async Task<List<YearLine>> FormsAsync(YearScope scope, CancellationToken cancel)
+    {
+        var lines = new List<YearLine>();
+        FigurePeriod[] periods =
+        [
+            FigurePeriod.Year(scope.Year - 1),
+            FigurePeriod.HalfYear(scope.Year, 1),
+            FigurePeriod.Year(scope.Year),
+        ];
+        foreach (var period in periods.Where(period => ReportingUnits.Reports(scope.Unit, scope.Tree, period.Last)))
+        {
+            if (period.Last < scope.From.AddDays(-1) || period.Last > scope.To)
+                continue;
+            var day = DueLocks.DayOf(scope.Unit, period, scope.Context);
+            var isLocked = period.Last <= scope.Today && await locks.OfAsync(scope.Unit, period, cancel) is not null;
+            var isMissed = !isLocked && day < scope.Today && FormPeriods.Due(scope.Today) != period;
+            if (isMissed || !scope.Shows(day, isPending: false))
+                continue;
+            var id = FormPeriods.IdOf(period);
+            var entry = new YearEntry(scope.Unit, day, isLocked ? YearState.Done : YearState.Ahead)
+            {
+                HasDay = true,
+                Address = $"/figures?tab=forms&unit={scope.Unit}&period={id}",
+            };
+            var name = new Text($"Chốt biểu thống kê {period.Name.Vi}", $"Lock the report forms for {period.Name.En}");
+            lines.Add(new($"forms.{id}", name, null, [entry]));
+        }
+        return lines;
+    }
+}
