@@ -114,6 +114,19 @@ public sealed class MemberBook
         }
     }
 
+    /// <summary>Returns the probationary members who became full members in the period, as they were from that day.</summary>
+    public IEnumerable<CountedMember> MadeFull(FigurePeriod period)
+    {
+        var before = default(CountedMember);
+        foreach (var stretch in Stretches())
+        {
+            var wasProbationary = before.Person == stretch.Person && before.State == MemberStates.Probationary;
+            if (wasProbationary && stretch is { State: MemberStates.Official, Counts: true } && period.Covers(stretch.From))
+                yield return stretch;
+            before = stretch;
+        }
+    }
+
     private IEnumerable<CountedMember> Stretches() =>
         changed.IsEmpty ? settled : settled.Where(member => !changed.Contains(member.Person)).Concat(newer);
 

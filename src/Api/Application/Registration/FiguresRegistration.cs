@@ -2,6 +2,7 @@ using Procedures.Api.Application.Register.Records;
 using Procedures.Api.Application.Reports;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Reports.Figures.Known;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
@@ -17,6 +18,7 @@ internal static class FiguresRegistration
         services.AddSingleton<FigureEntries>();
         services.AddSingleton<BoardFigures>();
         services.AddSingleton<FigureQueries>();
+        services.AddSingleton<KnownFigureQueries>();
         services.AddSingleton<FigureCaseLists>();
         services.AddSingleton<FigureLists>();
         services.AddSingleton<HomeQueries>();
