@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Reports.Upwards;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Tests.Register.Records;
@@ -43,8 +43,8 @@ public sealed class ArchiveFormatTests
             papers => papers.Key,
             papers => FileOf(papers.MaxBy(paper => paper.Html.Length)!.Html, papers.Key)
         );
-        files[HalfYearPapers.Template] = FileOf(
-            ScenarioPapers.Templates.Print(HalfYearPapers.Template, new { }),
+        files[UpwardReports.Template] = FileOf(
+            ScenarioPapers.Templates.Print(UpwardReports.Template, new { }),
             "Số liệu"
         );
 

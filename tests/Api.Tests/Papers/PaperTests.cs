@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Papers.Printing;
-using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Reports.Upwards;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.Papers;
@@ -112,7 +112,7 @@ public sealed class PaperTests
                 )
             )
             .Append(Procedures.Papers.TemplateTexts.Plain)
-            .Append(HalfYearPapers.Template);
+            .Append(UpwardReports.Template);
         texts.Keys.Order().ShouldBe(used.Distinct().Order());
     }
 

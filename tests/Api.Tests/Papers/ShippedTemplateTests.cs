@@ -4,7 +4,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Papers.Printing.Blanks;
-using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Reports.Upwards;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Papers;
 using Procedures.Tests;
@@ -36,9 +36,9 @@ public sealed class ShippedTemplateTests
 
     internal static readonly Lazy<ILookup<string, ScenarioPapers.ScenarioPaper>> Printed = new(PrintAll);
 
-    /// <summary>Parts are read within their templates. The half-year report belongs to no case.</summary>
+    /// <summary>Parts are read within their templates. The report upwards belongs to no case.</summary>
     public static TheoryData<string> Templates =>
-        [.. Texts.Keys.Where(name => !name.StartsWith('_') && name != HalfYearPapers.Template)];
+        [.. Texts.Keys.Where(name => !name.StartsWith('_') && name != UpwardReports.Template)];
 
     [
         Theory,

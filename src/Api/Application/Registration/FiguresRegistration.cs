@@ -6,6 +6,7 @@ using Procedures.Api.Application.Reports.Figures.Known;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
+using Procedures.Api.Application.Reports.Upwards;
 using Procedures.Api.Application.Reports.Years;
 using Procedures.Api.Application.Shared.Exports;
 
@@ -31,7 +32,8 @@ internal static class FiguresRegistration
             .AddSingleton<FormReports>()
             .AddSingleton<FormQueries>()
             .AddSingleton<FormFiles>()
-            .AddSingleton<HalfYearPapers>();
+            .AddSingleton<UpwardFigures>()
+            .AddSingleton<UpwardReports>();
         services.AddSingleton<YearQueries>().AddSingleton<YearSources>();
         services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
         services

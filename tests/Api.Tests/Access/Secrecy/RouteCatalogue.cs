@@ -195,6 +195,8 @@ internal sealed partial class RouteCatalogue
         ["/statistics"] = Reports("", "&column=step", "&view=cases", "&view=cases&group=none&columns=step"),
         ["/"] = ["?unit=1", "?unit=2&by=late", "?unit=4", "?unit=1&sort=late"],
         ["/figures"] = ["?tab=forms", "?tab=comparison", "?tab=meetings"],
+        ["/figures/report"] = ["?period=2026-01", "?period=2026-01&unit=4"],
+        ["/year"] = ["?unit=2", "?unit=4", "?unit=2&line=cell-meeting.2026-01"],
         ["/ratings"] = ["?due=true"],
         ["/rules/passage"] = ["?rule=admission.decide"],
         ["/rules/affected-cases"] = ["?rule=admission.decide", "?rule=vote.standing"],

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Figures.Locks;
+using Procedures.Api.Application.Reports.Upwards;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Endpoints.Reports.Exports;
 using Procedures.Api.Host.Http;
@@ -26,11 +27,11 @@ internal static class ReportFormEndpoints
         forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "Export the report forms to Excel");
         forms
             .MapGet("word", Report)
-            .Describe("DownloadHalfYearReport", "Download the half-year figures as a Word file");
+            .Describe("DownloadHalfYearReport", "Download the report to the level above as a Word file");
         forms
             .MapGet("pdf", Report)
             .WithMetadata(PaperFormat.Pdf)
-            .Describe("DownloadHalfYearReportAsPdf", "Download the half-year figures as a PDF");
+            .Describe("DownloadHalfYearReportAsPdf", "Download the report to the level above as a PDF");
         forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures for a period").Idempotent();
         forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Unlock figures").Idempotent();
         // each download is logged, so it needs a POST: a link that a browser prefetches must download nothing
@@ -38,12 +39,12 @@ internal static class ReportFormEndpoints
             .MapPost("/figures/forms/file", ExcelOfPage)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
-        var halfYear = routes
-            .MapGroup("/figures/half-year")
+        var report = routes
+            .MapGroup("/figures/report")
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
-        halfYear.MapGet("file", Report);
-        halfYear.MapGet("pdf", Report).WithMetadata(PaperFormat.Pdf);
+        report.MapGet("file", Report);
+        report.MapGet("pdf", Report).WithMetadata(PaperFormat.Pdf);
     }
 
     /// <param name="Unit">an organisation; the default is your own</param>
@@ -106,12 +107,17 @@ internal static class ReportFormEndpoints
         string? period,
         Caller caller,
         FormQueries forms,
-        HalfYearPapers papers
-    ) =>
-        ResolveScope(unit, period, caller, forms) is var (organisation, reportPeriod)
-        && await papers.PrintAsync(caller.Viewer, organisation, reportPeriod, caller.Aborted) is { } html
-            ? PaperFiles.Download(caller.Http, $"Số liệu {reportPeriod.Name.Vi}", [new(html)])
+        UpwardReports reports
+    )
+    {
+        var reported = period is null ? UpwardPeriod.Of(FormPeriods.Current(caller.Viewer.Today)) : UpwardPeriod.Parse(period);
+        if (reported is null)
+            return caller.Refuse(Refusals.NotFound);
+        unit ??= forms.UnitOf(caller.Viewer, reported.Days)?.Value;
+        return await reports.DraftAsync(caller.Viewer, unit, reported, caller.Aborted) is { } report
+            ? PaperFiles.Download(caller.Http, report.Title, [new(report.Html)])
             : caller.Refuse(Refusals.NotFound);
+    }
 
     private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(
         FormLockRequest request,

@@ -1,0 +1,145 @@
+using Procedures.Api.Application.Reports.Figures;
+using Procedures.Api.Application.Reports.Figures.Known;
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Figures;
+using Procedures.Figures.Forms;
+using Procedures.Guarding;
+using Procedures.Organisations;
+using Fields = System.Collections.Generic.Dictionary<string, object?>;
+
+namespace Procedures.Api.Application.Reports.Upwards;
+
+/// <summary>The figures of a report, as merge fields: a table of the known figures, and sentences for the rest of the board.</summary>
+public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
+{
+    /// <summary>These are always in the table. The others are there only if they count something.</summary>
+    private static readonly string[] Usual =
+    [
+        KnownFigure.Members,
+        KnownFigure.Full,
+        KnownFigure.Probationary,
+        KnownFigure.Cells,
+        KnownFigure.Admitted,
+        KnownFigure.MadeFull,
+        KnownFigure.TransferredIn,
+        KnownFigure.TransferredOut,
+        KnownFigure.Met,
+        KnownFigure.Attendance,
+    ];
+
+    /// <summary>The lines of the board that a monthly or quarterly report has too.</summary>
+    private static readonly string[] OfShortPeriods = [Figure.Informed, Figure.Proposals, Figure.Tasks, Figure.TasksInTime];
+
+    /// <summary>Returns the first day on which the register knows the unit's members; null if it knows none.</summary>
+    internal async Task<DateOnly?> BeginsAsync(OrganisationId unit, DateOnly today, CancellationToken cancel)
+    {
+        var days = FigurePeriod.YearTo(today);
+        return (await board.RegisterAsync(days, cancel)).Begins(unit, days);
+    }
+
+    internal async Task<Fields> OfAsync(
+        OrganisationId unit,
+        UpwardPeriod period,
+        ViewContext context,
+        CancellationToken cancel
+    )
+    {
+        var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today));
+        string[] ids =
+        [
+            .. from figure in known.Catalogue(period.Days)
+            where !(figure.IsOfRatings && !period.Days.IsYear) && !(isCell && figure.Id == KnownFigure.Cells)
+            select figure.Id,
+        ];
+        var begins = await BeginsAsync(unit, context.Today, cancel);
+        var now = await ValuesAsync(period);
+        var before = (await ValuesAsync(period.Before())).ToDictionary(figure => figure.Id, figure => figure.Total);
+        var isRunning = period.Days.Last >= context.Today;
+        var flows = known.Catalogue(period.Days).Where(figure => figure.IsFlow).Select(figure => figure.Id).ToHashSet();
+        var rows =
+            from figure in now
+            let earlier = before.GetValueOrDefault(figure.Id) ?? Unknown
+            where Usual.Contains(figure.Id) || figure.Total.N > 0 || earlier.N > 0
+            select RowOf(figure, earlier, isComparable: !(isRunning && flows.Contains(figure.Id)));
+
+        var lines = (await board.LinesAsync(unit, period.Days, cancel)).Where(line => MayShow(line, unit, context)).ToArray();
+        var others = lines.Where(line =>
+            ids.Contains(line.Figure.Id)
+                ? line is { Figure.HasTarget: true, Now.Of: not null } && !period.IsShort
+                : OfShortPeriods.Contains(line.Figure.Id) || !period.IsShort && !isCell && begins <= period.Days.Last
+        );
+        return new()
+        {
+            ["figures"] = rows.ToList(),
+            ["remarks"] = Listed(RemarksOn(period, begins, context.Today)),
+            ["others"] = Listed(FigureSentences.Of([.. others]).SelectMany(part => part.Sentences)),
+            // an office's own template may print the whole board
+            ["groups"] = FigureSentences
+                .Of(lines)
+                .Select(part => new Fields { ["name"] = part.Name, ["lines"] = Listed(part.Sentences) })
+                .ToList(),
+        };
+
+        async Task<IEnumerable<KnownFigureView>> ValuesAsync(UpwardPeriod of)
+        {
+            var found = await known.OfAsync(context.Viewer, unit, of.Days, ids, context.Language, units: [], cancel);
+            // the tree has no first day of its own, so it says nothing about the time before the register
+            return from figure in found?.Figures ?? []
+                select figure.Id == KnownFigure.Cells && !(begins <= of.Days.Last) ? figure with { Total = Unknown } : figure;
+        }
+    }
+
+    private static KnownValue Unknown => new(null, null, FigureNumber.Unknown.Words.Vi);
+
+    private static List<Fields> Listed(IEnumerable<string> sentences) =>
+        [.. sentences.Select(words => new Fields { ["words"] = words })];
+
+    /// <summary>A change is given only between two whole counts.</summary>
+    private static Fields RowOf(KnownFigureView figure, KnownValue before, bool isComparable)
+    {
+        var now = figure.Total;
+        var areWhole = now is { Of: null, IsPartial: false } && before is { Of: null, IsPartial: false };
+        return new()
+        {
+            ["name"] = figure.Name,
+            ["now"] = WordsOf(now),
+            ["before"] = WordsOf(before),
+            ["change"] = isComparable && areWhole ? now.ToNumber().ChangeSince(before.ToNumber())?.Vi : null,
+        };
+    }
+
+    private static string WordsOf(KnownValue value) =>
+        value switch
+        {
+            { N: null } => "chưa có số liệu",
+            { IsPartial: true } => $"{value.Words} ({FigureNumber.Partial.Vi})",
+            _ => value.Words,
+        };
+
+    private static IEnumerable<string> RemarksOn(UpwardPeriod period, DateOnly? begins, DateOnly today)
+    {
+        var days = period.Days;
+        yield return days.Last >= today
+            ? $"Kỳ báo cáo chưa kết thúc. Số liệu tính từ ngày {days.First.Print()} đến ngày {today.Print()}."
+            : $"Số liệu tính từ ngày {days.First.Print()} đến hết ngày {days.Last.Print()}.";
+        if (begins is not { } first)
+            yield return "Đơn vị chưa có danh sách đảng viên trên hệ thống.";
+        else if (first > period.Before().Days.First)
+            yield return $"Sổ đảng viên trên hệ thống có từ ngày {first.Print()}; thời gian trước đó chưa có số liệu.";
+    }
+
+    /// <summary>
+    /// Discipline is shown to viewers who may see sanctions. Others see only the province's number, and only if it cannot
+    /// identify a person.
+    /// </summary>
+    private static bool MayShow(FigureLine line, OrganisationId unit, ViewContext context)
+    {
+        if (line.Figure.Id != Figure.Disciplined)
+            return !context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
+        if (context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing)
+            return true;
+        var least = context.Rules.At(GuardedOverrides.SmallGroup, context.Today, context.Province).Count;
+        return unit == context.Organisations.Root
+            && new[] { line.Now.N, line.Before.N }.All(number => number is null or 0 || number >= least);
+    }
+}
