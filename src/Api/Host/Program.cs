@@ -149,6 +149,7 @@ try
     app.MapOverdueTasks();
     app.MapCalendarFeed();
     app.MapReportForms();
+    app.MapRequestTotals();
     app.MapPortal();
     app.GreetDemo();
 

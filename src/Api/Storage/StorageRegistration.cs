@@ -164,6 +164,7 @@ public static class StorageRegistration
         services.AddSingleton<CommandProgress>();
         services.AddSingleton<CampaignStore>();
         services.AddSingleton<SubCaseStore>();
+        services.AddSingleton<AnswerStore>();
         services.AddSingleton<MemberBookCache>();
         services.AddSingleton<FigureStore>();
         services.AddMemoryCache();

@@ -5,7 +5,9 @@ using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Figures.Known;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
+using Procedures.Api.Application.Reports.Leading;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
+using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
@@ -19,6 +21,8 @@ internal static class FiguresRegistration
         services.AddSingleton<BoardFigures>();
         services.AddSingleton<FigureQueries>();
         services.AddSingleton<KnownFigureQueries>();
+        services.AddSingleton<RequestReader>().AddSingleton<RequestFigures>().AddSingleton<RequestBoards>();
+        services.AddSingleton<IListExport, RequestExport>().AddSingleton<RequestLoad>();
         services.AddSingleton<FigureCaseLists>();
         services.AddSingleton<FigureLists>();
         services.AddSingleton<HomeQueries>();

@@ -105,9 +105,30 @@ public sealed class ChatMessages(
             .Where(unit => unit.Id != board.Unit.Id)
             .DistinctBy(unit => unit.Id)
             .ToArray();
-        if (units.Length == 0)
-            return null;
         var isPartial = board.Next is not null || subCases?.Next is not null;
+        return AwaitedUnits(name, units.Select(unit => unit.Name), isPartial, language);
+    }
+
+    /// <summary>Names the units that have not answered a request, but not its title or questions; null if there are none.</summary>
+    /// <param name="count">how many there are, named or not</param>
+    public ChatMessage? AwaitedAnswers(
+        IReadOnlyList<OrganisationReference> units,
+        int count,
+        DateOnly due,
+        Language language
+    ) =>
+        AwaitedUnits(
+            new($"Yêu cầu báo cáo, hạn {due.Print()}", $"Request due on {due.Print()}"),
+            units.Select(unit => unit.Label),
+            isPartial: count > units.Count,
+            language
+        );
+
+    private ChatMessage? AwaitedUnits(Text name, IEnumerable<string> units, bool isPartial, Language language)
+    {
+        string[] lines = [.. units.Select(Bulleted)];
+        if (lines.Length == 0)
+            return null;
         return Write(
             ChatMessageKind.AwaitedUnits,
             language,
@@ -116,7 +137,7 @@ public sealed class ChatMessages(
                     $"Các đồng chí ơi, việc “{name.Vi}” còn chờ các đơn vị sau:",
                     $"Hello everyone, “{name.In(language)}” is still waiting for these units:"
                 ),
-                .. units.Select(unit => Bulleted(unit.Name)),
+                .. lines,
                 isPartial ? language.Say("(Danh sách chưa hết.)", "(This is part of the list.)") : null,
                 language.Say("Nhờ các đồng chí hoàn thành sớm giúp nhé.", "Please finish it soon."),
             ]

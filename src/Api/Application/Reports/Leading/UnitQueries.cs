@@ -16,6 +16,7 @@ public sealed class UnitQueries(
     DutyStatusReader duties,
     OverdueQueries late,
     CampaignQueries campaigns,
+    RequestLoad requests,
     ProvinceSums sums,
     ViewContexts views
 )
@@ -56,8 +57,9 @@ public sealed class UnitQueries(
         if (FigureQueries.UnitOf(viewer, id, context) is not { } unit)
             return null;
         var top = await OverviewAsync(unit, context);
+        var requestsOf = await requests.ReadAsync(unit, context);
         var below = top.Below.OrderBy(child =>
-            child.Figures.FirstOrDefault(figure => figure.Id == sort)?.Score ?? decimal.MaxValue
+            FiguresOf(child).FirstOrDefault(figure => figure.Id == sort)?.Score ?? decimal.MaxValue
         );
         return
         [
@@ -66,9 +68,11 @@ public sealed class UnitQueries(
                 .Select(row => new UnitRowView(
                     context.Organisation(row.Unit),
                     row.EndedNote(),
-                    [.. row.Figures.Select(row.View)]
+                    [.. FiguresOf(row).Select(row.View)]
                 )),
         ];
+
+        IEnumerable<UnitFigure> FiguresOf(Overview row) => row.Figures.Concat(requestsOf(row.Unit));
     }
 
     public async Task<FigureListView?> ListAsync(Viewer viewer, UnitListQuery query, Language language)

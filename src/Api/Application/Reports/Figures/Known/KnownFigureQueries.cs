@@ -48,8 +48,21 @@ public sealed class KnownFigureQueries(
     )
     {
         var context = views.Context(viewer, language);
-        if (FigureQueries.UnitOf(viewer, organisation.Value, context) is null)
-            return null;
+        return FigureQueries.UnitOf(viewer, organisation.Value, context) is null
+            ? null
+            : await OfAnyAsync(organisation, period, ids, units, context, cancel);
+    }
+
+    /// <summary>The same without a check. The caller shows only the values of units that the viewer sees.</summary>
+    internal async Task<KnownFiguresView> OfAnyAsync(
+        OrganisationId organisation,
+        FigurePeriod period,
+        IEnumerable<string> ids,
+        IEnumerable<OrganisationId>? units,
+        ViewContext context,
+        CancellationToken cancel
+    )
+    {
         var tree = context.Organisations;
         var on = period.Last < context.Today ? period.Last : context.Today;
         var catalogue = Catalogue(period);

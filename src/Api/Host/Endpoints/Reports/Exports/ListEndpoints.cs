@@ -40,6 +40,7 @@ internal static class ListEndpoints
     /// | <c>cases</c>, <c>deadlines</c>, <c>work</c> | cases, their deadlines, the caller's inbox |
     /// | <c>members</c>, <c>organisations</c> | the register |
     /// | <c>campaign</c>, <c>campaign-cases</c> | a campaign's board, and the list behind a number |
+    /// | <c>request</c> | the answers to a request; with <c>question</c>, that question's list |
     /// | <c>ratings</c>, <c>rated</c>, <c>awards-due</c> | ratings, the people behind a number, those due for an award |
     /// | <c>figures</c>, <c>figure-list</c> | figures, and the list behind a number |
     /// | <c>report</c>, <c>step-times</c> | the two views of a procedure's report |

@@ -1,0 +1,53 @@
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Meetings.Campaigns;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Reports.Leading;
+
+/// <summary>Counts the requests that cells got, from whichever committee, so that a leader sees who is asked too much.</summary>
+public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
+{
+    public const string InMonth = "requests-month",
+        InYear = "requests-year";
+
+    /// <summary>
+    /// Returns a function that gives the figures of a unit within <paramref name="top"/>. A committee has the numbers of its most asked
+    /// cell. There are no figures until somebody has asked in this year.
+    /// </summary>
+    internal async Task<Func<OrganisationId, UnitFigure[]>> ReadAsync(OrganisationId top, ViewContext context)
+    {
+        var tree = context.Organisations;
+        var today = context.Today;
+        var received = await answers.ReceivedAsync(tree.ReachAt(top, today), today);
+        var cells =
+            from count in received
+            where IsOfRequest(count) && OrganisationTypes.IsCell(tree.TypeAt(count.Unit, today))
+            group count by count.Unit into cell
+            select (Cell: cell.Key, Month: cell.Sum(count => count.InMonth), Year: cell.Sum(count => count.InYear));
+        var byPath = UnitPaths.RollUp(cells, cell => tree.PathAt(cell.Cell, today));
+        return unit =>
+        {
+            if (byPath.Count == 0)
+                return [];
+            var within = byPath[tree.PathAt(unit, today)].DefaultIfEmpty().ToArray();
+            var note = OrganisationTypes.IsCell(tree.TypeAt(unit, today))
+                ? null
+                : new Text("chi bộ nhận nhiều nhất", "the most asked cell");
+            return
+            [
+                new(InMonth, new("Yêu cầu báo cáo tháng này", "Requests this month"), new(within.Max(cell => cell.Month)), null)
+                {
+                    Note = note,
+                },
+                new(InYear, new("Yêu cầu báo cáo năm nay", "Requests this year"), new(within.Max(cell => cell.Year)), null)
+                {
+                    Note = note,
+                },
+            ];
+        };
+    }
+
+    private bool IsOfRequest(ReceivedCount count) =>
+        views.Definitions.Find(count.Version)?.Nodes.GetValueOrDefault(count.Step)?.Campaign?.CollectsAnswers == true;
+}

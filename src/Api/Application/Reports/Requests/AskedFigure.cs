@@ -1,0 +1,50 @@
+using Procedures.Api.Application.Reports.Figures.Known;
+using Procedures.Figures;
+
+namespace Procedures.Api.Application.Reports.Requests;
+
+/// <summary>A period that is counted from the day on which a request is sent, so that each repetition gets its own.</summary>
+/// <param name="Back">0: the period of that day; 1: the one before it</param>
+public sealed record RelativePeriod(string Id, Text Name, int Months, int Back)
+{
+    public static readonly ImmutableArray<RelativePeriod> All =
+    [
+        new("month", new("tháng này", "this month"), Months: 1, Back: 0),
+        new("last-month", new("tháng trước", "last month"), Months: 1, Back: 1),
+        new("quarter", new("quý này", "this quarter"), Months: 3, Back: 0),
+        new("last-quarter", new("quý trước", "last quarter"), Months: 3, Back: 1),
+        new("year", new("năm nay", "this year"), Months: 12, Back: 0),
+        new("last-year", new("năm trước", "last year"), Months: 12, Back: 1),
+    ];
+
+    public FigurePeriod From(DateOnly day)
+    {
+        var first = new DateOnly(day.Year, (day.Month - 1) / Months * Months + 1, 1).AddMonths(-Back * Months);
+        return new(first, first.AddMonths(Months).AddDays(-1));
+    }
+}
+
+/// <summary>A known figure in a request. Its question stores the <see cref="Key"/>: "members.women", "admitted/last-month".</summary>
+/// <param name="Period">null for a figure that counts a state</param>
+public sealed record AskedFigure(string Id, RelativePeriod? Period)
+{
+    public string Key => Period is null ? Id : $"{Id}/{Period.Id}";
+
+    public static AskedFigure Parse(string key) =>
+        key.Split('/') is [var id, var periodId]
+        && RelativePeriod.All.FirstOrDefault(period => period.Id == periodId) is { } found
+            ? new(id, found)
+            : new(key, null);
+
+    /// <summary>Returns the figure with each period for which it can be had.</summary>
+    public static IEnumerable<AskedFigure> ChoicesOf(KnownFigure figure) =>
+        figure is { IsFlow: false, IsOfRatings: false }
+            ? [new(figure.Id, null)]
+            : RelativePeriod
+                .All.Where(period => figure.IsFlow || period.Months == 12)
+                .Select(period => new AskedFigure(figure.Id, period));
+
+    /// <summary>Returns the days that are counted. A state is counted today, and after the request's last day on that day.</summary>
+    public FigurePeriod PeriodFor(DateOnly sentOn, DateOnly due, DateOnly today) =>
+        Period?.From(sentOn) ?? (today <= due ? FigurePeriod.Year(today.Year) : FigurePeriod.YearTo(due));
+}
