@@ -8,7 +8,7 @@ internal sealed class RequesterApproves() : WarningCheck("requester-approves")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         from step in drawing.Steps
-        where Grants(step) && Requests.GoesToRequester(drawing.Definition, step)
+        where Grants(step) && FirstForms.GoesToRequester(drawing.Definition, step)
         let request = drawing.Definition.FirstHumanStep()!.Label
         select Warning(
             step.Id,

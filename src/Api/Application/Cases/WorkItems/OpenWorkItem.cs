@@ -77,7 +77,7 @@ internal sealed class OpenWorkItem(
             EndsAutomaticallyOn = AutomaticCompletionDate(),
             Obstacles = MayDoWork && !context.Viewer.IsOfflineCopy ? offer.Obstacles : [],
             NeedsFacts = step.NeedsFacts,
-            ShowsRequest = Requests.IsNeededAt(definition, step),
+            ShowsRequest = FirstForms.IsNeededAt(definition, step),
             IsAboutMoney = definition.HumanSteps.Any(other => other.Fields.Any(field => field.HoldsMoney())),
             InPlace = assignment?.How is not (null or Holder.AsHolder),
             FollowsAnswers = Conditions().Any(condition => FieldViews.ReadsAnswers(condition, step.Fields)),

@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Steps;
 
 /// <summary>How a later step relates to the request: the first form of its procedure.</summary>
-public static class Requests
+public static class FirstForms
 {
     /// <summary>A longer first form is a dossier, and would push the task's own form off the page.</summary>
     private const int MaxFields = 14;
