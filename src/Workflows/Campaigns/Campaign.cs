@@ -73,6 +73,9 @@ public sealed record Campaign
     /// <summary>The fields of the requested answers. They are stored with each sub-case and passed to the launching case at the end.</summary>
     public ImmutableArray<UnitColumn> Told { get; init; } = [];
 
+    /// <summary>Whether the sub-cases answer a request. Each then stores its <see cref="Requests.RequestAnswer"/> in its row.</summary>
+    public bool CollectsAnswers { get; init; }
+
     /// <summary>What a sub-case reads from the launching case besides its milestones, such as the draft on which it is consulted.</summary>
     public ImmutableArray<Reference> Read { get; init; } = [];
 

@@ -34,6 +34,9 @@ public static class CampaignRefusals
     public static Refusal SummedUp(DateOnly on) =>
         new("summed-up", $"Đợt lấy ý kiến đã tổng hợp ngày {on.Print()}.", $"The consultation closed on {on.Print()}.");
 
+    public static Refusal RequestClosed(DateOnly on) =>
+        new("summed-up", $"Yêu cầu này đã đóng ngày {on.Print()}.", $"This request was closed on {on.Print()}.");
+
     public static Text Done(string name, DateOnly on) =>
         new(
             $"{name} đã hoàn thành ngày {on.Print()}, không đưa ra khỏi phạm vi được.",

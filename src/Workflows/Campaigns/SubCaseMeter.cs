@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -19,7 +20,9 @@ internal static class SubCaseMeter
     {
         var before = @case.Parent?.Progress;
         var closing = ClosingReasons.Of(@case);
-        var meetsGoal = campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished;
+        var answer = campaign.CollectsAnswers ? RequestAnswer.Of(@case) : null;
+        var meetsGoal =
+            answer?.IsSent ?? (campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished);
         // Bulk closing does not make a case done, but a case that was already done stays done.
         var done = closing is null ? meetsGoal : before?.Done is not null;
         ImmutableArray<MilestoneDay> days =
@@ -39,7 +42,7 @@ internal static class SubCaseMeter
                 : 0,
             UndoneBy = done ? null : UndoneBy(),
             Shown = campaign is { Table: null, Told.IsEmpty: true }
-                ? null
+                ? answer?.ToShown()
                 : Shown(
                     [.. (campaign.Table?.Columns ?? []).Where(column => !column.IsOfRegister), .. campaign.Told],
                     path => IsSecret(path) ? Value.Empty : values.At(path)

@@ -51,6 +51,9 @@ public sealed record Definition
 
     /// <summary>The figure that its cases feed; null: it names none.</summary>
     public Figures.FigureFeed? Feeds { get; init; }
+
+    /// <summary>The part that its cases play in a request to the units below; null: none.</summary>
+    public Requests.RequestRole? RequestRole { get; init; }
     public required StartRule Start { get; init; }
 
     /// <summary>Whether its cases may be discarded. By default they may, unless they are restricted.</summary>

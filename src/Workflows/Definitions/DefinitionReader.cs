@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Procedures.Papers;
+using Procedures.Requests;
 using Procedures.Steps;
 
 namespace Procedures.Definitions;
@@ -25,8 +26,12 @@ internal sealed class DefinitionReader(Source source)
             Procedure["prefix"].Text ?? "",
             StepReader.Class(Procedure).Text
         );
-        foreach (var step in nodes.Values.OfType<HumanStep>().ToArray())
-            nodes[step.Id] = step.WithReturnTargets(lines, nodes).Within(head);
+        var role = RequestWorkflow.ReadRole(Procedure["request"], head, nodes);
+        foreach (var configured in nodes.Values.OfType<HumanStep>().ToArray())
+        {
+            var step = configured.WithReturnTargets(lines, nodes);
+            nodes[step.Id] = role is null ? step.Within(head) : RequestWorkflow.Adapt(step, role.Value, head);
+        }
         if (nodes.Count == 0)
             root["activities"].Error("Quy trình chưa có bước nào.", "The procedure has no steps.");
 
@@ -56,6 +61,7 @@ internal sealed class DefinitionReader(Source source)
             Matter = Procedure["matter"].Text ?? source["definitionId"].Text ?? "",
             MatterAt = Procedure["matterAt"].Text is { Length: > 0 } matterAt ? matterAt : null,
             Feeds = Figures.FigureFeed.Read(Procedure["feeds"]),
+            RequestRole = role,
             Start = ReadStart(Procedure["start"]),
             AllowsDiscarding = Procedure["discard"].IsNothing ? !@class.IsNeedToKnow() : Procedure["discard"].Flag,
             Title = Procedure["title"].Text is { Length: > 0 } title ? title : null,

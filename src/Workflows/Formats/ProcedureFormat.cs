@@ -77,6 +77,7 @@ internal static class ProcedureFormat
             new("matter", AText, "What it decides, as the competence table names it. Default: its id."),
             new("matterAt", AText, "The path to the organisation for which the competence table is read."),
             new("feeds", Feeds, "The figure that its cases count towards."),
+            new("request", AFlag, "Its cases are requests, whose questions an officer writes."),
             new("terms", TermsByName, "Named computations, read as terms.<name>."),
             new("termNames", MapOf(Closed(Label)), "Labels of the named values in the designer."),
             new("rulesOn", ListOf(RulesOnDay), "Rules that are looked up as of a date other than the event date."),

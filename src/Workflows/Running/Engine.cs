@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Rules;
 
 namespace Procedures.Running;
@@ -71,6 +72,9 @@ public static class Engine
             _ when command.By.Person is { } person
                     && person == @case.Subject.Person
                     && !run.Rights.IsOwnStep(command) => Decision.Refuse(Refusal.PersonConcerned),
+            CorrectStep or AnswerCorrection or ReopenFrom or CompleteWorkItem
+                when run.Definition.RequestRole is RequestRole.Answers && @case.Parent?.AnswersClosed is { } closed =>
+                Decision.Refuse(Campaigns.CampaignRefusals.RequestClosed(closed)),
             CancelPaper cancel => run.PaperCancellation.CancelPaper(cancel),
             Reopen => run.Periods.Reopen(),
             ReopenFrom reopen => run.Undoing.ReopenFrom(reopen),

@@ -1,3 +1,5 @@
+using Procedures.Requests;
+
 namespace Procedures.Running;
 
 /// <summary>The parts of a decision. Each is made when it is first needed.</summary>
@@ -13,6 +15,7 @@ internal sealed partial class Run
     internal CaseMigration Migration => field ??= new(this);
     internal Sequels Sequels => field ??= new(this);
     internal Notices Notices => field ??= new(this);
+    internal RequestActs Requests => field ??= new(this);
 
     internal WorkItems WorkItems => field ??= new(this);
     internal Routing Routing => field ??= new(this);

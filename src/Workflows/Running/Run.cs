@@ -1,13 +1,15 @@
 using Procedures.Deadlines;
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Rules;
 using Procedures.Steps;
 
 namespace Procedures.Running;
 
 /// <summary>The kernel of one decision: the state so far, the events that led to it, and the tokens. It lives for one call of the engine.</summary>
-internal sealed partial class Run(CaseState? @case, Definition definition, Facts facts, Actor by, Instant now)
+internal sealed partial class Run(CaseState? @case, Definition published, Facts facts, Actor by, Instant now)
 {
+    private readonly Definition definition = published.For(@case);
     private readonly ImmutableArray<CaseEvent>.Builder events = ImmutableArray.CreateBuilder<CaseEvent>();
     private readonly SortedSet<string> rulesUsed = [];
     private readonly RecursionGuard ruleDateGuard = new();

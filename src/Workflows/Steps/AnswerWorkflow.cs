@@ -131,7 +131,7 @@ internal static class AnswerWorkflow
         return procedure;
     }
 
-    private static JsonNode Who(AskedAnswer settings) => settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
+    internal static JsonNode Who(AskedAnswer settings) => settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
 
     private static JsonArray Activities(AskedAnswer settings)
     {

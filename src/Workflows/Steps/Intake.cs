@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-public sealed record Intake(string Id, Text Label) : HumanStep(Id, Label)
+public record Intake(string Id, Text Label) : HumanStep(Id, Label)
 {
     public override string Kind => "intake";
     public override bool Opens => true;

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-public sealed record TaskStep(string Id, Text Label) : HumanStep(Id, Label)
+public record TaskStep(string Id, Text Label) : HumanStep(Id, Label)
 {
     public override string Kind => "task";
 }

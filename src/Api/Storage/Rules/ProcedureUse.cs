@@ -29,6 +29,9 @@ public sealed class ProcedureUse(
             return false;
         if (board.IsUntouched || DefinitionOf(procedure) is not { } definition)
             return true;
+        // Requests need no preparation, and a unit must be able to answer whoever asks it.
+        if (definition.RequestRole is not null)
+            return true;
         // The province must be able to launch a campaign for the units that use its group.
         if (definition.Start.For is [OrganisationTypes.Province])
             return Within(definition.Topic, organisation, day);

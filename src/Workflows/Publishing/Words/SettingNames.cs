@@ -111,6 +111,7 @@ internal static class SettingNames
         ["related"] = new("hồ sơ liên quan", "related cases"),
         ["overrides"] = new("quy định kèm theo tệp", "rules from an imported file"),
         ["feeds"] = new("số liệu được tính vào", "figure that cases count towards"),
+        ["request"] = new("là yêu cầu báo cáo", "is a request to the units below"),
         ["figure"] = new("số liệu", "figure"),
         ["counts"] = new("tính kết quả", "counts the result"),
         ["leavesOut"] = new("không tính kết quả", "leaves out the result"),

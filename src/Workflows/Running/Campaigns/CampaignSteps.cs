@@ -1,5 +1,6 @@
 using Procedures.Campaigns;
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -89,7 +90,9 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         }
         var isBusy = !State.WorkItems.IsEmpty;
         Emit(new AnswersClosed(Today));
-        if (State.Visits.GetValueOrDefault(AnswerWorkflow.Answer) is { } answer && !(end.Withdrawn && isBusy))
+        if (Definition.RequestRole is RequestRole.Answers)
+            Run.Finish(RequestAnswer.Of(State).IsSent ? RequestSteps.Answered : AnswerWorkflow.Silent, withdrawn: false);
+        else if (State.Visits.GetValueOrDefault(AnswerWorkflow.Answer) is { } answer && !(end.Withdrawn && isBusy))
             Run.Finish(answer.Outcome, withdrawn: false);
         else if (end.Withdrawn)
             Run.Finish(ScopeChange.OutOfScope, withdrawn: true);

@@ -62,6 +62,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         Emit(new DeadlineEnded(wait.Id, wait.Of, Today, 0, null));
         Run.Spans.EndAt(wait.Of, Today, null);
         Run.Spans.StartAt(wait.Of, Values());
+        Run.Requests.RepeatAfter(wait.Of);
         var token = State.Tokens[wait.Token!.Value];
         Run.Leave(token, WaitStep.Due, token.From);
     }

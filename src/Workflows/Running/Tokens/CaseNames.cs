@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -101,6 +102,9 @@ internal sealed class CaseNames(Run run) : RunPart(run)
     /// <summary>A case that is named after the members on its list gets their names as soon as it is opened for them.</summary>
     internal void NameAfterFirstForm()
     {
+        // an answer is named after its request
+        if (Definition.RequestRole is RequestRole.Answers && State.Parent is { } request)
+            Name(request.Name);
         foreach (var item in State.WorkItems.Values)
         {
             if (item.Prefill is not { } form)

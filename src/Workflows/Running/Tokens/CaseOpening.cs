@@ -64,6 +64,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         Run.Place(Definition.First, scope: 0, from: null);
         Run.Settle();
         Run.Names.NameAfterFirstForm();
+        Run.Requests.Begin(open);
         Run.Periods.AwaitClosing();
         if (!State.IsClosed)
             Run.HeldSanctions.WatchSanctions();
@@ -109,8 +110,14 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             ? $"{parentNumber.GetString()}-{Campaigns.ScopeKey.Of(parent.Row).Id}"
             : $"{Definition.Prefix} {Today.Year}/{Facts.NextCaseNumber(Definition.Prefix, Today.Year):0000}";
 
-    private bool MayStart() =>
-        By.Person is null || Definition.Start.Who.IsEmpty || Run.Rights.IsActorAmong(Definition.Start.Who);
+    private bool MayStart()
+    {
+        if (By.Person is null)
+            return true;
+        if (Definition.RequestRole is not null)
+            return Run.Requests.MayOpen;
+        return Definition.Start.Who.IsEmpty || Run.Rights.IsActorAmong(Definition.Start.Who);
+    }
 
     private Occasion? OccasionOf(OpenCase open, Subject subject)
     {

@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -39,8 +40,9 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         );
         var data = Read(interrupt!, raise);
         Record(interrupt!, raise, data);
+        var isReturn = Definition.RequestRole is RequestRole.Answers;
         if (interrupt!.GoTo is { } target)
-            StartAgainAt(interrupt, target);
+            StartAgainAt(interrupt, target, isReturn ? new(interrupt.Id, By.Name, raise.Reason.Trim(), Now) : null);
         else
             Run.ComputedDates.FollowData(interrupt.Id, raise.Reason);
         Run.Settle();
@@ -156,7 +158,8 @@ internal sealed class Interrupts(Run run) : RunPart(run)
     }
 
     /// <summary>Closes the open work and continues at the target. With <c>BranchOnly</c>, it closes only the target's branch.</summary>
-    internal void StartAgainAt(Interrupt interrupt, string target)
+    /// <param name="returned">what the target's task says about who sent it back, and why</param>
+    internal void StartAgainAt(Interrupt interrupt, string target, Returned? returned = null)
     {
         var scope = 0;
         var closing = State.Tokens.Values.ToArray();
@@ -189,7 +192,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         var goesBack = State.Visits.ContainsKey(target);
         ImmutableArray<string> steps = [.. goesBack ? Run.RepeatedFrom(target) : Run.VisitedFrom(target)];
         Run.Lapse(interrupt.Lapse, steps, interrupt.Name.Vi);
-        Run.Place(target, scope, null, interrupt.Id);
+        Run.Place(target, scope, null, interrupt.Id, returned: returned);
     }
 
     internal OfferedInterrupt Offer(InterruptCommand command)

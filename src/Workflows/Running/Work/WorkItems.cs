@@ -64,8 +64,9 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
 
     internal void Close(WorkItem item, string reason)
     {
-        if (Definition.Nodes.GetValueOrDefault(item.Step)?.EndsItsCases(answered: false) == true)
-            Emit(new AskingEnded(item.Step, Answered: false));
+        // a request is closed in this way, and its answers stay valid
+        if (Definition.Nodes.GetValueOrDefault(item.Step) is { } node && node.EndsItsCases(answered: false))
+            Emit(new AskingEnded(item.Step, Answered: node.Campaign is { CollectsAnswers: true }));
         if (Definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step)
             foreach (var @event in step.Abandon(new StepContext(Run, step, item), reason))
                 Emit(@event);

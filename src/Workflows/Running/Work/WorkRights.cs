@@ -1,5 +1,6 @@
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Requests;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -13,6 +14,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
     internal bool IsHandler() =>
         By.Administrator
         || State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == By.Person))
+        || Run.Requests.IsAsker
         || IsActorAmong(Definition.Start.Who);
 
     /// <summary>Whether one of these posts or people is the actor. False for the clock.</summary>
@@ -25,6 +27,8 @@ internal sealed class WorkRights(Run run) : RunPart(run)
     /// </summary>
     internal bool MayRaise(Interrupt interrupt)
     {
+        if (Definition.RequestRole is RequestRole.Answers)
+            return Run.Requests.MayReturn;
         if (interrupt.IsForAnyHandler && IsHandler())
             return true;
         var named = Run.Routing.Assignees(interrupt.Who).ToArray();

@@ -26,6 +26,9 @@ internal sealed class OrganisationValues(
             "id" => Value.Of(organisation.Id.Value),
             "name" => Value.Of(organisation.Name),
             "type" => Value.Of(referenceData.Directory.TypeAt(organisation.Id, today)),
+            "parent" => referenceData.Directory.ParentAt(organisation.Id, today) is { } parent
+                ? Value.Of(parent.Value)
+                : Value.Empty,
             "kind" => Value.Of(organisation.Kind),
             "area" => Value.Of(organisation.Area),
             "founded" => Value.Of(organisation.Founded),

@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Shared.Viewing;
@@ -54,7 +55,7 @@ public sealed class ViewContexts(
 
     public DefinitionCatalogue Definitions => referenceData.Current.Definitions;
 
-    public Definition Definition(CaseState @case) => definitions.Get(@case.Procedure, @case.DefinitionVersion);
+    public Definition Definition(CaseState @case) => definitions.Get(@case.Procedure, @case.DefinitionVersion).For(@case);
 
     private ViewContext Context(Viewer viewer, Language language, IReadOnlyDictionary<PersonId, string> userNames)
     {

@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Access.Secrecy;
@@ -17,6 +18,6 @@ public sealed record FoundCase(
 
     /// <summary>The version on which the case runs.</summary>
     public Definition Definition =>
-        Definitions.Find(State.DefinitionVersion)
+        Definitions.Find(State.DefinitionVersion)?.For(State)
         ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
 }
