@@ -102,6 +102,7 @@ try
     app.MapPaperFields();
     app.MapReminderPreview();
     app.MapCases();
+    app.MapRequests();
     app.MapClosings();
     app.MapWorkItems();
     app.MapSuggestions();

@@ -34,9 +34,8 @@ public static class RequestSteps
     public const string Send = "send",
         PassOn = "pass-on";
 
-    /// <summary>Interrupts of an answer: for the unit's own answer, and for the totals of one that was passed on.</summary>
-    public const string Return = "return",
-        ReturnTotals = "return-totals";
+    /// <summary>The interrupt that returns an answer. Its page is <c>/cases/{id}/interrupt/return</c>.</summary>
+    public const string Return = "return";
 
     /// <summary>The result of an answer that had been sent when its request closed.</summary>
     public const string Answered = "answered";

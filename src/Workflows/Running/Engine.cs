@@ -100,6 +100,8 @@ public static class Engine
             Discard discard => run.Undoing.Discard(discard),
             CloseInBulk close => run.BulkClosing.Close(close),
             Withdraw withdraw => run.Interrupts.Withdraw(withdraw),
+            // a request stays with the committee that asked, and an answer with the unit that was asked
+            MoveCase when run.Definition.RequestRole is not null => Decision.Refuse(Refusal.NotAllowed),
             MoveCase move => run.Moves.MoveCase(move),
             Reassign reassign => run.Assignment.Reassign(reassign),
             TickDossier tick => run.Dossier.Tick(tick),

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -22,6 +23,10 @@ internal static class CaseActionViews
         && (
             context.Viewer.Administrator
             || HasWork(@case, context)
+            || definition.RequestRole is RequestRole.Asks
+                && RequestRights
+                    .CommitteesOf(context.Viewer.Person, context.Organisations, context.Today)
+                    .Contains(@case.Organisation)
             || StartPermissions.ViewerCouldHaveOpened(@case, definition, context)
         );
 
@@ -43,7 +48,7 @@ internal static class CaseActionViews
             Resume: @case.Status == CaseStatus.Suspended && mayManage,
             Reassign: open && !isSubject && (context.Viewer.Administrator || hasTask) && isAttended,
             Comment: !isSubject,
-            Move: open && mayManage,
+            Move: open && mayManage && definition.RequestRole is null,
             TickDossier: open && !isSubject && (mayManage || hasTask),
             ExtendDeadline: running
                 && @case.Deadlines.Values.Any(deadline =>
@@ -82,7 +87,12 @@ internal static class CaseActionViews
         IEnumerable<Interrupt> AvailableFor(string command) =>
             definition
                 .Interrupts.Where(interrupt => interrupt.Command == command && IsAvailable(interrupt, @case))
-                .Where(interrupt => mayManage || !isSubject && interrupt.Who.Any(MayNameViewer));
+                .Where(MayRaise);
+
+        bool MayRaise(Interrupt interrupt) =>
+            definition.RequestRole is RequestRole.Answers
+                ? RequestRights.MayReturn(context.Viewer.Person, @case, context.Organisations, context.Today)
+                : mayManage || !isSubject && interrupt.Who.Any(MayNameViewer);
 
         // the engine says later whether the viewer holds the post at the right place
         bool MayNameViewer(Who who) =>

@@ -55,6 +55,10 @@ public sealed record CaseView
     [JsonIgnore]
     public bool HasAgenda { get; init; }
 
+    /// <summary>Null unless the case is a request to the units below, or an answer to one.</summary>
+    [JsonIgnore]
+    public CaseRequestView? Request { get; init; }
+
     /// <summary>A step has sent something to another system.</summary>
     [JsonIgnore]
     public bool HasSentData { get; init; }

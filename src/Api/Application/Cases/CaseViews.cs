@@ -68,6 +68,7 @@ internal static class CaseViews
             Progress = ProgressViews.Of(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
             HasAgenda = @case.Agenda is not null,
+            Request = CaseRequestView.Of(@case, definition),
             HasSentData = found.Messages().Any(),
             WaitingCorrections = correctionRights.Waiting.Count(),
             HasCircle = @case.Circle is not null && found.Definitions.Only is null,

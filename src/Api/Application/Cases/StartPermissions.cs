@@ -4,6 +4,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Requests;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -70,6 +71,10 @@ public static class StartPermissions
     {
         var directory = context.Organisations;
         var today = context.Today;
+        if (definition.RequestRole is RequestRole.Asks)
+            return RequestRights
+                .CommitteesOf(context.Viewer.Person, directory, today)
+                .Where(committee => only is null || committee == only);
         var facts = new Facts(directory, context.Competence, context.Rules, context.Calendars);
         OrganisationId[] units = [.. context.Viewer.Posts.Select(post => post.Organisation).Distinct().Order()];
         return (

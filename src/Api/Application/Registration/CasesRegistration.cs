@@ -2,6 +2,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Cases.Corrections;
 using Procedures.Api.Application.Cases.Questions;
+using Procedures.Api.Application.Cases.Requests;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Exports;
@@ -23,6 +24,7 @@ internal static class CasesRegistration
             .AddSingleton<ContentQueries>()
             .AddSingleton<ReceiptQueries>()
             .AddSingleton<CaseCommands>()
+            .AddSingleton<RequestCommands>()
             .AddSingleton<UndoCommands>()
             .AddSingleton<CorrectionQueries>()
             .AddSingleton<CorrectionCommands>()

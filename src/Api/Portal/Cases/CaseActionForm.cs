@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Requests;
 
 namespace Procedures.Api.Portal.Cases;
 
@@ -21,6 +22,17 @@ internal sealed record CaseActionForm(
 
     /// <summary>The act cannot be undone, so the input is shown for confirmation first.</summary>
     public bool IsFinal { get; init; }
+
+    /// <summary>An event of a request happens today, and is named by its button. Only the return of an answer needs a reason.</summary>
+    public CaseActionForm ForRequest(InterruptView interrupt) =>
+        this with
+        {
+            Title = new(interrupt.Name),
+            Button = new(interrupt.Name),
+            NeedsReason = interrupt.Id == RequestSteps.Return,
+            NeedsDate = false,
+            IsFinal = false,
+        };
 
     private static readonly CaseActionForm[] All =
     [

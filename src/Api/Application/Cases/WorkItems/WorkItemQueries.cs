@@ -90,7 +90,12 @@ public sealed class WorkItemQueries(
         );
         var vote = BaseChangeNotes.OpenVote.Of(found.State, found.Item, definition, offer);
         var baseChanges = await BaseChangeNotes.LoadAsync(members, [vote], context);
-        item = item with { AskedBy = AskedBy(found.State, context), BaseChanged = baseChanges.About(vote) };
+        item = item with
+        {
+            AskedBy = AskedBy(found.State, context),
+            HasAnswersBelow = CaseRequestView.Of(found.State, views.Definition(found.State))?.DueBelow is not null,
+            BaseChanged = baseChanges.About(vote),
+        };
         var hidesPassages = viewer.IsOfflineCopy && item.DevicePermit is { MayPrintPrivate: true };
         if (item is { Mine: true, Prints: true } && !hidesPassages)
             item = item with { Passages = SavedPassages.Of(found) };

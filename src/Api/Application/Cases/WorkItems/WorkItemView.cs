@@ -77,6 +77,10 @@ public sealed record WorkItemView
     [JsonIgnore]
     public string? AskedBy { get; init; }
 
+    /// <summary>Whether the task is about the answers that its case has collected from the units below.</summary>
+    [JsonIgnore]
+    public bool HasAnswersBelow { get; init; }
+
     /// <summary>A person or a body makes a judgement at this step.</summary>
     [JsonIgnore]
     public bool NeedsFacts { get; init; }

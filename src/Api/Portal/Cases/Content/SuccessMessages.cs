@@ -80,6 +80,7 @@ internal static class SuccessMessages
             ),
             "take-back" => new("Đã lấy lại việc vừa gửi.", "Submission undone."),
             "comment" => new("Đã ghi ý kiến vào lịch sử.", "Comment added to the history."),
+            "request" => new("Đã gửi yêu cầu.", "Request sent."),
             "interrupt" => new("Đã ghi nhận sự việc.", "Event recorded."),
             "repair-asked" => new(
                 "Đã gửi đề nghị. Lỗi được xử lý khi người quản trị đồng ý.",
