@@ -101,6 +101,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/search",
             "/cases?since=31/02/2026",
             "/campaigns?all=true",
+            "/requests/new",
             "/members",
             "/lists/members/excel",
             "/cases?due=any",

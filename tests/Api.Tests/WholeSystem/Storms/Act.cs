@@ -24,6 +24,7 @@ internal sealed record Act(string Name, int Weight, Func<Turn, Task> RunAsync, F
         .. CorrectingActs.All,
         .. ClosingActs.All,
         .. OpeningActs.All,
+        .. RequestActs.All,
         .. PaperActs.All,
         .. NationalActs.All,
         .. RegisterActs.All,

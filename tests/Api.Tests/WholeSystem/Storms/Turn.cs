@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Requests;
 using Procedures.Running;
 
 namespace Procedures.Api.Tests.WholeSystem.Storms;
@@ -25,7 +26,7 @@ internal sealed class Turn(Desk desk, Dice dice, CaseId? about = null)
     /// <summary>As it is stored now.</summary>
     public CaseState Case => desk.Cases[about!.Value];
 
-    public Definition Definition => Office.Reference.Definitions.Find(Case.DefinitionVersion)!;
+    public Definition Definition => Office.Reference.Definitions.Find(Case.DefinitionVersion)!.For(Case);
 
     public string CasePath => $"/api/cases/{Case.Id}";
 

@@ -82,6 +82,8 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
                 address
                     + (procedure.SubjectKind == Subject.Member ? $"?member={member}" : $"?organisation={organisation}")
             );
+            if (procedure.RequestRole is not null)
+                return await AskUnitsAsync(page);
             if (page.Find($"a[href$='period={Period}']") is { } period)
                 await page.OpenAsync(period.GetAttribute("href")!);
             if (
@@ -98,6 +100,20 @@ internal sealed class Walker(WalkedOffice office, WalkLog log)
                 return CaseAt(page.Address);
             log.Fault("what is offered is refused", page.Errors);
         }
+        return null;
+    }
+
+    /// <summary>A request is written and sent on a page of its own.</summary>
+    private async Task<CaseId?> AskUnitsAsync(Screen page)
+    {
+        if (!page.Type("questions[0].text", "Số hộ nghèo"))
+            return null;
+        page.Type("name", "Số liệu cơ sở");
+        page.Type("due", office.Today.AddDays(4).Print());
+        await page.PressAsync(page.Find(".ask-units button.main")!);
+        if (page.Errors is null)
+            return CaseAt(page.Address);
+        log.Fault("what is offered is refused", page.Errors);
         return null;
     }
 
