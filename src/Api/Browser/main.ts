@@ -15,6 +15,7 @@ import { guardSignOut } from './device/signOut';
 import { showConflicts } from './forms/conflicts';
 import { DraftForm } from './forms/draftForm';
 import { offerDefaultAnswers } from './forms/entries';
+import { pointOutKnownFigures } from './forms/knownFigures';
 import { offerPasskey } from './forms/passkey';
 import { guardPlainForms } from './forms/plainForms';
 import { keepTotals } from './forms/totals';
@@ -43,6 +44,7 @@ helpWithDownloads();
 offerSharing();
 offerPasskey();
 keepTotals();
+pointOutKnownFigures();
 
 void (draftForm?.ready ?? loading).then(() => {
   showCopyNote();

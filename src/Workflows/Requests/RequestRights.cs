@@ -23,10 +23,18 @@ public static class RequestRights
     /// <summary>Whether the person works for a committee above the unit that answers, up to the one whose request it is.</summary>
     public static bool MayReturn(PersonId person, CaseState answer, OrganisationDirectory tree, DateOnly day) =>
         AskedValues.At(answer, AskedValues.FirstAsker).Whole is { } asker
-        && CommitteesOf(person, tree, day)
+        && MayReturn(person, answer.Organisation, new(asker), tree, day);
+
+    /// <summary>The same for a unit's answer to the request of <paramref name="firstAsker"/>.</summary>
+    public static bool MayReturn(
+        PersonId person,
+        OrganisationId unit,
+        OrganisationId firstAsker,
+        OrganisationDirectory tree,
+        DateOnly day
+    ) =>
+        CommitteesOf(person, tree, day)
             .Any(committee =>
-                committee != answer.Organisation
-                && tree.IsWithin(answer.Organisation, committee, day)
-                && tree.IsWithin(committee, new(asker), day)
+                committee != unit && tree.IsWithin(unit, committee, day) && tree.IsWithin(committee, firstAsker, day)
             );
 }

@@ -58,7 +58,7 @@ public sealed record NewQuestion([Required] string? Text)
     /// <summary>The columns of a table that hold numbers. They follow the text columns.</summary>
     public IReadOnlyList<string>? NumberColumns { get; init; }
 
-    /// <summary>The id of a figure that the system knows. Nobody is asked such a question.</summary>
+    /// <summary>A figure that the system knows, such as <c>members.women</c> or <c>admitted/last-month</c>. Nobody is asked such a question.</summary>
     public string? Figure { get; init; }
 
     internal Dictionary<string, string?> ToRow() =>

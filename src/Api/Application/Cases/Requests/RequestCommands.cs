@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Definitions;
@@ -30,7 +31,7 @@ public sealed record RequestForm(
 }
 
 /// <summary>Sends requests to the units below. Answering, passing on, returning and closing are ordinary acts on their cases.</summary>
-public sealed class RequestCommands(CaseCommands cases, ViewContexts views)
+public sealed class RequestCommands(CaseCommands cases, RequestFigures figures, ViewContexts views)
 {
     /// <summary>A committee with more units than this is offered only those directly below it.</summary>
     private const int MaxUnitsToTick = 150;
@@ -79,9 +80,24 @@ public sealed class RequestCommands(CaseCommands cases, ViewContexts views)
         var committees = CommitteesOf(views.Context(viewer, Language.Vietnamese));
         if (Procedure is not { } procedure || committees.Length == 0)
             return Task.FromResult(CommandResult.Refused(Refusal.NotAllowed));
+        var known = figures.ChoicesOn(viewer.Today).ToDictionary(choice => choice.Key, choice => choice.Name.Vi);
+        foreach (var (index, question) in (request.Questions ?? []).Index())
+            if (question?.Figure is { } key && !known.ContainsKey(key))
+                return Task.FromResult(CommandResult.Refused(NoSuchFigure(index)));
+        request = request with { Questions = [.. (request.Questions ?? []).Select(Named)] };
         var committee = request.Organisation ?? committees[0].Value;
         return cases.OpenAsync(viewer, new(procedure.Id, committee, Subject: null, request.ToForm()), idempotency);
+
+        NewQuestion? Named(NewQuestion? question) =>
+            question is { Text: null, Figure: { } key } ? question with { Text = known[key] } : question;
     }
+
+    private static Refusal NoSuchFigure(int question) =>
+        Refusal.Invalid(
+            $"{RequestFields.Questions}[{question}].{RequestFields.Figure}",
+            "Hệ thống không có số liệu này.",
+            "The system has no such figure."
+        );
 
     private static OrganisationId[] CommitteesOf(ViewContext context) =>
         RequestRights.CommitteesOf(context.Viewer.Person, context.Organisations, context.Today);

@@ -275,6 +275,7 @@ public sealed class CampaignQueries(
         var view = BuildBoard(visible, opens, total, units, shownUnit, cursor, context) with
         {
             Choices = choices,
+            IsRequest = visible.Definition.CollectsAnswers,
             Procedures = BoardProcedures.Of(visible.Definition, opens, referenceData.Current.Definitions, context),
             RatingYear = BoardProcedures.RatingYearOf(visible),
             Plan =

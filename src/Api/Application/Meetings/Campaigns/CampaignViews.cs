@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Shared.Viewing;
 
 namespace Procedures.Api.Application.Meetings.Campaigns;
@@ -140,6 +141,10 @@ public sealed record BoardView(
 
     /// <summary>The label of the button that submits what was typed in that table.</summary>
     public string? Save { get; init; }
+
+    /// <summary>It collects the answers to a request, which has a board of its own.</summary>
+    [JsonIgnore]
+    public bool IsRequest { get; init; }
 
     /// <summary>Its cases are about people, not organisations.</summary>
     public bool OfPeople { get; init; }

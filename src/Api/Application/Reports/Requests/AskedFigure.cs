@@ -24,25 +24,33 @@ public sealed record RelativePeriod(string Id, Text Name, int Months, int Back)
     }
 }
 
-/// <summary>A known figure in a request. Its question stores the <see cref="Key"/>: "members.women", "admitted/last-month".</summary>
-/// <param name="Period">null for a figure that counts a state</param>
-public sealed record AskedFigure(string Id, RelativePeriod? Period)
+/// <summary>A known figure with one of the periods for which it can be had.</summary>
+public sealed record FigureChoice(KnownFigure Figure, RelativePeriod? Period)
 {
-    public string Key => Period is null ? Id : $"{Id}/{Period.Id}";
+    public string Key => Period is null ? Figure.Id : $"{Figure.Id}/{Period.Id}";
 
+    public Text Name =>
+        Period is null
+            ? Figure.Name
+            : new($"{Figure.Name.Vi}, {Period.Name.Vi}", $"{Figure.Name.En}, {Period.Name.En}");
+
+    internal static IEnumerable<FigureChoice> Of(KnownFigure figure) =>
+        figure is { IsFlow: false, IsOfRatings: false }
+            ? [new(figure, null)]
+            : RelativePeriod
+                .All.Where(period => figure.IsFlow || period.Months == 12)
+                .Select(period => new FigureChoice(figure, period));
+}
+
+/// <summary>A known figure in a request. Its question stores a <see cref="FigureChoice.Key"/>: "members.women", "admitted/last-month".</summary>
+/// <param name="Period">null for a figure that counts a state</param>
+internal sealed record AskedFigure(string Id, RelativePeriod? Period)
+{
     public static AskedFigure Parse(string key) =>
         key.Split('/') is [var id, var periodId]
         && RelativePeriod.All.FirstOrDefault(period => period.Id == periodId) is { } found
             ? new(id, found)
             : new(key, null);
-
-    /// <summary>Returns the figure with each period for which it can be had.</summary>
-    public static IEnumerable<AskedFigure> ChoicesOf(KnownFigure figure) =>
-        figure is { IsFlow: false, IsOfRatings: false }
-            ? [new(figure.Id, null)]
-            : RelativePeriod
-                .All.Where(period => figure.IsFlow || period.Months == 12)
-                .Select(period => new AskedFigure(figure.Id, period));
 
     /// <summary>Returns the days that are counted. A state is counted today, and after the request's last day on that day.</summary>
     public FigurePeriod PeriodFor(DateOnly sentOn, DateOnly due, DateOnly today) =>

@@ -46,10 +46,9 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
         var state = request.Campaign?.Stored.State;
         var isBeingSent = state is CampaignStates.Preparing or CampaignStates.Opening;
         var isOpen = isBeingSent || state is CampaignStates.Running or CampaignStates.Stopped;
-        var mayReturn = isOpen && WorksFor(request.Asker, context);
         return new(
             TotalsOf(request, counted, context),
-            [.. page.Select(unit => RowOf(unit, request, counted, context) with { MayReturn = mayReturn && unit.IsSent })],
+            [.. page.Select(unit => RowOf(unit, request, counted, context) with { MayReturn = MayReturn(unit) })],
             only is null && request.Units.Count - skipped > PageSize ? $"{skipped + PageSize}" : null,
             [.. lists]
         )
@@ -60,6 +59,11 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
             ToRemind = isOpen ? ToRemind(request, context) : [],
             Awaited = isOpen ? Awaited(request, context) : [],
         };
+
+        bool MayReturn(UnitAnswer unit) =>
+            isOpen
+            && unit.IsSent
+            && RequestRights.MayReturn(viewer.Person, unit.Row.Unit, request.FirstAsker, context.Organisations, context.Today);
     }
 
     /// <summary>Returns the totals of the ordinary requests that a committee sent or passed on in a period, the earliest first.</summary>
@@ -130,12 +134,6 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
             return unit.IsSent ? AnswerSums.Of(question, parts, context) : null;
         }
     }
-
-    /// <summary>Whether the viewer works for the committee that asked, or for one above it.</summary>
-    private static bool WorksFor(OrganisationId asker, ViewContext context) =>
-        RequestRights
-            .CommitteesOf(context.Viewer.Person, context.Organisations, context.Today)
-            .Any(committee => context.Organisations.IsWithin(asker, committee, context.Today));
 
     private static int[] ToRemind(ReadRequest request, ViewContext context) =>
         request.Campaign is { } campaign && CampaignReminders.MayRemindBelow(campaign, request.Asker, context)

@@ -15,6 +15,22 @@ internal sealed record CountedAnswer(
 /// <summary>Answers the questions of a request that name a known figure.</summary>
 public sealed class RequestFigures(KnownFigureQueries known)
 {
+    /// <summary>Lists what a request that is sent on a day can have without asking.</summary>
+    public FigureChoice[] ChoicesOn(DateOnly day) =>
+        [.. known.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(FigureChoice.Of)];
+
+    /// <summary>Returns what a request that is sent today would show, for the units directly below a committee.</summary>
+    public Task<KnownFiguresView?> PreviewAsync(
+        Viewer viewer,
+        OrganisationId committee,
+        FigureChoice choice,
+        Language language
+    )
+    {
+        var period = AskedFigure.Parse(choice.Key).PeriodFor(viewer.Today, viewer.Today, viewer.Today);
+        return known.OfAsync(viewer, committee, period, [choice.Figure.Id], language);
+    }
+
     /// <summary>Returns the answers by the ids of their questions.</summary>
     /// <param name="shown">the units whose own values are needed</param>
     internal async Task<Dictionary<string, CountedAnswer>> OfAsync(

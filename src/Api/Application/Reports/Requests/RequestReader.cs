@@ -22,6 +22,9 @@ internal sealed record ReadRequest(
     /// <summary>Null if nobody was asked. The units then have no answers.</summary>
     public VisibleCampaign? Campaign { get; init; }
 
+    /// <summary>The committee whose request it is. It is above the asker if the asker has passed the request on.</summary>
+    public OrganisationId FirstAsker { get; init; } = Asker;
+
     /// <summary>The units are not all that the asker has: some were chosen, or the viewer sees only some.</summary>
     public bool IsOfSomeUnits { get; init; }
 
@@ -57,6 +60,7 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
         )
         {
             Campaign = visible,
+            FirstAsker = new(given[AskedValues.FirstAsker].GetInt32()),
             IsOfSomeUnits = given.ContainsKey(AskedValues.Units) || !SeesWhole(stored.Organisation, context),
         };
     }

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Primitives;
 using Procedures.Api.Application.Cases.Requests;
+using Procedures.Api.Application.Reports.Figures.Known;
+using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Requests;
 
@@ -10,6 +12,9 @@ public sealed class PostedRequest(IFormCollection form)
 {
     /// <summary>The input that says how many questions the page showed.</summary>
     public const string Rows = "rows";
+
+    /// <summary>The inputs that hold the keys of known figures.</summary>
+    public const string Figures = "figures";
 
     public const int MaxRows = 30;
 
@@ -26,6 +31,25 @@ public sealed class PostedRequest(IFormCollection form)
     public T? ChoiceAt<T>(string name)
         where T : struct, Enum =>
         Enum.GetValues<T>().Cast<T?>().FirstOrDefault(member => RequestFields.IdOf(member!.Value) == TextAt(name));
+
+    public string[] FigureKeys => [.. form[Figures].OfType<string>().Where(key => key.Length > 0).Distinct()];
+
+    public bool AsksNobody => FilledRows.Length == 0;
+
+    /// <summary>Returns the rows whose question plainly asks for a figure that the system knows.</summary>
+    public IEnumerable<int> RowsAskingFor(KnownFigure figure) =>
+        FilledRows.Where(row =>
+            QuestionAt(row) is { Kind: null or QuestionKind.Number, Text: { } text } && figure.IsNamedBy(text)
+        );
+
+    /// <summary>Returns the form with a known figure in place of the questions that ask for it.</summary>
+    public IFormCollection WithFigure(FigureChoice choice)
+    {
+        var inputs = new Dictionary<string, StringValues>(form) { [Figures] = new([.. FigureKeys, choice.Key]) };
+        foreach (var row in RowsAskingFor(choice.Figure))
+            inputs.Remove(NameOf(row, RequestFields.Text));
+        return new FormCollection(inputs);
+    }
 
     public bool IsTicked(int unit) => Units.Contains(unit);
 
@@ -46,7 +70,7 @@ public sealed class PostedRequest(IFormCollection form)
 
     /// <summary>Empty questions are left out.</summary>
     public NewRequest ToRequest(int committee) =>
-        new(TextAt(RequestFields.Name), [.. FilledRows.Select(QuestionAt)], TextAt(RequestFields.Due))
+        new(TextAt(RequestFields.Name), [.. FilledRows.Select(QuestionAt), .. FigureKeys.Select(key => new NewQuestion(Text: null) { Figure = key })], TextAt(RequestFields.Due))
         {
             Organisation = committee,
             Scope = ChoiceAt<RequestScope>(RequestFields.Scope),
@@ -67,8 +91,8 @@ public sealed class PostedRequest(IFormCollection form)
         string InputOf(string path) =>
             FieldPath.Parts(path).ToArray() switch
             {
-                [RequestFields.Questions, int index, string column] => NameOf(rows[index], column),
-                [RequestFields.Questions] => NameOf(0, RequestFields.Text),
+                [RequestFields.Questions, int index, string column] when index < rows.Length => NameOf(rows[index], column),
+                [RequestFields.Questions, ..] => NameOf(0, RequestFields.Text),
                 [RequestFields.Units, ..] => RequestFields.Scope,
                 _ => path,
             };

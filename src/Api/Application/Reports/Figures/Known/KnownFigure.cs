@@ -1,4 +1,3 @@
-using Procedures.Api.Storage.Reports.Search;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
 
@@ -44,10 +43,10 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
         Awards = "award-member",
         Cards = "cards";
 
-    /// <summary>These words do not change what a question asks for. They are written without accents.</summary>
-    private static readonly HashSet<string> Fillers =
+    /// <summary>These words do not change what a question asks for.</summary>
+    public static readonly ImmutableArray<string> Fillers =
     [
-        .. "tong so luong bao nhieu cua hien nay co la trong thang quy nam ky duoc da nguoi don vi".Split(' '),
+        .. "tổng số lượng bao nhiêu của hiện nay này có là trong tháng quý năm kỳ được đã người đơn vị".Split(' '),
         .. "how many number of total the are there all in this month quarter year".Split(' '),
     ];
 
@@ -69,7 +68,7 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
     /// <summary>Lists the figures. The age of young members and the grades come from the rules.</summary>
     internal static ImmutableArray<KnownFigure> All(FormBands bands, ImmutableArray<(string Id, Text Name)> grades) =>
         [
-            new(Members, new("Tổng số đảng viên", "Members")),
+            new(Members, new("Tổng số đảng viên", "Members")) { OtherNames = ["đảng viên của chi bộ"] },
             new(Full, new("Đảng viên chính thức", "Full members")) { Lines = [Members], Less = Probationary },
             new(Probationary, new("Đảng viên dự bị", "Probationary members")),
             new(Women, new("Đảng viên nữ", "Women members")) { OtherNames = ["đảng viên là phụ nữ", "women"] },
@@ -131,17 +130,17 @@ public sealed record KnownFigure(string Id, Text Name, FigureSource Source = Fig
         ];
 
     /// <summary>Whether a question asks for this figure and nothing narrower. "Đảng viên hiến máu" names no figure.</summary>
-    public bool IsNamedBy(string question)
-    {
-        var asked = KeyWordsOf(question);
-        return OtherNames.Append(Name.Vi).Append(Name.En).Any(name => asked.SetEquals(KeyWordsOf(name)));
-    }
+    public bool IsNamedBy(string question) => KeyWords.Contains(KeyWordsOf(question));
 
-    private static HashSet<string> KeyWordsOf(string text)
+    /// <summary>Each of its names as its words in lower case, sorted and without the <see cref="Fillers"/>.</summary>
+    public IEnumerable<string> KeyWords => OtherNames.Append(Name.Vi).Append(Name.En).Select(KeyWordsOf);
+
+    private static string KeyWordsOf(string text)
     {
-        // without accents, "nam" is both a year and a man
-        var asksForMen = text.Split(' ', '?', ',', '(', ')').Contains("nam", StringComparer.OrdinalIgnoreCase);
-        return [.. SearchTerms.WordsOf(text).Where(word => !Fillers.Contains(word) || (asksForMen && word == "nam"))];
+        var words = text.Normalize()
+            .ToLowerInvariant()
+            .Split([' ', '?', ',', '.', ':', ';', '(', ')'], StringSplitOptions.RemoveEmptyEntries);
+        return string.Join(' ', words.Where(word => !Fillers.Contains(word)).Order(StringComparer.Ordinal));
     }
 
     private static KnownFigure Flow(string id, Text name, FigureSource source = FigureSource.Forms) =>
