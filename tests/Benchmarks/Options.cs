@@ -8,7 +8,7 @@ namespace Procedures.Benchmarks;
 internal sealed record Options(string Measure, int? Cases, double Seconds, bool Sqlite, bool Postgres)
 {
     public const string Usage =
-        "dotnet run -c Release --project tests/Benchmarks -- [steps|hour|tenfold|search|start-pages|verify|parts|pages|every-page|reports|members|board|forms|rehearsal|checks|sheets|open|campaign|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres] [--keep FOLDER] [--only REGEX] [--program FOLDER] [--before FOLDER] [--server CONNECTION] [--rate N]";
+        "dotnet run -c Release --project tests/Benchmarks -- [steps|hour|tenfold|search|start-pages|verify|parts|pages|every-page|reports|members|board|forms|rehearsal|checks|sheets|open|campaign|requests|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres] [--keep FOLDER] [--only REGEX] [--program FOLDER] [--before FOLDER] [--server CONNECTION] [--rate N]";
 
     /// <summary>A running PostgreSQL on this machine. It keeps the prepared databases from one run to the next.</summary>
     public string? Server { get; init; }

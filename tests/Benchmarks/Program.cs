@@ -43,6 +43,8 @@ try
                 await OpeningBenchmark.RunAsync(databases, open: options.Measure is not "seed");
             if (options.Measure is "campaign" or "all")
                 await CampaignBenchmark.RunAsync(databases);
+            if (options.Measure is "requests" or "all")
+                await RequestBenchmark.RunAsync(databases);
             if (options.Measure is "rating" or "all")
                 await RatingBenchmark.RunAsync(databases);
             if (options.Measure is "import" or "all")

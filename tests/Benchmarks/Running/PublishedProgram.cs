@@ -110,9 +110,10 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     public HttpClient Anonymous() => new(new HttpClientHandler { AllowAutoRedirect = false }) { BaseAddress = url };
 
     /// <summary>A browser in which somebody has signed in.</summary>
-    public async Task<HttpClient> BrowserAsync(string userName)
+    /// <param name="opensFirstPage">false: it follows no redirect, so the sign-in opens no page</param>
+    public async Task<HttpClient> BrowserAsync(string userName, bool opensFirstPage = true)
     {
-        var browser = new HttpClient(new HttpClientHandler()) { BaseAddress = url };
+        var browser = new HttpClient(new HttpClientHandler { AllowAutoRedirect = opensFirstPage }) { BaseAddress = url };
         var page = await browser.GetStringAsync(new Uri("/sign-in", UriKind.Relative));
         var form = page[page.IndexOf("action=\"/sign-in\"", StringComparison.Ordinal)..];
         var fields = Hidden()
@@ -121,6 +122,8 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
         (fields["userName"], fields["password"]) = (userName, "demo");
         using var content = new FormUrlEncodedContent(fields);
         using var response = await browser.PostAsync(new Uri("/sign-in", UriKind.Relative), content);
+        if (response.Headers.Location is not null)
+            return browser;
         response.EnsureSuccessStatusCode();
         return response.RequestMessage!.RequestUri!.AbsolutePath == "/sign-in"
             ? throw new InvalidOperationException($"{userName} could not sign in.")

@@ -2,10 +2,8 @@ using Procedures.Api.Application.Register.Records;
 using Procedures.Api.Application.Reports;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Figures.Forms;
-using Procedures.Api.Application.Reports.Figures.Known;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
-using Procedures.Api.Application.Reports.Leading;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Application.Shared.Exports;
@@ -20,9 +18,7 @@ internal static class FiguresRegistration
         services.AddSingleton<FigureEntries>();
         services.AddSingleton<BoardFigures>();
         services.AddSingleton<FigureQueries>();
-        services.AddSingleton<KnownFigureQueries>();
-        services.AddSingleton<RequestReader>().AddSingleton<RequestFigures>().AddSingleton<RequestBoards>();
-        services.AddSingleton<IListExport, RequestExport>().AddSingleton<RequestLoad>();
+        services.AddSingleton<IListExport, RequestExport>();
         services.AddSingleton<FigureCaseLists>();
         services.AddSingleton<FigureLists>();
         services.AddSingleton<HomeQueries>();
@@ -31,7 +27,6 @@ internal static class FiguresRegistration
         services.AddSingleton<IListExport, FigureBoardExport>();
         services.AddSingleton<IListExport, FigureListExport>();
         services
-            .AddSingleton<FormReports>()
             .AddSingleton<FormQueries>()
             .AddSingleton<FormFiles>()
             .AddSingleton<HalfYearPapers>();

@@ -1,7 +1,10 @@
 using Procedures.Api.Application.Reports;
+using Procedures.Api.Application.Reports.Figures.Forms;
+using Procedures.Api.Application.Reports.Figures.Known;
 using Procedures.Api.Application.Reports.Leading;
 using Procedures.Api.Application.Reports.Leading.Duties;
 using Procedures.Api.Application.Reports.Leading.Situations;
+using Procedures.Api.Application.Reports.Requests;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -18,6 +21,12 @@ internal static class LeadingRegistration
             .AddSingleton<OverdueReassignment>()
             .AddSingleton<UnitMetricsReader>()
             .AddSingleton<UnitQueries>()
+            .AddSingleton<FormReports>()
+            .AddSingleton<KnownFigureQueries>()
+            .AddSingleton<RequestReader>()
+            .AddSingleton<RequestFigures>()
+            .AddSingleton<RequestBoards>()
+            .AddSingleton<RequestLoad>()
             .AddSingleton<DutyStatusReader>()
             .AddSingleton<SituationQueries>()
             .AddSingleton<Briefs>()

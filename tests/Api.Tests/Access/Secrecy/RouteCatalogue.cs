@@ -204,6 +204,7 @@ internal sealed partial class RouteCatalogue
         ["/lists/cases/excel"] = ["?procedure=circle", "?procedure=restricted", "?state=running"],
         ["/lists/campaign/excel"] = ["?campaign={campaign}"],
         ["/lists/campaign-cases/excel"] = ["?campaign={campaign}"],
+        ["/lists/request/excel"] = ["?request={campaign}", "?request={case}"],
         ["/elsa/api/activity-executions/list"] = ["?workflowInstanceId={case}"],
         ["/elsa/api/activity-execution-summaries/list"] = ["?workflowInstanceId={case}"],
     };
@@ -335,7 +336,7 @@ internal sealed partial class RouteCatalogue
                     ("cases" or "workflow-instances" or "instances" or "q", "id") => scene.CaseOf(names).ToString(),
                     ("work-items", "id") or ("reassign", "item") or ("take-back", "of") => item,
                     ("sessions" or "drafts", "id") or ("signed", "file") or ("talk", "question") => "unknown",
-                    ("campaigns", "id") => office.Campaign,
+                    ("campaigns" or "requests", "id") => office.Campaign,
                     ("views", "id") => office.SharedView,
                     ("regulations", "id") => office.Regulation,
                     ("approvals", _) => office.Request,

@@ -15,7 +15,7 @@ namespace Procedures.Api.Tests.Reports.Exports;
 public sealed class ListExportTests(AHost host)
 {
     /// <summary>Only the keepers of the registers export members and papers. This host has no campaign.</summary>
-    private static readonly string[] UnavailableLists = ["members", "papers", "campaign", "campaign-cases"];
+    private static readonly string[] UnavailableLists = ["members", "papers", "campaign", "campaign-cases", "request"];
 
     private static readonly Dictionary<string, object> RequiredFilters = new()
     {

@@ -39,12 +39,13 @@ public sealed class WrongParameterTests(LivedInHost host)
         "/api/work-items/{id}/",
     ];
 
-    /// <summary>The demo has no closing, no import and no restricted case of these readers.</summary>
+    /// <summary>The demo has no closing, no import, no request and no restricted case of these readers.</summary>
     private static readonly string[] WithoutExample =
     [
         "/api/closings/{id}",
         "/api/imports/{number}/rows",
         "/api/cases/{id}/circle",
+        "/api/requests/{id}/totals",
     ];
 
     private static readonly Dictionary<string, string> Needed = new()
@@ -107,7 +108,8 @@ public sealed class WrongParameterTests(LivedInHost host)
         };
         var directory = host.Get<ReferenceDataCache>().Current.Directory;
         var findings = new List<string>();
-        foreach (var list in host.Get<ListExporter>().All)
+        // the demo has no request, so RequestBoardTests tries that export
+        foreach (var list in host.Get<ListExporter>().All.Where(list => list.Id != "request"))
         {
             var filter = new Dictionary<string, string?>();
             if (needed.TryGetValue(list.Id, out var parameter))

@@ -184,6 +184,7 @@ internal sealed partial class Storm(Desk desk)
         await new FigureChecks(turn).RunAsync();
         await new OutsiderChecks(turn).RunAsync();
         await new ReportChecks(turn).RunAsync();
+        await new RequestChecks(turn).RunAsync();
         await desk.Papers.CompareAsync(turn.Dice, count: 1);
     }
 

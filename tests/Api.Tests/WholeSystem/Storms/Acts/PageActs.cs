@@ -35,6 +35,8 @@ internal static partial class PageActs
         ["/administration/users/{}"] = async turn => await RegisterActs.AnyPersonAsync(turn),
         ["/organisations/{}"] = turn => Task.FromResult<object>(turn.Dice.OneOf(turn.AnyCell, turn.AnyCommittee)),
         ["/units/{}"] = turn => Task.FromResult<object>(turn.AnyCommittee),
+        ["/requests/{}"] = turn =>
+            Task.FromResult<object>(turn.Dice.Pick(RequestChecks.Asking(turn))?.Id ?? new CaseId(Guid.Empty)),
         ["/procedures/{}"] = turn => Task.FromResult<object>(turn.Dice.Pick(OpeningActs.Definitions(turn))!.Id),
     };
 

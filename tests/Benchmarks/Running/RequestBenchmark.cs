@@ -1,0 +1,148 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Procedures.Api.Application.Cases.Requests;
+using Procedures.Api.Application.Meetings.Campaigns;
+using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Meetings.Campaigns;
+using Procedures.Organisations;
+using Procedures.Requests;
+using Procedures.Running;
+using Procedures.Tests;
+
+namespace Procedures.Benchmarks.Running;
+
+/// <summary>
+/// The province asks all its cells for two numbers and a list, through the communes, and all answer. Checks the totals, and compares the
+/// time of the board with that of the dashboard.
+/// </summary>
+internal static class RequestBenchmark
+{
+    private const int Starts = 3,
+        Visits = 20;
+    private const double MaxRatio = 3;
+    private const string Reader = "bithu.tinh";
+
+    public static async Task RunAsync(Databases databases)
+    {
+        var database = await databases.NewAsync();
+        var (request, cells, sum) = await AskAsync(database);
+        await databases.SettleAsync(database);
+
+        var dashboard = await MeasureAsync(database, "/");
+        var board = await MeasureAsync(database, $"/requests/{request}");
+        await CheckTotalAsync(database, request, sum);
+        Row("first visit", board.First, dashboard.First);
+        Row("later visits", board.Later, dashboard.Later);
+
+        void Row(string when, double ofBoard, double ofDashboard) =>
+            Limits.Row(
+                $"The board of {Table.Count(cells)} answers against the dashboard, {when}",
+                databases,
+                ofBoard / ofDashboard,
+                MaxRatio,
+                "times",
+                $"{Table.Ms(ofBoard)} ms against {Table.Ms(ofDashboard)} ms"
+            );
+    }
+
+    /// <summary>Returns the medians of the first visit after a start, and of the visits after it.</summary>
+    private static async Task<(double First, double Later)> MeasureAsync(Database database, string address)
+    {
+        var times = new List<(int Visit, double Ms)>();
+        for (var start = 0; start < Starts; start++)
+        {
+            await using var program = await PublishedProgram.StartAsync(database);
+            using var browser = await program.BrowserAsync(Reader, opensFirstPage: false);
+            for (var visit = 0; visit <= Visits; visit++)
+            {
+                var started = Stopwatch.GetTimestamp();
+                await browser.GetStringAsync(new Uri(address, UriKind.Relative));
+                times.Add((visit, Stopwatch.GetElapsedTime(started).TotalMilliseconds));
+            }
+        }
+        var byFirst = times.ToLookup(time => time.Visit == 0, time => time.Ms);
+        return (Sample.Median(byFirst[true]), Sample.Median(byFirst[false]));
+    }
+
+    private static async Task CheckTotalAsync(Database database, CaseId request, decimal sum)
+    {
+        await using var program = await PublishedProgram.StartAsync(database);
+        using var client = await program.ClientAsync(Reader);
+        var board = await client.GetFromJsonAsync<JsonElement>(new Uri($"/api/requests/{request}/totals", UriKind.Relative));
+        var total = board.GetProperty("totals").GetProperty("questions")[0].GetProperty("total").GetProperty("number");
+        if (total.GetDecimal() != sum)
+            throw new InvalidOperationException($"The board says {total}, but the cells have entered {sum}.");
+    }
+
+    /// <summary>Returns the request, the number of cells that answered, and the sum of their first numbers.</summary>
+    private static async Task<(CaseId Request, int Cells, decimal Sum)> AskAsync(Database database)
+    {
+        await using var host = await Host.StartAsync(database);
+        await host.SeedAsync(allMembers: true);
+        var workflow = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", "request", "workflow.json"));
+        await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
+        var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
+        var officer = Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
+        NewQuestion[] questions =
+        [
+            new("Số tiền ủng hộ"),
+            new("Số hộ nghèo"),
+            new("Hộ cần giúp") { Kind = QuestionKind.Table, Items = ["Chủ hộ"], NumberColumns = ["Số khẩu"] },
+        ];
+        var asked = new NewRequest("Ủng hộ hộ nghèo", questions, host.Clock.Today.AddDays(11).ToIso())
+        {
+            Scope = RequestScope.Cells,
+        };
+        var request = (await host.Get<RequestCommands>().SendAsync(officer, asked)).Case!.Value;
+        var cells = 0;
+        var sum = 0m;
+        await AnswerBelowAsync(request);
+        await host.Get<CampaignMonitor>().RunAsync();
+        return (request, cells, sum);
+
+        async Task AnswerBelowAsync(CaseId asking)
+        {
+            await host.Get<CampaignLauncher>().RunAsync();
+            foreach (var row in await host.Get<AnswerStore>().OfAsync([asking], default))
+            {
+                if (row.Answer.IsPassedOn)
+                {
+                    await AnswerBelowAsync(row.Case!.Value);
+                    await SendAsync(host, row.Case.Value, RequestSteps.SumUp, new { });
+                    continue;
+                }
+                var amount = row.Unit.Value * 1_000.01m;
+                var households = Enumerable.Range(1, cells % 4).Select(size => new { c1 = $"Hộ ông Mẫu {size}", c2 = size });
+                await SendAsync(host, row.Case!.Value, RequestSteps.Answer, new { q1 = amount, q2 = cells % 9, q3 = households });
+                cells++;
+                sum += amount;
+            }
+        }
+    }
+
+    private static async Task SendAsync(Host host, CaseId id, string step, object form)
+    {
+        var answer = (await StoredCases.ReadAsync(host.Store.Reader(default), [id]))[id];
+        var item = answer.WorkItems.Values.Single(task => task.Step == step);
+        var assignee = item.Assignees[0];
+        var command = new CompleteWorkItem(
+            item.Id,
+            null,
+            RequestSteps.Send,
+            JsonSerializer.SerializeToElement(form),
+            ImmutableSortedDictionary<string, DossierTick>.Empty,
+            null,
+            null
+        )
+        {
+            By = new(assignee.Person, assignee.Name, assignee.Role, assignee.Organisation),
+        };
+        if (await host.Runner.RunAsync(id, command) is RunResult.Refused refused)
+            throw new InvalidOperationException(refused.Refusal.ToString());
+    }
+}
