@@ -5,11 +5,14 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// A parameter whose stored form depends on Database:Key. The store computes it with its <see cref="DataCipher"/> when it binds the statement.
-/// A statement that <see cref="Statement.PutsRow"/> takes none, because its rows are joined before that.
+/// A statement that <see cref="Statement.PutsRow"/> is not joined with others if it has one.
 /// </summary>
 internal sealed class Concealed(Func<DataCipher, object?> store)
 {
-    public static Concealed Text(string? plain) => new(cipher => cipher.Encrypt(plain));
+    /// <summary>Set for a <see cref="Text"/>, so that two calls with the same texts can be compared.</summary>
+    private string? Plain { get; init; }
+
+    public static Concealed Text(string? plain) => new(cipher => cipher.Encrypt(plain)) { Plain = plain };
 
     public static Concealed Alias(PersonId? person) =>
         new(cipher => person is { } known ? cipher.AliasOf(known) : null);
@@ -43,4 +46,9 @@ internal sealed class Concealed(Func<DataCipher, object?> store)
         value is Concealed concealed ? concealed.For(cipher) : value;
 
     public object? For(DataCipher cipher) => store(cipher);
+
+    public override bool Equals(object? obj) =>
+        ReferenceEquals(this, obj) || (Plain is not null && obj is Concealed other && other.Plain == Plain);
+
+    public override int GetHashCode() => Plain?.GetHashCode(StringComparison.Ordinal) ?? 0;
 }

@@ -25,7 +25,7 @@ internal sealed class JoinedCalls
 
     public void Add(Call call)
     {
-        if (!call.Statement.PutsRow)
+        if (!call.Statement.PutsRow || call.Values.Any(value => value is Concealed))
         {
             Finish().Add(call);
             return;

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Operation.Demo;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Figures;
 using Procedures.Organisations;

@@ -3,8 +3,10 @@ using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Reports.Leading;
 using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Cases.Requests;
 using Procedures.Api.Tests.Reminders.Timers;
+using Procedures.Api.Tests.Shared.Infrastructure;
 using Procedures.Figures;
 using Procedures.Requests;
 using Procedures.Running;
@@ -132,6 +134,19 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
         var result = await TrySendAsync(Host, Usual with { Questions = [new("Kỷ luật") { Figure = "disciplined" }] });
 
         result.Refusal.ShouldNotBeNull().Errors.Keys.ShouldBe(["questions[0].figure"]);
+    }
+
+    [Fact]
+    public async Task With_a_key_no_table_shows_an_answer_and_the_totals_still_add_up()
+    {
+        var settings = new Dictionary<string, string?> { ["Database:Key"] = "the key of this test's database" };
+        await using var host = await TimersHost.StartAsync(Monday, settings);
+        var request = await SentAsync(host);
+
+        await request.AnswerAsync(Cell, new { q1 = 5, q2 = new[] { new { c1 = "Khuc Mau" } } });
+
+        (await host.Get<IStore>().ColumnsWithAsync("Khuc Mau")).ShouldBeEmpty();
+        (await BoardAsync(host, request.Id)).Lists.Single().Rows.Single().Cells.ShouldBe(["Khuc Mau"]);
     }
 
     [Fact]

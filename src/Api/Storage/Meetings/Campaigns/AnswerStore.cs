@@ -25,8 +25,9 @@ public sealed record ReceivedCount(string Version, string Step, OrganisationId U
 /// <summary>Reads the answers to requests from the rows of their campaigns, never from a case. The caller checks who may see them.</summary>
 public sealed class AnswerStore(IDatabase database)
 {
-    private const string IsAsked = "s.state in ('planned', 'open', 'done', 'ended')",
-        IsCollecting = $"step in ('{RequestSteps.Collect}', '{RequestSteps.Below}')";
+    private const string IsAsked = "s.state in ('planned', 'open', 'done', 'ended')";
+
+    internal const string IsCollecting = $"step in ('{RequestSteps.Collect}', '{RequestSteps.Below}')";
 
     private static readonly string IsValid =
         $"{ByClass.Unrestricted} and exists (select 1 from {CaseRows.ForSystem} c where c.id = p.case_id and {CaseRows.NotMistaken})";
@@ -82,6 +83,10 @@ public sealed class AnswerStore(IDatabase database)
             row => new ReceivedCount(row.Text(0), row.Text(1), row.Organisation(2), (int)row.Long(3), (int)row.Long(4))
         );
 
+    /// <summary>Returns what a row stores as "shown". An answer may list people, so it is encrypted like its case.</summary>
+    internal static object? ShownOf(SubCaseRow row) =>
+        row is { Step: RequestSteps.Collect or RequestSteps.Below, Shown: { } answer } ? Concealed.Text(answer) : row.Shown;
+
     private static AnswerRow Read(Row row) =>
         new(
             row.Case(0),
@@ -90,6 +95,6 @@ public sealed class AnswerStore(IDatabase database)
             row.Text(3),
             row.Text(4) == SubCaseRow.Done,
             row.DayOrNull(5),
-            RequestAnswer.Read(row.TextOrNull(6))
+            RequestAnswer.Read(row.DecryptedTextOrNull(6))
         );
 }

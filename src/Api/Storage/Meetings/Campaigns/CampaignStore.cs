@@ -205,7 +205,7 @@ public sealed class CampaignStore(IDatabase database)
             ReadAnswers.With(campaign.Id, campaign.Step),
             row => new GivenAnswer(
                 row.TextOrNull(1) ?? directory.NameOf(row.Organisation(0)),
-                JsonElement.Parse(row.Text(2))
+                JsonElement.Parse(row.DecryptedText(2))
             )
             {
                 Organisation = row.IntOrNull(3) is null ? row.Organisation(0) : null,

@@ -404,7 +404,7 @@ internal static class SubCaseStatements
             row.Added,
             row.UndoneBy,
             row.Structure,
-            row.Shown,
+            AnswerStore.ShownOf(row),
             .. DatesOf(row, Campaign.MaxMilestones),
         ]);
 

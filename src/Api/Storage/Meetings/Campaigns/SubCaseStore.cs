@@ -324,7 +324,7 @@ public sealed class SubCaseStore(IDatabase database)
                 NextDue = row.DayOrNull(12),
                 UndoneBy = row.TextOrNull(13),
                 Structure = row.IntOrNull(14),
-                Shown = row.TextOrNull(15),
+                Shown = row.DecryptedTextOrNull(15),
                 Milestones = SubCaseStatements.DaysOf(row, first),
             },
             row.TextOrNull(number),

@@ -53,7 +53,7 @@ internal static class SubCaseVerification
             NextDue = row.DayOrNull(6),
             UndoneBy = row.TextOrNull(8),
             Structure = row.IntOrNull(9),
-            Shown = row.TextOrNull(10),
+            Shown = row.DecryptedTextOrNull(10),
             Milestones = SubCaseStatements.DaysOf(row, 11),
         };
         return SubCaseStatements.PutOf(stored).Values.SequenceEqual(SubCaseStatements.PutOf(expected).Values);

@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Database.Cryptography;
+using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -55,6 +56,10 @@ internal static class PersonalColumns
         )
         {
             Filter = ByClass.NeedToKnow,
+        },
+        new("sub_cases", "shown", Str, [("parent", Case), ("step", Str), ("\"row\"", Long)])
+        {
+            Filter = $"{AnswerStore.IsCollecting} and shown is not null",
         },
         new("files", "name", Str, [("id", Str)]),
         new("records", "person", Int, OfRow) { Filter = $"{IsSanction} and person is not null", Rewrite = Alias },

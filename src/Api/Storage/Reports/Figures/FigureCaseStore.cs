@@ -214,7 +214,7 @@ public sealed class FigureCaseStore(
     {
         var circulation = row.Case(0);
         var cells = row.Long(5);
-        using var shown = JsonDocument.Parse(row.TextOrNull(3) ?? "{}");
+        using var shown = JsonDocument.Parse(row.DecryptedTextOrNull(3) ?? "{}");
         var reached = Value.At(shown.RootElement, "reached").Whole ?? 0;
         var expected = Value.At(shown.RootElement, "expected").Whole ?? 0;
         var rowCounts = new FigureNumber(row.Int(4) == 0 ? 0 : reached * cells, expected * cells);
