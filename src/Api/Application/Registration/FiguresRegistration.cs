@@ -2,10 +2,10 @@ using Procedures.Api.Application.Register.Records;
 using Procedures.Api.Application.Reports;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Figures.Forms;
-using Procedures.Api.Application.Reports.Figures.Known;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
+using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Application.Reports.Upwards;
 using Procedures.Api.Application.Reports.Years;
 using Procedures.Api.Application.Shared.Exports;
@@ -20,7 +20,7 @@ internal static class FiguresRegistration
         services.AddSingleton<FigureEntries>();
         services.AddSingleton<BoardFigures>();
         services.AddSingleton<FigureQueries>();
-        services.AddSingleton<KnownFigureQueries>();
+        services.AddSingleton<IListExport, RequestExport>();
         services.AddSingleton<FigureCaseLists>();
         services.AddSingleton<FigureLists>();
         services.AddSingleton<HomeQueries>();
@@ -29,7 +29,6 @@ internal static class FiguresRegistration
         services.AddSingleton<IListExport, FigureBoardExport>();
         services.AddSingleton<IListExport, FigureListExport>();
         services
-            .AddSingleton<FormReports>()
             .AddSingleton<FormQueries>()
             .AddSingleton<FormFiles>()
             .AddSingleton<UpwardFigures>()
