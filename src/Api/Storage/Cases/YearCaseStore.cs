@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
@@ -13,6 +14,7 @@ public sealed record YearCase(string Procedure, OrganisationId Organisation, str
 {
     /// <summary>Null if the row only counts cases.</summary>
     public CaseId? Id { get; init; }
+    public string Version { get; init; } = "";
     public int Count { get; init; } = 1;
     public bool IsOpen { get; init; }
     public PersonId? Person { get; init; }
@@ -27,7 +29,7 @@ public sealed record YearCase(string Procedure, OrganisationId Organisation, str
 }
 
 /// <summary>Reads the cases of a unit's year through the gate. Nothing restricted is read, whoever asks.</summary>
-public sealed class YearCaseStore(IDatabase database)
+public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Returns the cases that are open, and those of these procedures that were opened since a day.</summary>
     /// <param name="withBelow">also the cases of these procedures in the organisations below</param>
@@ -42,6 +44,8 @@ public sealed class YearCaseStore(IDatabase database)
     {
         await using var db = database.Open();
         var first = Instant.StartOf(since);
+        // a day that simply comes, such as the end of a probation, is no deadline
+        string[] watched = [.. referenceData.Current.Definitions.AutomaticSpans];
         var cases = withBelow ? Within(db, scope, path) : Unrestricted(db, scope).Where(row => row.UnitPath == path);
         return await cases
             .Where(row => row.Status != CaseStatus.Withdrawn)
@@ -53,6 +57,7 @@ public sealed class YearCaseStore(IDatabase database)
             .Select(row => new YearCase(row.Procedure, row.Organisation, row.Period, row.Outcome)
             {
                 Id = row.Id,
+                Version = row.DefinitionVersion,
                 IsOpen = row.Status != CaseStatus.Finished,
                 Person = row.SubjectPerson,
                 Name = row.SubjectName,
@@ -65,6 +70,7 @@ public sealed class YearCaseStore(IDatabase database)
                 Due = db
                     .Deadlines.Where(deadline => deadline.CaseId == row.Id && deadline.Class < NeedToKnow.From)
                     .Where(deadline => !deadline.IsWait && !deadline.IsReminder && !deadline.Resting)
+                    .Where(deadline => !deadline.IsSpan || !watched.Contains(deadline.Of))
                     .OrderBy(deadline => deadline.Due)
                     .Select(deadline => (DateOnly?)deadline.Due)
                     .FirstOrDefault(),

@@ -59,14 +59,18 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
         select (kind.Id, value.Id);
 
     /// <summary>Whether the workflow records a congress, and so begins a new term.</summary>
-    public static bool BeginsTerm(Definition definition) =>
+    public static bool BeginsTerm(Definition definition) => Records(definition, RecordKinds.Congress, "termUntil");
+
+    /// <summary>Whether a step of the workflow writes this value of a kind of record.</summary>
+    public static bool Records(Definition definition, string kind, string value) =>
         definition
             .Nodes.Values.OfType<RegisterChange>()
             .SelectMany(change => change.Effects)
+            .Concat(definition.HumanSteps.SelectMany(step => step.Effects))
             .Any(effect =>
-                effect.Values.ContainsKey("termUntil")
+                effect.Values.ContainsKey(value)
                 && effect.Values.GetValueOrDefault("record") is LiteralTerm { Value: var record }
-                && record.Print() == RecordKinds.Congress
+                && record.Print() == kind
             );
 
     /// <summary>Whether the workflow's first form begins with members from the register.</summary>

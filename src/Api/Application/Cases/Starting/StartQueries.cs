@@ -83,7 +83,9 @@ public sealed class StartQueries(
             .. StartPermissions.OrganisationsFor(definition, context, await PlaceOfAsync(viewer, given)),
         ];
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct();
-        var periods = PeriodsOf(definition, given.Period, context);
+        var periods = definition.Start.Every is null
+            ? NamedPeriod(definition, given.Period, context)
+            : PeriodsOf(definition, context.Today);
         var form = new StartForm(
             definition.ForOutsiders(),
             definition.Situations.FirstOrDefault(candidate => candidate.Id == situation)
@@ -169,11 +171,16 @@ public sealed class StartQueries(
         return false;
     }
 
-    /// <param name="named">the period of the link. A procedure with openings offers no other.</param>
-    private static Period[] PeriodsOf(Definition definition, string? named, ViewContext context)
+    private static Period[] PeriodsOf(Definition definition, DateOnly today)
     {
-        if (definition.Start.Every?.InCalendar(context.Today) is { } running)
-            return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
+        if (definition.Start.Every?.InCalendar(today) is not { } running)
+            return [];
+        return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
+    }
+
+    /// <summary>A procedure with openings offers only the period of the link, if that is around today.</summary>
+    private static Period[] NamedPeriod(Definition definition, string? named, ViewContext context)
+    {
         if (named is null)
             return [];
         var facts = new Facts(context.Organisations, context.Competence, context.Rules, context.Calendars);

@@ -55,12 +55,16 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         var now = await ValuesAsync(period);
         var before = (await ValuesAsync(period.Before())).ToDictionary(figure => figure.Id, figure => figure.Total);
         var isRunning = period.Days.Last >= context.Today;
-        var flows = known.Catalogue(period.Days).Where(figure => figure.IsFlow).Select(figure => figure.Id).ToHashSet();
+        var growing = known
+            .Catalogue(period.Days)
+            .Where(figure => figure.IsFlow || figure.IsOfRatings)
+            .Select(figure => figure.Id)
+            .ToHashSet();
         var rows =
             from figure in now
             let earlier = before.GetValueOrDefault(figure.Id) ?? Unknown
             where Usual.Contains(figure.Id) || figure.Total.N > 0 || earlier.N > 0
-            select RowOf(figure, earlier, isComparable: !(isRunning && flows.Contains(figure.Id)));
+            select RowOf(figure, earlier, isComparable: !(isRunning && growing.Contains(figure.Id)));
 
         var lines = (await board.LinesAsync(unit, period.Days, cancel)).Where(line => MayShow(line, unit, context)).ToArray();
         var others = lines.Where(line =>
@@ -72,6 +76,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         {
             ["figures"] = rows.ToList(),
             ["remarks"] = Listed(RemarksOn(period, begins, context.Today)),
+            ["hasMeetings"] = now.Any(figure => figure is { Id: KnownFigure.Met, Total.N: not null }),
             ["others"] = Listed(FigureSentences.Of([.. others]).SelectMany(part => part.Sentences)),
             // an office's own template may print the whole board
             ["groups"] = FigureSentences
@@ -104,7 +109,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             ["name"] = figure.Name,
             ["now"] = WordsOf(now),
             ["before"] = WordsOf(before),
-            ["change"] = isComparable && areWhole ? now.ToNumber().ChangeSince(before.ToNumber())?.Vi : null,
+            ["change"] = isComparable && areWhole ? now.ToNumber().ChangeSince(before.ToNumber())?.Vi.Replace(' ', '\u00A0') : null,
         };
     }
 

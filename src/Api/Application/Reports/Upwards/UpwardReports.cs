@@ -3,6 +3,7 @@ using Procedures.Api.Application.Papers.Printing;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Leading;
+using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
@@ -24,6 +25,7 @@ public sealed class UpwardReports(
     UpwardFigures figures,
     PaperRegisterQueries papers,
     OverdueQueries overdue,
+    RequestBoards requests,
     TemplateCatalogue templates,
     ReferenceDataCache referenceData,
     ViewContexts views
@@ -63,6 +65,8 @@ public sealed class UpwardReports(
         fields["today"] = today.Print();
         fields["issued"] = await IssuedAsync(own, period, context, cancel);
         fields["late"] = await LateAsync(own, context);
+        var totals = await requests.TotalsAsync(viewer, own, period.Days, context.Language, cancel);
+        fields["requests"] = totals.Select(FieldsOf).ToList();
         fields["paper"] = PaperValues(own, heading, context);
         var html = templates.On(referenceData.Current.Overrides, today).Print(Template, fields);
         return new(context.Organisation(own), period, heading.Above, PastedSigns.Replace(html));
@@ -128,6 +132,23 @@ public sealed class UpwardReports(
             },
         ];
     }
+
+    private static Fields FieldsOf(RequestTotalsView request) =>
+        new()
+        {
+            ["name"] = request.Name,
+            ["sentOn"] = request.SentOn.Print(),
+            ["due"] = request.Due.Print(),
+            ["coverage"] = request.Coverage?.Words,
+            ["questions"] = request
+                .Questions.Select(question => new Fields
+                {
+                    ["name"] = question.Text,
+                    ["total"] = question.Total.Words,
+                    ["source"] = question.Source,
+                })
+                .ToList(),
+        };
 
     /// <summary>The signer is the unit's secretary. Nobody is named if the post is vacant.</summary>
     private static Fields PaperValues(OrganisationId unit, FormHeading heading, ViewContext context)

@@ -1,8 +1,10 @@
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Occasions;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Requests;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -78,6 +80,29 @@ internal static class DatedLines
                 entries.Add(new(place, end, scope.StateOf(definition, place, open)) { HasDay = true, Cases = open });
         }
         return YearScope.ByMonth(definition, TermEnds, entries);
+    }
+
+    /// <summary>The requests that the unit has sent, on their last days, and the days on which they are sent again.</summary>
+    public static IEnumerable<YearLine> OfRequests(
+        Definition definition,
+        IReadOnlyDictionary<CaseId, CaseState> states,
+        YearScope scope
+    )
+    {
+        var entries = new List<YearEntry>();
+        foreach (var @case in states.Values.Where(@case => @case.Procedure == definition.Id))
+        {
+            if (CaseRequestView.Of(@case, definition) is not { } request)
+                continue;
+            var state = @case.Visits.ContainsKey(RequestSteps.Collect) ? YearState.Done : YearState.Open;
+            if (request.DueBelow is { } due)
+                entries.Add(new(scope.Unit, due, state) { HasDay = true, Name = @case.Name, Address = $"/requests/{@case.Id}" });
+            var again = scope.Context.Say($"{@case.Name}: gửi kỳ tiếp theo", $"{@case.Name}: sent again");
+            if (request.NextOn is { } next)
+                entries.Add(new(scope.Unit, next, YearState.Ahead) { HasDay = true, Name = again, Address = $"/cases/{@case.Id}" });
+        }
+        var shown = entries.Where(entry => scope.Shows(entry.Due, entry.IsPending));
+        return YearScope.ByMonth(definition, definition.Name, shown);
     }
 
     /// <summary>The unit's own cases, each on the day of its meeting or of its next deadline.</summary>

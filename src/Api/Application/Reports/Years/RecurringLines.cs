@@ -16,19 +16,32 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
     /// <summary>The records from which the planned day is counted.</summary>
     public (string Kind, string Value)[] Planning { get; } = opening is null ? [] : [.. Outlook.RecordsPlanning(opening)];
 
+    /// <summary>The suggested campaign that opens the cases. Its season is theirs.</summary>
+    private RecurringLines? Campaign { get; init; }
+
+    private bool ListsMembers { get; } =
+        opening is { OfOrganisations: true, Suggest: null } && Outlook.ListsMembers(definition);
+
     private bool IsSuggested => opening?.Suggest is not null;
 
     /// <summary>
     /// Returns null for a procedure that does not recur. A suggestion recurs only if it is made to every organisation of a
     /// type; the others follow from events.
     /// </summary>
-    public static RecurringLines? Of(Definition definition, YearScope scope)
+    public static RecurringLines? Of(Definition definition, Definition[] all, YearScope scope)
     {
         var opening = definition
             .Start.Openings.Where(opening => opening.Every is not null)
             .OrderBy(opening => opening.Suggest is not null)
             .FirstOrDefault(opening => opening.Suggest is null || Outlook.IsByType(opening));
-        return (opening?.Every ?? definition.Start.Every) is { } every ? new(definition, every, opening, scope) : null;
+        if ((opening?.Every ?? definition.Start.Every) is not { } every)
+            return null;
+        var campaigns =
+            from other in all
+            where opening is null
+            where other.Nodes.Values.Any(node => node.Campaign?.Opens.Any(opens => opens.Procedure == definition.Id) == true)
+            select Of(other, [], scope);
+        return new(definition, every, opening, scope) { Campaign = campaigns.FirstOrDefault(found => found is { IsSuggested: true }) };
     }
 
     /// <param name="lacksDay">whether an organisation lacks a record of <see cref="Planning"/></param>
@@ -61,7 +74,7 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
                     entries.Add(entry);
             }
             if (entries.Count > 0)
-                lines.Add(new($"{definition.Id}.{period.Id}", definition.Name, definition, entries) { Period = period });
+                lines.Add(new($"{definition.Id}.{period.Id}", definition.Name, definition, entries) { Period = period, Campaign = Campaign?.Definition });
         }
         return lines;
     }
@@ -90,12 +103,12 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         };
     }
 
-    private Task<ExpectedDays> DaysAsync(OrganisationId place, Period period) =>
-        scope.AskAsync(() =>
-            opening is null
-                ? new ExpectedDays(period.Start, null, null)
-                : scope.OutlookOf(definition, place).DaysOf(opening, period)
-        );
+    private Task<ExpectedDays> DaysAsync(OrganisationId place, Period period)
+    {
+        if (opening is not null)
+            return scope.AskAsync(() => scope.OutlookOf(definition, place).DaysOf(opening, period));
+        return Campaign?.DaysAsync(place, period) ?? Task.FromResult(new ExpectedDays(period.Start, null, null));
+    }
 
     private async Task<IReadOnlyList<ExpectedMember>?> MembersAsync(YearEntry entry, Period period)
     {
@@ -105,9 +118,6 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         var within = scope.Within.Contains(entry.Place) ? entry.Place : scope.Unit;
         return await scope.AskAsync(() => scope.OutlookOf(definition, entry.Place).Members(period, within));
     }
-
-    // a list of everybody, such as that of a screening, tells nothing
-    private bool ListsMembers { get; } = opening is { OfOrganisations: true, Suggest: null } && Outlook.ListsMembers(definition);
 
     /// <summary>Returns the organisations that will have a case. One above the unit counts if its case lists members.</summary>
     private async Task<OrganisationId[]> PlacesAsync(Period period)

@@ -24,11 +24,11 @@ internal sealed record YearLine(string Key, Text Name, Definition? Definition, I
 {
     public Period? Period { get; init; }
 
-    /// <summary>The day that places the line in a month.</summary>
-    public DateOnly Due { get; } = Entries.Min(entry => entry.Due);
+    /// <summary>The campaign that opens all its cases at once.</summary>
+    public Definition? Campaign { get; init; }
 
-    /// <summary>The line is shown under its period's own name, so its title need not repeat it.</summary>
-    public bool IsOfMonth => Period is null || Period.Start.AddMonths(1) > Period.End;
+    /// <summary>The day that places the line in a month.</summary>
+    public DateOnly Due() => Entries.Min(entry => entry.Due);
 }
 
 /// <summary>One thing that an organisation has to do.</summary>
@@ -55,7 +55,7 @@ internal sealed record YearEntry(OrganisationId Place, DateOnly Due, YearState S
     /// <summary>The members whom its case lists. Null if it has no such list, or if they were not looked for.</summary>
     public IReadOnlyList<ExpectedMember>? Members { get; init; }
 
-    /// <summary>The page of an entry that no workflow handles.</summary>
+    /// <summary>Its page, if that is not its case.</summary>
     public string? Address { get; init; }
 
     public bool IsPending => State is YearState.Ahead or YearState.NotInUse or YearState.Open;

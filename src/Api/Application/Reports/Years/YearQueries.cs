@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Reports.Figures;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Exports;
@@ -24,12 +25,12 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
     {
         if (ScopeOf(viewer, unit, year, language, cancel) is not { } scope)
             return null;
-        var lines = (await sources.LinesAsync(scope, cancel)).OrderBy(line => line.Due).ToArray();
+        var lines = (await sources.LinesAsync(scope, cancel)).OrderBy(line => line.Due()).ToArray();
         var rows = new YearRows(scope);
         var january = new DateOnly(scope.Year, 1, 1);
         var first = scope.IsCurrent ? YearScope.MonthOf(scope.Today) : january;
-        var earlier = lines.Where(line => scope.IsCurrent && line.Due < first && line.Entries.Any(IsStillDue)).ToArray();
-        var byMonth = lines.Except(earlier).ToLookup(line => YearScope.MonthOf(line.Due));
+        var earlier = lines.Where(line => scope.IsCurrent && line.Due() < first && line.Entries.Any(IsStillDue)).ToArray();
+        var byMonth = lines.Except(earlier).ToLookup(line => YearScope.MonthOf(line.Due()));
         var view = new YearView(
             scope.Context.Organisation(scope.Unit),
             scope.Year,
@@ -47,7 +48,10 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         IEnumerable<YearMonth> Months(DateOnly from, DateOnly to)
         {
             for (var month = from; month <= to; month = month.AddMonths(1))
-                yield return new(month, [.. byMonth[month].SelectMany(line => rows.Of(line, withMonth: false))]);
+            {
+                var ofMonth = byMonth[month].SelectMany(line => rows.Of(line, withMonth: false));
+                yield return new(month, [.. ofMonth.OrderBy(row => row.Day ?? DateOnly.MaxValue)]);
+            }
         }
     }
 
@@ -90,7 +94,12 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         var byKind = scope.WithoutTerm.ToLookup(place => OrganisationTypes.IsCell(scope.TypeOf(place)));
         OrganisationId[] committees = [.. byKind[false].Order()];
         if (scope.WithoutDay.Count > 0)
-            yield return Gap(new("Chưa ghi ngày họp hằng tháng", "No monthly meeting day"), [.. scope.WithoutDay], cells);
+        {
+            var gap = Gap(new("Chưa ghi ngày họp hằng tháng", "No monthly meeting day"), [.. scope.WithoutDay], cells);
+            if (gap.Address is null && scope.RecordsDay is { } own && StartPermissions.OrganisationsFor(own, context, scope.Unit).Any())
+                gap = gap with { Address = $"/cases/start/{own.Id}?organisation={scope.Unit}" };
+            yield return gap;
+        }
         var noTerm = new Text("Chưa ghi nhiệm kỳ", "No term on record");
         if (byKind[true].Any())
             yield return Gap(noTerm, [.. byKind[true]], cells);

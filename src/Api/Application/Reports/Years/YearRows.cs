@@ -21,7 +21,11 @@ internal sealed class YearRows(YearScope scope)
     public string TitleOf(YearLine line, bool withMonth)
     {
         var name = Context.Say(line.Name);
-        return line.Period is { } period && (withMonth || !line.IsOfMonth) ? $"{name}, {Context.Say(period.Name)}" : name;
+        if (line.Period is not { } period)
+            return name;
+        // the page names the year, a heading the month, and the row's day the round
+        var isPlain = period.Id == $"{scope.Year}" || period.Start.AddMonths(1) > period.End || period.Id == period.End.ToIso();
+        return isPlain && !withMonth ? name : $"{name}, {Context.Say(period.Name)}";
     }
 
     /// <param name="withMonth">the row does not stand under its month</param>
@@ -95,7 +99,7 @@ internal sealed class YearRows(YearScope scope)
     {
         var name = entry is { Person: { } person, Name: { } own } ? NameOf(person, own) : entry.Name;
         var place = Context.OrganisationName(entry.Place);
-        var start = StartAddressOf(line, entry);
+        var start = entry.Address is null ? StartAddressOf(line, entry) : null;
         string?[] notes =
         [
             title is null ? null : name,
@@ -136,19 +140,19 @@ internal sealed class YearRows(YearScope scope)
             yield return Context.Say($"và {Context.Number(more)} đảng viên khác", $"and {Context.Number(more)} more");
     }
 
-    /// <summary>An open case is late by its own deadlines. Without them, the entry's last day decides.</summary>
+    /// <summary>An open case is late by its own deadlines. Without them the entry's last day decides, unless it is a member's day.</summary>
     private bool IsLate(YearEntry entry)
     {
         if (entry.State is not (YearState.Ahead or YearState.Open) || !scope.Within.Contains(entry.Place))
             return false;
-        var deadline = entry.Person is null ? entry.Cases.Min(row => row.Due) : null;
-        return (deadline ?? entry.Closes ?? entry.Due) < scope.Today;
+        var lastDay = entry.Person is null ? entry.Closes ?? entry.Due : (DateOnly?)null;
+        return (entry.Cases.Min(row => row.Due) ?? lastDay) < scope.Today;
     }
 
     private string? TimeOf(YearLine line, YearEntry entry)
     {
         if (entry.State is YearState.Ahead or YearState.NotInUse && entry.Opens is { } opens && opens > scope.Today)
-            return Context.Say($"Lập hồ sơ từ {opens.Print()}", $"The case opens on {opens.Print()}");
+            return Context.Say($"Hồ sơ mở từ {opens.Print()}", $"The case opens on {opens.Print()}");
         if (line.Period is not null && entry.Cases.Min(row => row.Due) is { } due && due != entry.Due)
             return Context.Say($"Hạn gần nhất {due.Print()}", $"Next deadline: {due.Print()}");
         return null;
@@ -181,10 +185,14 @@ internal sealed class YearRows(YearScope scope)
     {
         if (entry.State != YearState.Ahead || entry.Opens > scope.Today || line.Definition is not { } definition)
             return null;
-        if (entry.Members is [] || !StartPermissions.OrganisationsFor(definition, Context, entry.Place).Any())
+        if (line.Campaign is { } campaign && MayStart(campaign))
+            definition = campaign;
+        if (entry.Members is [] || !MayStart(definition))
             return null;
         var subject = entry.Person is { } person ? ("member", $"{person}") : ("organisation", $"{entry.Place}");
         return Addresses.With($"/cases/start/{definition.Id}", subject, ("period", line.Period?.Id));
+
+        bool MayStart(Definition procedure) => StartPermissions.OrganisationsFor(procedure, Context, entry.Place).Any();
     }
 }
 

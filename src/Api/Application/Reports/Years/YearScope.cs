@@ -43,6 +43,9 @@ internal sealed class YearScope(OrganisationId unit, int year, ViewContext conte
     /// <summary>The organisations that have no meeting day, or another value from which a day is planned.</summary>
     public HashSet<OrganisationId> WithoutDay { get; } = [];
 
+    /// <summary>A procedure in which the unit can record that day itself.</summary>
+    public Definition? RecordsDay { get; set; }
+
     public HashSet<OrganisationId> WithoutTerm { get; } = [];
 
     /// <summary>The members who lack the date from which their case is counted, by the name of that day.</summary>

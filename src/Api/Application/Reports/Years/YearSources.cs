@@ -12,6 +12,7 @@ using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Figures.Locks;
 using Procedures.Organisations;
+using Procedures.Requests;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -37,11 +38,12 @@ public sealed class YearSources(
     internal async Task<List<YearLine>> LinesAsync(YearScope scope, CancellationToken cancel)
     {
         Definition[] all = [.. referenceData.Current.Definitions.Published.Where(definition => !definition.Class.IsNeedToKnow())];
-        var recurring = all.Select(definition => RecurringLines.Of(definition, scope)).OfType<RecurringLines>().ToArray();
+        var recurring = all.Select(definition => RecurringLines.Of(definition, all, scope)).OfType<RecurringLines>().ToArray();
         var daily = all.Where(definition => definition.Start.Daily is not null).ToArray();
         var congresses = all.Where(Outlook.BeginsTerm).ToArray();
         scope.Cases = await CasesAsync(scope, recurring, [.. daily, .. congresses, .. all.Where(DatedLines.IsSitting)], cancel);
-        var announced = await AnnouncedDaysAsync(scope, all, cancel);
+        var states = await StatesAsync(scope, all, cancel);
+        var announced = AnnouncedDays(states);
 
         var lines = new List<YearLine>();
         foreach (var procedure in recurring)
@@ -57,8 +59,18 @@ public sealed class YearSources(
         }
         var terms = await records.RecordsAsync(RecordKinds.Congress, scope.Within, cancel);
         lines.AddRange(congresses.SelectMany(definition => DatedLines.OfTerms(definition, terms, scope)));
-        var others = all.Except(recurring.Select(procedure => procedure.Definition)).Except(daily).Except(congresses);
-        lines.AddRange(others.SelectMany(definition => DatedLines.OfCases(definition, announced, scope)));
+        var shown = recurring.Select(procedure => procedure.Definition).Concat(daily).Concat(congresses);
+        foreach (var others in scope.Cases.ExceptBy(shown.Select(definition => definition.Id), alike => alike.Key))
+        {
+            // the workflow of an answer is inside another, and only its cases name it
+            if (referenceData.Current.Definitions.Find(others.Last().Version) is not { } definition)
+                continue;
+            lines.AddRange(
+                definition.RequestRole == RequestRole.Asks
+                    ? DatedLines.OfRequests(definition, states, scope)
+                    : DatedLines.OfCases(definition, announced, scope)
+            );
+        }
         lines.AddRange(await FormsAsync(scope, cancel));
         return lines;
     }
@@ -86,19 +98,26 @@ public sealed class YearSources(
         return found.ToLookup(row => row.Procedure);
     }
 
-    /// <summary>Reads the days for which the open meetings have been called.</summary>
-    private async Task<Dictionary<CaseId, DateOnly>> AnnouncedDaysAsync(
+    /// <summary>Reads the open meetings and requests, whose days are in their forms.</summary>
+    private Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(
         YearScope scope,
         Definition[] all,
         CancellationToken cancel
     )
     {
-        var meetings = all.Where(definition => definition.HumanSteps.Any(step => step is Meeting))
-            .Where(definition => definition.Start.OpensByItself || DatedLines.IsSitting(definition))
-            .SelectMany(definition => scope.Cases[definition.Id])
-            .Where(row => row.IsOpen && (!scope.IsWide || row.Organisation == scope.Unit));
+        var ids =
+            from definition in all
+            let isMeeting = definition.Start.OpensByItself && definition.HumanSteps.Any(step => step is Meeting)
+            where isMeeting || DatedLines.IsSitting(definition) || definition.RequestRole == RequestRole.Asks
+            from row in scope.Cases[definition.Id]
+            where row.IsOpen && (!scope.IsWide || row.Organisation == scope.Unit)
+            select row.Id;
         var reader = scope.Context.Viewer.ForReads() with { HidesRestricted = true };
-        var states = await cases.StatesAsync(reader, [.. meetings.Select(row => row.Id).OfType<CaseId>()], cancel);
+        return cases.StatesAsync(reader, [.. ids.OfType<CaseId>()], cancel);
+    }
+
+    private Dictionary<CaseId, DateOnly> AnnouncedDays(IReadOnlyDictionary<CaseId, CaseState> states)
+    {
         var days = new Dictionary<CaseId, DateOnly>();
         foreach (var (id, state) in states)
             if (
@@ -115,7 +134,7 @@ public sealed class YearSources(
             entry.Cases is [{ Id: { } id }] && announced.TryGetValue(id, out var day)
                 ? entry with { Due = day, HasDay = true }
                 : entry;
-        return new(line.Key, line.Name, line.Definition, [.. line.Entries.Select(OnItsDay)]) { Period = line.Period };
+        return line with { Entries = [.. line.Entries.Select(OnItsDay)] };
     }
 
     /// <summary>The engine plans with a rule's usual day where an organisation has none. The year does not show that guess.</summary>
@@ -128,6 +147,9 @@ public sealed class YearSources(
         var lacking = new HashSet<OrganisationId>();
         foreach (var (kind, value) in procedure.Planning)
         {
+            scope.RecordsDay ??= referenceData.Current.Definitions.Published.FirstOrDefault(definition =>
+                Outlook.Records(definition, kind, value) && definition.Start.For.Contains(scope.TypeOf(scope.Unit))
+            );
             var found = await records.RecordsAsync(kind, scope.Within, cancel);
             foreach (var place in scope.Within)
             {
