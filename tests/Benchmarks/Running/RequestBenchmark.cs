@@ -27,6 +27,9 @@ internal static class RequestBenchmark
     private const double MaxRatio = 3;
     private const string Reader = "bithu.tinh";
 
+    /// <summary>An installation has a key, so the board decrypts every answer.</summary>
+    private static readonly Dictionary<string, string?> WithKey = new() { ["Database:Key"] = "the key of this benchmark" };
+
     public static async Task RunAsync(Databases databases)
     {
         var database = await databases.NewAsync();
@@ -56,7 +59,7 @@ internal static class RequestBenchmark
         var times = new List<(int Visit, double Ms)>();
         for (var start = 0; start < Starts; start++)
         {
-            await using var program = await PublishedProgram.StartAsync(database);
+            await using var program = await PublishedProgram.StartAsync(database, settings: WithKey);
             using var browser = await program.BrowserAsync(Reader, opensFirstPage: false);
             for (var visit = 0; visit <= Visits; visit++)
             {
@@ -71,7 +74,7 @@ internal static class RequestBenchmark
 
     private static async Task CheckTotalAsync(Database database, CaseId request, decimal sum)
     {
-        await using var program = await PublishedProgram.StartAsync(database);
+        await using var program = await PublishedProgram.StartAsync(database, settings: WithKey);
         using var client = await program.ClientAsync(Reader);
         var board = await client.GetFromJsonAsync<JsonElement>(new Uri($"/api/requests/{request}/totals", UriKind.Relative));
         var total = board.GetProperty("totals").GetProperty("questions")[0].GetProperty("total").GetProperty("number");
@@ -82,7 +85,7 @@ internal static class RequestBenchmark
     /// <summary>Returns the request, the number of cells that answered, and the sum of their first numbers.</summary>
     private static async Task<(CaseId Request, int Cells, decimal Sum)> AskAsync(Database database)
     {
-        await using var host = await Host.StartAsync(database);
+        await using var host = await Host.StartAsync(database, settings: WithKey);
         await host.SeedAsync(allMembers: true);
         var workflow = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", "request", "workflow.json"));
         await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
