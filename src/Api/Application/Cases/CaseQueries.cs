@@ -117,7 +117,7 @@ public sealed class CaseQueries(
         return History.Of(
             found.Entries,
             found.Definition,
-            found.Definitions.Find,
+            found.FindVersion,
             await WithMemberNamesAsync(found, views.Context(viewer, language)),
             await deliveries.OfCaseAsync(id)
         );
@@ -145,7 +145,7 @@ public sealed class CaseQueries(
         var context = await WithMemberNamesAsync(found, views.Context(viewer, language));
         var sentences = new HistorySentences(
             found.Definition,
-            found.Definitions.Find,
+            found.FindVersion,
             context,
             await deliveries.OfCaseAsync(id)
         );

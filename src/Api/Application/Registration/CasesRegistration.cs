@@ -24,7 +24,7 @@ internal static class CasesRegistration
             .AddSingleton<ContentQueries>()
             .AddSingleton<ReceiptQueries>()
             .AddSingleton<CaseCommands>()
-            .AddSingleton<RequestCommands>()
+            .AddSingleton<UnitRequestCommands>()
             .AddSingleton<UndoCommands>()
             .AddSingleton<CorrectionQueries>()
             .AddSingleton<CorrectionCommands>()

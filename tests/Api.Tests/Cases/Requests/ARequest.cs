@@ -37,7 +37,7 @@ internal sealed class ARequest(TimersHost host, CaseId id)
     public CaseId Id => id;
 
     public static Task<CommandResult> TrySendAsync(TimersHost host, NewRequest request, Actor? by = null) =>
-        host.Get<RequestCommands>().SendAsync(host.ViewerOf(by ?? CommuneOfficer), request);
+        host.Get<UnitRequestCommands>().SendAsync(host.ViewerOf(by ?? CommuneOfficer), request);
 
     public static async Task<ARequest> SentAsync(TimersHost host, NewRequest? request = null, Actor? by = null)
     {

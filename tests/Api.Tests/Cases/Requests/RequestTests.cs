@@ -7,7 +7,6 @@ using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Tests.Meetings.Campaigns;
 using Procedures.Api.Tests.Reminders.Timers;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Requests;
 using Procedures.Running;

@@ -5,7 +5,6 @@ using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Register;
-using Procedures.Requests;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
@@ -67,12 +66,7 @@ public sealed class ContentQueries(
     private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool isRecord = false)
     {
         var definition = found.Definition;
-        var recorded = RecordedContent.Of(
-            found.Entries,
-            definition,
-            version => found.Definitions.Find(version)?.For(found.State),
-            context.Language
-        );
+        var recorded = RecordedContent.Of(found.Entries, definition, found.FindVersion, context.Language);
         var submissions = recorded.Steps.SelectMany(step => step.Submissions).ToArray();
         var people = isRecord ? await NamesThenAsync(submissions) : await NamesNowAsync(submissions, context);
         var distinct = isRecord

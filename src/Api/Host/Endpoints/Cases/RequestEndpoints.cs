@@ -27,7 +27,7 @@ internal static class RequestEndpoints
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Send(
         NewRequest request,
         Caller caller,
-        RequestCommands commands,
+        UnitRequestCommands commands,
         CaseQueries queries
     )
     {

@@ -18,6 +18,9 @@ public sealed record FoundCase(
 
     /// <summary>The version on which the case runs.</summary>
     public Definition Definition =>
-        Definitions.Find(State.DefinitionVersion)?.For(State)
+        FindVersion(State.DefinitionVersion)
         ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
+
+    /// <summary>Returns a version of the case's procedure, with the forms that this case has.</summary>
+    public Definition? FindVersion(string versionId) => Definitions.Find(versionId)?.For(State);
 }

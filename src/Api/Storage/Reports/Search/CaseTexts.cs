@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Requests;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -22,7 +23,10 @@ internal sealed partial class CaseTexts(
 {
     private static readonly ConditionalWeakTable<HumanStep, StepFields> FieldsByStep = [];
 
-    private readonly Definition[] versions = Redaction.VersionsOf(state, definitions);
+    private readonly Definition[] versions =
+    [
+        .. Redaction.VersionsOf(state, definitions).Select(version => version.For(state)),
+    ];
 
     /// <param name="Path">"step.field", or "step.field.column"</param>
     private sealed record EnteredValue(string Path, Field Field, JsonElement Value);
@@ -31,7 +35,7 @@ internal sealed partial class CaseTexts(
 
     /// <summary>A quick test for the writer of a step. It ignores who may read the texts.</summary>
     public static bool MayExistIn(CaseState state, Definition definition) =>
-        !state.Papers.IsEmpty || ValuesOf(state, definition).Any(IsTyped);
+        !state.Papers.IsEmpty || ValuesOf(state, definition.For(state)).Any(IsTyped);
 
     public CasePassage[] Read(IEnumerable<FrozenPaper> papers)
     {

@@ -30,7 +30,7 @@ public sealed record RequestForm(
 }
 
 /// <summary>Sends requests to the units below. Answering, passing on, returning and closing are ordinary acts on their cases.</summary>
-public sealed class RequestCommands(CaseCommands cases, ViewContexts views)
+public sealed class UnitRequestCommands(CaseCommands cases, ViewContexts views)
 {
     /// <summary>A committee with more units than this is offered only those directly below it.</summary>
     private const int MaxUnitsToTick = 150;
