@@ -36,6 +36,13 @@ public static class AskedValues
     public static ImmutableArray<Question> QuestionsOf(ImmutableSortedDictionary<string, JsonElement>? given) =>
         Question.ListOf(given?.GetValueOrDefault(Questions));
 
+    /// <summary>Returns the last day of a request's campaign.</summary>
+    public static DateOnly DueOf(ImmutableSortedDictionary<string, JsonElement> given) =>
+        Value.From(given[AnswerWorkflow.Until]).Day ?? default;
+
+    /// <summary>Whether the units of a request's campaign were chosen one by one.</summary>
+    public static bool AreChosen(ImmutableSortedDictionary<string, JsonElement> given) => given.ContainsKey(Units);
+
     internal static Value At(CaseState answer, string path) =>
         Campaigns.GivenValues.At(answer.Parent?.Given, path) ?? Value.Empty;
 }

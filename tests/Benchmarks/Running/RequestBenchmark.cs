@@ -101,7 +101,7 @@ internal static class RequestBenchmark
         {
             Scope = RequestScope.Cells,
         };
-        var request = (await host.Get<RequestCommands>().SendAsync(officer, asked)).Case!.Value;
+        var request = (await host.Get<UnitRequestCommands>().SendAsync(officer, asked)).Case!.Value;
         var cells = 0;
         var sum = 0m;
         await AnswerBelowAsync(request);

@@ -199,6 +199,25 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         consoleErrors.ShouldBeEmpty();
     }
 
+    [Fact]
+    public async Task A_known_figure_and_the_board_of_a_request_are_accessible_and_fit()
+    {
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), Widths.Phone);
+        var page = official.Page;
+        await official.SignInAsync("tochuc.xa01");
+        await page.GotoAsync("/requests/new");
+        await page.GetByLabel("Tên yêu cầu").FillAsync("Số liệu đầu năm");
+        await page.Locator("input[name='questions[0].text']").FillAsync("Số hộ nghèo");
+        await page.Locator("input[name='questions[1].text']").FillAsync("Số đảng viên nữ");
+        await page.GetByLabel("Hạn trả lời").FillAsync("30/06/2026");
+        await official.PressAsync("Lấy số có sẵn");
+        await page.Locator(".known-figure").WaitForAsync();
+        await page.ShouldSuitAllWidthsAsync();
+        await official.PressAsync("Gửi yêu cầu");
+
+        await VisitAsync(page, (await page.GetByText("Xem trả lời, tổng hợp").GetAttributeAsync("href"))!);
+    }
+
     /// <summary>Collects the errors of the console from now on.</summary>
     private static List<string> CollectConsoleErrors(IPage page)
     {

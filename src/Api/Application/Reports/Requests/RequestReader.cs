@@ -3,7 +3,6 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Requests;
-using Procedures.Steps;
 
 namespace Procedures.Api.Application.Reports.Requests;
 
@@ -54,14 +53,14 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
             stored.Name,
             stored.Organisation,
             stored.LaunchedAt.Day,
-            Dates.ParseIso(given[AnswerWorkflow.Until].GetString()!),
+            AskedValues.DueOf(given),
             AskedValues.QuestionsOf(given),
             await WithUnitsBelowAsync(own, viewer, cancel)
         )
         {
             Campaign = visible,
             FirstAsker = new(given[AskedValues.FirstAsker].GetInt32()),
-            IsOfSomeUnits = given.ContainsKey(AskedValues.Units) || !SeesWhole(stored.Organisation, context),
+            IsOfSomeUnits = AskedValues.AreChosen(given) || !SeesWhole(stored.Organisation, context),
         };
     }
 
