@@ -26,7 +26,7 @@ internal static class AnswerSums
         int CountItems() => parts.Sum(part => part.ItemsOf(question.Id).Count());
     }
 
-    public static CoverageView CoverageOf(IReadOnlyList<UnitAnswer> asked, ViewContext context)
+    public static AnswerCoverageView CoverageOf(IReadOnlyList<UnitAnswer> asked, ViewContext context)
     {
         var answered = asked.Count(answer => answer.IsSent);
         var missing = UnitAnswer.PartsOf(asked).FindAll(part => !part.IsSent);

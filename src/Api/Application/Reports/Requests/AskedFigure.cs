@@ -25,7 +25,7 @@ public sealed record RelativePeriod(string Id, Text Name, int Months, int Back)
 }
 
 /// <summary>A known figure with one of the periods for which it can be had.</summary>
-public sealed record FigureChoice(KnownFigure Figure, RelativePeriod? Period)
+public sealed record OfferedFigure(KnownFigure Figure, RelativePeriod? Period)
 {
     public string Key => Period is null ? Figure.Id : $"{Figure.Id}/{Period.Id}";
 
@@ -34,15 +34,15 @@ public sealed record FigureChoice(KnownFigure Figure, RelativePeriod? Period)
             ? Figure.Name
             : new($"{Figure.Name.Vi}, {Period.Name.Vi}", $"{Figure.Name.En}, {Period.Name.En}");
 
-    internal static IEnumerable<FigureChoice> Of(KnownFigure figure) =>
+    internal static IEnumerable<OfferedFigure> Of(KnownFigure figure) =>
         figure is { IsFlow: false, IsOfRatings: false }
             ? [new(figure, null)]
             : RelativePeriod
                 .All.Where(period => figure.IsFlow || period.Months == 12)
-                .Select(period => new FigureChoice(figure, period));
+                .Select(period => new OfferedFigure(figure, period));
 }
 
-/// <summary>A known figure in a request. Its question stores a <see cref="FigureChoice.Key"/>: "members.women", "admitted/last-month".</summary>
+/// <summary>A known figure in a request. Its question stores a <see cref="OfferedFigure.Key"/>: "members.women", "admitted/last-month".</summary>
 /// <param name="Period">null for a figure that counts a state</param>
 internal sealed record AskedFigure(string Id, RelativePeriod? Period)
 {

@@ -16,14 +16,14 @@ internal sealed record CountedAnswer(
 public sealed class RequestFigures(KnownFigureQueries known)
 {
     /// <summary>Lists what a request that is sent on a day can have without asking.</summary>
-    public FigureChoice[] ChoicesOn(DateOnly day) =>
-        [.. known.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(FigureChoice.Of)];
+    public OfferedFigure[] ChoicesOn(DateOnly day) =>
+        [.. known.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(OfferedFigure.Of)];
 
     /// <summary>Returns what a request that is sent today would show, for the units directly below a committee.</summary>
     public Task<KnownFiguresView?> PreviewAsync(
         Viewer viewer,
         OrganisationId committee,
-        FigureChoice choice,
+        OfferedFigure choice,
         Language language
     )
     {

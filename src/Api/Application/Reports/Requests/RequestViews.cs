@@ -34,7 +34,7 @@ public sealed record QuestionTotalView(string Id, string Text, QuestionKind Kind
 /// <param name="Answered">those of them that have answered, or have sent the totals of their own units</param>
 /// <param name="Missing">the units whose answers the totals lack, also those below a committee that has sent its totals</param>
 /// <param name="Words">"2/3 đơn vị đã trả lời; còn thiếu: Chi bộ thôn 3"</param>
-public sealed record CoverageView(int Asked, int Answered, int Missing, string Words);
+public sealed record AnswerCoverageView(int Asked, int Answered, int Missing, string Words);
 
 /// <summary>A request with its totals, limited to the viewer's units and those below them.</summary>
 /// <param name="Id">the case that asks: a request, or an answer that was passed on</param>
@@ -45,7 +45,7 @@ public sealed record RequestTotalsView(
     OrganisationReference Asker,
     DateOnly SentOn,
     DateOnly Due,
-    CoverageView? Coverage,
+    AnswerCoverageView? Coverage,
     IReadOnlyList<QuestionTotalView> Questions
 );
 
@@ -60,7 +60,7 @@ public sealed record UnitAnswerView(
 )
 {
     /// <summary>If the unit passed the request on: how many of its units have answered. Its case then has totals of its own.</summary>
-    public CoverageView? PassedOn { get; init; }
+    public AnswerCoverageView? PassedOn { get; init; }
 
     /// <summary>The unit's remark.</summary>
     public string? Note { get; init; }

@@ -43,7 +43,7 @@ public sealed class PostedRequest(IFormCollection form)
         );
 
     /// <summary>Returns the form with a known figure in place of the questions that ask for it.</summary>
-    public IFormCollection WithFigure(FigureChoice choice)
+    public IFormCollection WithFigure(OfferedFigure choice)
     {
         var inputs = new Dictionary<string, StringValues>(form) { [Figures] = new([.. FigureKeys, choice.Key]) };
         foreach (var row in RowsAskingFor(choice.Figure))
