@@ -12,8 +12,8 @@ namespace Procedures.Requests;
 /// </summary>
 internal sealed record RequestCollection : SubCases
 {
-    /// <summary>A request that nobody closes ends this long after its last day.</summary>
-    internal const int MonthsKept = 12;
+    /// <summary>The term of the workflow that says when a request ends if nobody closes it.</summary>
+    private const string TakenUntil = "terms.takenUntil";
 
     /// <param name="answer">the workflow of an answer; null: the step is in that workflow, which <paramref name="procedure"/> names</param>
     [System.Diagnostics.CodeAnalysis.SetsRequiredMembers]
@@ -41,6 +41,7 @@ internal sealed record RequestCollection : SubCases
                     Reached = [$"{RequestSteps.Answer}.{RequestSteps.Send}", RequestSteps.SumUp],
                 },
             ],
+            Until = new PathTerm(TakenUntil),
             Counted = new("đơn vị đã trả lời", "units have answered"),
             Read = AskedValues.OfAnswer,
         };
@@ -106,7 +107,7 @@ internal sealed record RequestCollection : SubCases
             $"Đã trả lời {counts.Done}/{counts.Scope}",
             $"{Numbers.Of(counts.Done).En} of {Numbers.Of(counts.Scope).En} have answered"
         );
-        if (UnitRequest.Of(context.Case, context.Definition)?.Due.AddMonths(MonthsKept) < context.Today)
+        if (context.StoredValues.At(TakenUntil).Day < context.Today)
             return new(Incomplete, words) { Brings = [new AskingEnded(Id, Answered: true)] };
         var isFirstTimeComplete = counts is { Open: 0, Done: > 0 } && !context.Case.Visits.ContainsKey(Id);
         return isFirstTimeComplete ? new(Complete, words) : null;
