@@ -121,7 +121,11 @@ public sealed class MemberBook
         foreach (var stretch in Stretches())
         {
             var wasProbationary = before.Person == stretch.Person && before.State == MemberStates.Probationary;
-            if (wasProbationary && stretch is { State: MemberStates.Official, Counts: true } && period.Covers(stretch.From))
+            if (
+                wasProbationary
+                && stretch is { State: MemberStates.Official, Counts: true }
+                && period.Covers(stretch.From)
+            )
                 yield return stretch;
             before = stretch;
         }

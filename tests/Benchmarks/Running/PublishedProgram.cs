@@ -113,7 +113,10 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     /// <param name="opensFirstPage">false: it follows no redirect, so the sign-in opens no page</param>
     public async Task<HttpClient> BrowserAsync(string userName, bool opensFirstPage = true)
     {
-        var browser = new HttpClient(new HttpClientHandler { AllowAutoRedirect = opensFirstPage }) { BaseAddress = url };
+        var browser = new HttpClient(new HttpClientHandler { AllowAutoRedirect = opensFirstPage })
+        {
+            BaseAddress = url,
+        };
         var page = await browser.GetStringAsync(new Uri("/sign-in", UriKind.Relative));
         var form = page[page.IndexOf("action=\"/sign-in\"", StringComparison.Ordinal)..];
         var fields = Hidden()

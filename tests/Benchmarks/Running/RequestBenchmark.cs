@@ -28,7 +28,10 @@ internal static class RequestBenchmark
     private const string Reader = "bithu.tinh";
 
     /// <summary>An installation has a key, so the board decrypts every answer.</summary>
-    private static readonly Dictionary<string, string?> WithKey = new() { ["Database:Key"] = "the key of this benchmark" };
+    private static readonly Dictionary<string, string?> WithKey = new()
+    {
+        ["Database:Key"] = "the key of this benchmark",
+    };
 
     public static async Task RunAsync(Databases databases)
     {
@@ -76,7 +79,9 @@ internal static class RequestBenchmark
     {
         await using var program = await PublishedProgram.StartAsync(database, settings: WithKey);
         using var client = await program.ClientAsync(Reader);
-        var board = await client.GetFromJsonAsync<JsonElement>(new Uri($"/api/requests/{request}/totals", UriKind.Relative));
+        var board = await client.GetFromJsonAsync<JsonElement>(
+            new Uri($"/api/requests/{request}/totals", UriKind.Relative)
+        );
         var total = board.GetProperty("totals").GetProperty("questions")[0].GetProperty("total").GetProperty("number");
         if (total.GetDecimal() != sum)
             throw new InvalidOperationException($"The board says {total}, but the cells have entered {sum}.");
@@ -87,7 +92,9 @@ internal static class RequestBenchmark
     {
         await using var host = await Host.StartAsync(database, settings: WithKey);
         await host.SeedAsync(allMembers: true);
-        var workflow = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", "request", "workflow.json"));
+        var workflow = await File.ReadAllTextAsync(
+            Path.Combine(Repository.Root, "workflows", "request", "workflow.json")
+        );
         await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
         var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
         var officer = Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
@@ -95,7 +102,12 @@ internal static class RequestBenchmark
         [
             new("Số tiền ủng hộ"),
             new("Số hộ nghèo"),
-            new("Hộ cần giúp") { Kind = QuestionKind.Table, Items = ["Chủ hộ"], NumberColumns = ["Số khẩu"] },
+            new("Hộ cần giúp")
+            {
+                Kind = QuestionKind.Table,
+                Items = ["Chủ hộ"],
+                NumberColumns = ["Số khẩu"],
+            },
         ];
         var asked = new NewRequest("Ủng hộ hộ nghèo", questions, host.Clock.Today.AddDays(11).ToIso())
         {
@@ -120,8 +132,20 @@ internal static class RequestBenchmark
                     continue;
                 }
                 var amount = row.Unit.Value * 1_000.01m;
-                var households = Enumerable.Range(1, cells % 4).Select(size => new { c1 = $"Hộ ông Mẫu {size}", c2 = size });
-                await SendAsync(host, row.Case!.Value, RequestSteps.Answer, new { q1 = amount, q2 = cells % 9, q3 = households });
+                var households = Enumerable
+                    .Range(1, cells % 4)
+                    .Select(size => new { c1 = $"Hộ ông Mẫu {size}", c2 = size });
+                await SendAsync(
+                    host,
+                    row.Case!.Value,
+                    RequestSteps.Answer,
+                    new
+                    {
+                        q1 = amount,
+                        q2 = cells % 9,
+                        q3 = households,
+                    }
+                );
                 cells++;
                 sum += amount;
             }

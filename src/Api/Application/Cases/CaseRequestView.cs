@@ -11,7 +11,10 @@ namespace Procedures.Api.Application.Cases;
 public sealed record CaseRequestView(DateOnly? DueBelow, DateOnly? NextOn, RequestAnswer? Answer)
 {
     /// <summary>False while the case's own task is all there is to show: nothing was sent yet, or an answer was returned.</summary>
-    public bool HasCard => DueBelow is not null || Answer is { IsSent: true };
+    public bool HasCard => HasBoard || Answer is { IsSent: true };
+
+    /// <summary>Whether the case has totals to show: of the units that it asks, or of figures that the system knows.</summary>
+    public bool HasBoard { get; init; }
 
     internal static CaseRequestView? Of(CaseState @case, Definition definition)
     {
@@ -22,6 +25,9 @@ public sealed record CaseRequestView(DateOnly? DueBelow, DateOnly? NextOn, Reque
             request?.Questions.Any(question => question.IsAsked) == true ? request.Due : null,
             @case.Deadlines.Values.FirstOrDefault(wait => wait is { IsWait: true, Of: RequestSteps.Repeat })?.Due,
             role == RequestRole.Answers ? RequestAnswer.Of(@case) : null
-        );
+        )
+        {
+            HasBoard = request is not null,
+        };
     }
 }

@@ -26,10 +26,7 @@ internal static class FiguresRegistration
         services.AddSingleton<FigureChoices>().AddSingleton<FigureFollowUps>();
         services.AddSingleton<IListExport, FigureBoardExport>();
         services.AddSingleton<IListExport, FigureListExport>();
-        services
-            .AddSingleton<FormQueries>()
-            .AddSingleton<FormFiles>()
-            .AddSingleton<HalfYearPapers>();
+        services.AddSingleton<FormQueries>().AddSingleton<FormFiles>().AddSingleton<HalfYearPapers>();
         services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
         services
             .AddSingleton<CaseTables>()

@@ -45,10 +45,22 @@ public sealed class KnownFigureTests(LivedInHost host)
         var meetings = await reader.GetAsync("/api/meetings/figures").JsonAsync();
         long? Line(string id) => lines.Single(line => line.Text("id") == id).GetProperty("n").GetInt64();
 
-        var found = await OfProvinceAsync(Year, "members", "cells", "attendance", "members.full", "members.probationary");
+        var found = await OfProvinceAsync(
+            Year,
+            "members",
+            "cells",
+            "attendance",
+            "members.full",
+            "members.probationary"
+        );
 
         var totals = found.Figures.Select(figure => figure.Total.N).ToArray();
-        totals[..3].ShouldBe([Line("members"), Line("cells"), meetings.GetProperty("attendance").GetProperty("part").GetInt64()]);
+        totals[..3]
+            .ShouldBe([
+                Line("members"),
+                Line("cells"),
+                meetings.GetProperty("attendance").GetProperty("part").GetInt64(),
+            ]);
         (totals[3] + totals[4]).ShouldBe(totals[0]);
     }
 
@@ -64,7 +76,9 @@ public sealed class KnownFigureTests(LivedInHost host)
 
     [Fact]
     public async Task A_cell_does_not_get_the_figures_of_its_commune() =>
-        (await Known.OfAsync(ViewerWith(Roles.CellSecretary), DemoProvince.Commune, Year, ["members"], default)).ShouldBeNull();
+        (
+            await Known.OfAsync(ViewerWith(Roles.CellSecretary), DemoProvince.Commune, Year, ["members"], default)
+        ).ShouldBeNull();
 
     [Theory]
     [InlineData("Tổng số đảng viên của chi bộ?", "members")]

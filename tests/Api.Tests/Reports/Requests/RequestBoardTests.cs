@@ -76,7 +76,10 @@ public abstract class RequestBoardTests(AHost host)
         var stranger = await host.AsAsync(host.UserWith(Roles.CellSecretary, DemoProvince.CellOfEight.Value));
 
         using var board = await stranger.GetAsync($"/api/requests/{request}/totals");
-        using var workbook = await stranger.PostAsJsonAsync("/api/lists/request/excel", new { filter = new { request } });
+        using var workbook = await stranger.PostAsJsonAsync(
+            "/api/lists/request/excel",
+            new { filter = new { request } }
+        );
 
         board.StatusCode.ShouldBe(HttpStatusCode.NotFound);
         workbook.StatusCode.ShouldBe(HttpStatusCode.NotFound);
@@ -115,7 +118,13 @@ public abstract class RequestBoardTests(AHost host)
         await page.PostAsync("ask", ("questions[0].text", "Số đảng viên nữ?"), ("act", offered));
         var women = page.Texts(".known-figure strong").ShouldHaveSingleItem();
         page.Page.QuerySelector(".question input")!.GetAttribute("value").ShouldBeNull();
-        await page.PostAsync("ask", ("name", "Nữ"), ("figures", "members.women"), ("scope", "cells"), ("due", "30/01/2026"));
+        await page.PostAsync(
+            "ask",
+            ("name", "Nữ"),
+            ("figures", "members.women"),
+            ("scope", "cells"),
+            ("due", "30/01/2026")
+        );
 
         page.Text.ShouldContain("Không đơn vị nào phải báo cáo");
         page.Texts("main .list strong").ShouldBe([women]);
@@ -130,7 +139,13 @@ public abstract class RequestBoardTests(AHost host)
             questions = new object[]
             {
                 new { text = "Số tiền" },
-                new { text = "Hộ cần giúp", kind = "table", items = new[] { "Chủ hộ" }, numberColumns = new[] { "Số khẩu" } },
+                new
+                {
+                    text = "Hộ cần giúp",
+                    kind = "table",
+                    items = new[] { "Chủ hộ" },
+                    numberColumns = new[] { "Số khẩu" },
+                },
             },
             scope = "chosen",
             units = new[] { host.Cell, OtherCell },
@@ -151,7 +166,10 @@ public abstract class RequestBoardTests(AHost host)
         var answer = await secretary.GetAsync($"/api/cases/{row.Text("case")}").JsonAsync();
         var data = new { q1 = amount, q2 = new[] { new { c1 = household, c2 = 3 } } };
         await secretary
-            .PostAsJsonAsync($"/api/work-items/{answer.Items("openWorkItems")[0].Text("id")}/complete", new { outcome = "send", data })
+            .PostAsJsonAsync(
+                $"/api/work-items/{answer.Items("openWorkItems")[0].Text("id")}/complete",
+                new { outcome = "send", data }
+            )
             .JsonAsync();
     }
 }

@@ -23,14 +23,25 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
         [
             new("Số tiền"),
             new("Đã họp chưa?") { Kind = QuestionKind.Choice, Items = ["Rồi", "Chưa"] },
-            new("Hộ cần giúp") { Kind = QuestionKind.Table, Items = ["Chủ hộ"], NumberColumns = ["Số khẩu"] },
+            new("Hộ cần giúp")
+            {
+                Kind = QuestionKind.Table,
+                Items = ["Chủ hộ"],
+                NumberColumns = ["Số khẩu"],
+            },
             new("Khó khăn") { Kind = QuestionKind.Text },
         ],
     };
 
     private TimersHost Host => office.Host;
 
-    private static async Task<RequestBoardView> BoardAsync(TimersHost host, CaseId id, Actor? of = null, string? question = null, string? cursor = null)
+    private static async Task<RequestBoardView> BoardAsync(
+        TimersHost host,
+        CaseId id,
+        Actor? of = null,
+        string? question = null,
+        string? cursor = null
+    )
     {
         var viewer = host.ViewerOf(of ?? CommuneOfficer);
         return (await host.Get<RequestBoards>().BoardAsync(viewer, id, question, cursor, Language.Vietnamese))!;
@@ -44,8 +55,26 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
     {
         var request = await SentAsync(Host, OfEachKind);
         var rows = new[] { new { c1 = "Hộ A", c2 = 4 }, new { c1 = "Hộ B", c2 = 3 } };
-        await request.AnswerAsync(Cell, new { q1 = 900_000_000_000.1m, q2 = "o1", q3 = rows, q4 = "Mưa lũ" });
-        await request.AnswerAsync(OtherCell, new { q1 = -0.35m, q2 = "o1", q3 = rows[..1], q4 = "Không" });
+        await request.AnswerAsync(
+            Cell,
+            new
+            {
+                q1 = 900_000_000_000.1m,
+                q2 = "o1",
+                q3 = rows,
+                q4 = "Mưa lũ",
+            }
+        );
+        await request.AnswerAsync(
+            OtherCell,
+            new
+            {
+                q1 = -0.35m,
+                q2 = "o1",
+                q3 = rows[..1],
+                q4 = "Không",
+            }
+        );
 
         var board = await BoardAsync(Host, request.Id);
 
@@ -80,14 +109,20 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
 
         var board = await BoardAsync(Host, request.Id);
         board.Totals.Questions[0].Total.Number.ShouldBe(1);
-        board.Units.Select(row => (row.Status!.Value, row.MayReturn)).ShouldBe([(AnswerStatus.Returned, false), (AnswerStatus.Answered, true)]);
+        board
+            .Units.Select(row => (row.Status!.Value, row.MayReturn))
+            .ShouldBe([(AnswerStatus.Returned, false), (AnswerStatus.Answered, true)]);
     }
 
     [Fact]
     public async Task The_cells_of_a_committee_count_once_after_it_has_sent_its_totals()
     {
         var request = await SentAsync(Host, Usual with { Units = [DemoProvince.Commune.Value] }, ProvincialOfficer);
-        await request.AnswerAsync(DemoProvince.Commune, new { passTo = "cells", passDue = "2027-01-07" }, RequestSteps.PassOn);
+        await request.AnswerAsync(
+            DemoProvince.Commune,
+            new { passTo = "cells", passDue = "2027-01-07" },
+            RequestSteps.PassOn
+        );
         await request.AnswerAsync(Cell, new { q1 = 5 });
         (await SumAsync(request.Id, ProvincialOfficer)).ShouldBeNull();
 
@@ -106,7 +141,10 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
     public async Task A_long_list_is_paged()
     {
         var request = await SentAsync(Host);
-        await request.AnswerAsync(Cell, new { q1 = 1, q2 = Enumerable.Range(1, 51).Select(row => new { c1 = $"Hộ {row}" }) });
+        await request.AnswerAsync(
+            Cell,
+            new { q1 = 1, q2 = Enumerable.Range(1, 51).Select(row => new { c1 = $"Hộ {row}" }) }
+        );
 
         var first = (await BoardAsync(Host, request.Id, question: "q2")).Lists.Single();
         var last = (await BoardAsync(Host, request.Id, question: "q2", cursor: first.Next)).Lists.Single();
@@ -156,14 +194,27 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
         var own = await SentAsync(host, Usual with { Due = "2027-01-29" });
         await own.AnswerAsync(OtherCell, new { q1 = 1 });
         await host.MoveToAsync("2027-02-01T08:00");
-        var passed = await SentAsync(host, Usual with { Due = "2027-02-03", Units = [DemoProvince.Commune.Value] }, ProvincialOfficer);
-        await passed.AnswerAsync(DemoProvince.Commune, new { passTo = "cells", passDue = "2027-02-02" }, RequestSteps.PassOn);
+        var passed = await SentAsync(
+            host,
+            Usual with
+            {
+                Due = "2027-02-03",
+                Units = [DemoProvince.Commune.Value],
+            },
+            ProvincialOfficer
+        );
+        await passed.AnswerAsync(
+            DemoProvince.Commune,
+            new { passTo = "cells", passDue = "2027-02-02" },
+            RequestSteps.PassOn
+        );
         var officer = host.ViewerOf(CommuneOfficer);
 
         var late = (await BoardAsync(host, own.Id)).ToRemind;
         var letters = await host.Get<CampaignReminders>().PreviewAsync(officer, own.Id, null, late, default);
         var table = await host.Get<UnitQueries>().TableAsync(officer, Cell.Value, RequestLoad.InYear, default);
-        var ofYear = await host.Get<RequestBoards>().TotalsAsync(officer, DemoProvince.Commune, FigurePeriod.Year(2027), default);
+        var ofYear = await host.Get<RequestBoards>()
+            .TotalsAsync(officer, DemoProvince.Commune, FigurePeriod.Year(2027), default);
 
         letters!.Single().Unit.Id.ShouldBe(Cell.Value);
         table![0].Figures.TakeLast(2).Select(figure => figure.Number).ShouldBe(["1", "2"]);

@@ -36,11 +36,21 @@ public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
                 : new Text("chi bộ nhận nhiều nhất", "the most asked cell");
             return
             [
-                new(InMonth, new("Yêu cầu báo cáo tháng này", "Requests this month"), new(within.Max(cell => cell.Month)), null)
+                new(
+                    InMonth,
+                    new("Yêu cầu báo cáo tháng này", "Requests this month"),
+                    new(within.Max(cell => cell.Month)),
+                    null
+                )
                 {
                     Note = note,
                 },
-                new(InYear, new("Yêu cầu báo cáo năm nay", "Requests this year"), new(within.Max(cell => cell.Year)), null)
+                new(
+                    InYear,
+                    new("Yêu cầu báo cáo năm nay", "Requests this year"),
+                    new(within.Max(cell => cell.Year)),
+                    null
+                )
                 {
                     Note = note,
                 },

@@ -18,12 +18,20 @@ internal static class AnswerLists
             : [new(question.Id, context.Say("Trả lời", "Answer"), IsNumber: false)];
 
     /// <summary>Returns a row for each row of a table, and one for each unit's text or files.</summary>
-    public static IEnumerable<(UnitAnswer Of, JsonElement Row)> RowsOf(Question question, IEnumerable<UnitAnswer> parts) =>
+    public static IEnumerable<(UnitAnswer Of, JsonElement Row)> RowsOf(
+        Question question,
+        IEnumerable<UnitAnswer> parts
+    ) =>
         from part in parts
         from row in part.ItemsOf(question.Id).Take(question.Kind == QuestionKind.Table ? int.MaxValue : 1)
         select (part, row);
 
-    public static IEnumerable<ListCell> CellsOf(Question question, UnitAnswer of, JsonElement row, ViewContext context) =>
+    public static IEnumerable<ListCell> CellsOf(
+        Question question,
+        UnitAnswer of,
+        JsonElement row,
+        ViewContext context
+    ) =>
         question.Kind switch
         {
             QuestionKind.Table => question.Columns.Select(column => CellOf(AnswerSums.CellOf(row, column))),

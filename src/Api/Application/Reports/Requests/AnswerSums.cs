@@ -45,7 +45,11 @@ internal static class AnswerSums
         var others = missing.Count - MaxNamed;
         var names =
             string.Join("; ", named)
-            + (others > 0 ? context.Say($" và {context.Number(others)} đơn vị khác", $" and {context.Number(others)} more") : "");
+            + (
+                others > 0
+                    ? context.Say($" và {context.Number(others)} đơn vị khác", $" and {context.Number(others)} more")
+                    : ""
+            );
         var label =
             answered == asked.Count
                 ? context.Say("Cấp dưới của họ còn thiếu", "Missing below them")

@@ -63,7 +63,13 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
         bool MayReturn(UnitAnswer unit) =>
             isOpen
             && unit.IsSent
-            && RequestRights.MayReturn(viewer.Person, unit.Row.Unit, request.FirstAsker, context.Organisations, context.Today);
+            && RequestRights.MayReturn(
+                viewer.Person,
+                unit.Row.Unit,
+                request.FirstAsker,
+                context.Organisations,
+                context.Today
+            );
     }
 
     /// <summary>Returns the totals of the ordinary requests that a committee sent or passed on in a period, the earliest first.</summary>

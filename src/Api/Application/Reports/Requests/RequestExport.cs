@@ -44,7 +44,11 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
         };
     }
 
-    private static ExportTable UnitsOf(ReadRequest request, Dictionary<string, CountedAnswer> counted, ViewContext context)
+    private static ExportTable UnitsOf(
+        ReadRequest request,
+        Dictionary<string, CountedAnswer> counted,
+        ViewContext context
+    )
     {
         var totals = RequestBoards.TotalsOf(request, counted, context).Questions;
         SheetValue[] total =
@@ -72,11 +76,13 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
             [
                 .. UnitCells(unit, context),
                 row.Status is { } status ? context.Say(AnswerWords.Of(status)) : "",
-                .. totals.Zip(row.Answers).SelectMany(answer =>
-                    answer.First.Kind == QuestionKind.Text
-                        ? [AnswerSums.TextIn(unit.ValueOf(answer.First.Id))]
-                        : CellsOf(answer.First, answer.Second)
-                ),
+                .. totals
+                    .Zip(row.Answers)
+                    .SelectMany(answer =>
+                        answer.First.Kind == QuestionKind.Text
+                            ? [AnswerSums.TextIn(unit.ValueOf(answer.First.Id))]
+                            : CellsOf(answer.First, answer.Second)
+                    ),
                 row.Note,
             ];
         }
@@ -126,7 +132,9 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
             context.OrganisationLabel(request.Asker),
             [
                 .. UnitColumns(context),
-                .. columns.Select(column => column.IsNumber ? new SheetColumn(column.Name) : new(column.Name, WideColumn)),
+                .. columns.Select(column =>
+                    column.IsNumber ? new SheetColumn(column.Name) : new(column.Name, WideColumn)
+                ),
             ],
             (sums.Count > 0 ? rows.Prepend(total) : rows).ToAsyncEnumerable()
         )
@@ -144,7 +152,10 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
     }
 
     private static SheetColumn[] UnitColumns(ViewContext context) =>
-        [new(context.Say("Đơn vị", "Unit"), WideColumn), new(context.Say("Trực thuộc", "Parent organisation"), WideColumn)];
+        [
+            new(context.Say("Đơn vị", "Unit"), WideColumn),
+            new(context.Say("Trực thuộc", "Parent organisation"), WideColumn),
+        ];
 
     private static SheetValue[] UnitCells(UnitAnswer unit, ViewContext context) =>
         [context.OrganisationName(unit.Row.Unit), string.Join(", ", context.NamesAbove(unit.Row.Unit))];

@@ -52,15 +52,21 @@ public sealed class RequestFigures(KnownFigureQueries known)
             var found = await known.OfAnyAsync(request.Asker, period, [asked.Id], units, context, cancel);
             answers[question.Id] = found.Figures is [var figure]
                 ? AnswerOf(figure, found.Units)
-                : new(SumOf([], context), context.Say("hệ thống không có số liệu này", "the system has no such figure"),
-                    ImmutableDictionary<OrganisationId, AnswerSumView>.Empty);
+                : new(
+                    SumOf([], context),
+                    context.Say("hệ thống không có số liệu này", "the system has no such figure"),
+                    ImmutableDictionary<OrganisationId, AnswerSumView>.Empty
+                );
         }
         return answers;
 
         CountedAnswer AnswerOf(KnownFigureView figure, IReadOnlyList<KnownUnitView> values) =>
             new(
                 request.IsOfSomeUnits
-                    ? SumOf([.. values.Where(row => added.Contains(new(row.Unit.Id))).Select(row => row.Values[0])], context)
+                    ? SumOf(
+                        [.. values.Where(row => added.Contains(new(row.Unit.Id))).Select(row => row.Values[0])],
+                        context
+                    )
                     : ViewOf(figure.Total, context),
                 context.Say($"theo hệ thống, {figure.When}", $"from the records, {figure.When}"),
                 values.ToDictionary(row => new OrganisationId(row.Unit.Id), row => ViewOf(row.Values[0], context))

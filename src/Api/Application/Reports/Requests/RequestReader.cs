@@ -64,10 +64,18 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
         };
     }
 
-    internal Task<List<CaseId>> SentAsync(OrganisationId asker, DateOnly first, DateOnly last, CancellationToken cancel) =>
-        answers.SentAsync(asker, first, last, cancel);
+    internal Task<List<CaseId>> SentAsync(
+        OrganisationId asker,
+        DateOnly first,
+        DateOnly last,
+        CancellationToken cancel
+    ) => answers.SentAsync(asker, first, last, cancel);
 
-    private async Task<List<UnitAnswer>> WithUnitsBelowAsync(List<AnswerRow> rows, Viewer viewer, CancellationToken cancel)
+    private async Task<List<UnitAnswer>> WithUnitsBelowAsync(
+        List<AnswerRow> rows,
+        Viewer viewer,
+        CancellationToken cancel
+    )
     {
         CaseId[] passedOn = [.. rows.Where(row => row.Answer.IsPassedOn).Select(row => row.Case).OfType<CaseId>()];
         if (passedOn.Length == 0)

@@ -21,7 +21,9 @@ public sealed class PostedRequest(IFormCollection form)
     private const int UsualRows = 3;
 
     public int RowCount =>
-        int.TryParse(form[Rows], CultureInfo.InvariantCulture, out var count) ? Math.Clamp(count, 1, MaxRows) : UsualRows;
+        int.TryParse(form[Rows], CultureInfo.InvariantCulture, out var count)
+            ? Math.Clamp(count, 1, MaxRows)
+            : UsualRows;
 
     public static string NameOf(int row, string column) =>
         FieldPath.Under(FieldPath.Row(RequestFields.Questions, row), column);
@@ -70,7 +72,14 @@ public sealed class PostedRequest(IFormCollection form)
 
     /// <summary>Empty questions are left out.</summary>
     public NewRequest ToRequest(int committee) =>
-        new(TextAt(RequestFields.Name), [.. FilledRows.Select(QuestionAt), .. FigureKeys.Select(key => new NewQuestion(Text: null) { Figure = key })], TextAt(RequestFields.Due))
+        new(
+            TextAt(RequestFields.Name),
+            [
+                .. FilledRows.Select(QuestionAt),
+                .. FigureKeys.Select(key => new NewQuestion(Text: null) { Figure = key }),
+            ],
+            TextAt(RequestFields.Due)
+        )
         {
             Organisation = committee,
             Scope = ChoiceAt<RequestScope>(RequestFields.Scope),
@@ -91,7 +100,10 @@ public sealed class PostedRequest(IFormCollection form)
         string InputOf(string path) =>
             FieldPath.Parts(path).ToArray() switch
             {
-                [RequestFields.Questions, int index, string column] when index < rows.Length => NameOf(rows[index], column),
+                [RequestFields.Questions, int index, string column] when index < rows.Length => NameOf(
+                    rows[index],
+                    column
+                ),
                 [RequestFields.Questions, ..] => NameOf(0, RequestFields.Text),
                 [RequestFields.Units, ..] => RequestFields.Scope,
                 _ => path,

@@ -64,7 +64,12 @@ public sealed class AnswerStore(IDatabase database)
     }
 
     /// <summary>Returns the cases in which a committee may have asked its units between two days, both included.</summary>
-    public Task<List<CaseId>> SentAsync(OrganisationId asker, DateOnly first, DateOnly last, CancellationToken cancel) =>
+    public Task<List<CaseId>> SentAsync(
+        OrganisationId asker,
+        DateOnly first,
+        DateOnly last,
+        CancellationToken cancel
+    ) =>
         database.ListAsync(
             ReadSent.With(asker, Instant.StartOf(first), Instant.StartOf(last.AddDays(1))),
             row => row.Case(0),
@@ -85,7 +90,9 @@ public sealed class AnswerStore(IDatabase database)
 
     /// <summary>Returns what a row stores as "shown". An answer may list people, so it is encrypted like its case.</summary>
     internal static object? ShownOf(SubCaseRow row) =>
-        row is { Step: RequestSteps.Collect or RequestSteps.Below, Shown: { } answer } ? Concealed.Text(answer) : row.Shown;
+        row is { Step: RequestSteps.Collect or RequestSteps.Below, Shown: { } answer }
+            ? Concealed.Text(answer)
+            : row.Shown;
 
     private static AnswerRow Read(Row row) =>
         new(
