@@ -27,6 +27,12 @@ internal static class RequestBenchmark
     private const double MaxRatio = 3;
     private const string Reader = "bithu.tinh";
 
+    /// <summary>An installation has a key, so the board decrypts every answer.</summary>
+    private static readonly Dictionary<string, string?> WithKey = new()
+    {
+        ["Database:Key"] = "the key of this benchmark",
+    };
+
     public static async Task RunAsync(Databases databases)
     {
         var database = await databases.NewAsync();
@@ -56,7 +62,7 @@ internal static class RequestBenchmark
         var times = new List<(int Visit, double Ms)>();
         for (var start = 0; start < Starts; start++)
         {
-            await using var program = await PublishedProgram.StartAsync(database);
+            await using var program = await PublishedProgram.StartAsync(database, settings: WithKey);
             using var browser = await program.BrowserAsync(Reader, opensFirstPage: false);
             for (var visit = 0; visit <= Visits; visit++)
             {
@@ -71,9 +77,11 @@ internal static class RequestBenchmark
 
     private static async Task CheckTotalAsync(Database database, CaseId request, decimal sum)
     {
-        await using var program = await PublishedProgram.StartAsync(database);
+        await using var program = await PublishedProgram.StartAsync(database, settings: WithKey);
         using var client = await program.ClientAsync(Reader);
-        var board = await client.GetFromJsonAsync<JsonElement>(new Uri($"/api/requests/{request}/totals", UriKind.Relative));
+        var board = await client.GetFromJsonAsync<JsonElement>(
+            new Uri($"/api/requests/{request}/totals", UriKind.Relative)
+        );
         var total = board.GetProperty("totals").GetProperty("questions")[0].GetProperty("total").GetProperty("number");
         if (total.GetDecimal() != sum)
             throw new InvalidOperationException($"The board says {total}, but the cells have entered {sum}.");
@@ -82,9 +90,11 @@ internal static class RequestBenchmark
     /// <summary>Returns the request, the number of cells that answered, and the sum of their first numbers.</summary>
     private static async Task<(CaseId Request, int Cells, decimal Sum)> AskAsync(Database database)
     {
-        await using var host = await Host.StartAsync(database);
+        await using var host = await Host.StartAsync(database, settings: WithKey);
         await host.SeedAsync(allMembers: true);
-        var workflow = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", "request", "workflow.json"));
+        var workflow = await File.ReadAllTextAsync(
+            Path.Combine(Repository.Root, "workflows", "request", "workflow.json")
+        );
         await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
         var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
         var officer = Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
@@ -92,13 +102,18 @@ internal static class RequestBenchmark
         [
             new("Số tiền ủng hộ"),
             new("Số hộ nghèo"),
-            new("Hộ cần giúp") { Kind = QuestionKind.Table, Items = ["Chủ hộ"], NumberColumns = ["Số khẩu"] },
+            new("Hộ cần giúp")
+            {
+                Kind = QuestionKind.Table,
+                Items = ["Chủ hộ"],
+                NumberColumns = ["Số khẩu"],
+            },
         ];
         var asked = new NewRequest("Ủng hộ hộ nghèo", questions, host.Clock.Today.AddDays(11).ToIso())
         {
             Scope = RequestScope.Cells,
         };
-        var request = (await host.Get<RequestCommands>().SendAsync(officer, asked)).Case!.Value;
+        var request = (await host.Get<UnitRequestCommands>().SendAsync(officer, asked)).Case!.Value;
         var cells = 0;
         var sum = 0m;
         await AnswerBelowAsync(request);
@@ -117,8 +132,20 @@ internal static class RequestBenchmark
                     continue;
                 }
                 var amount = row.Unit.Value * 1_000.01m;
-                var households = Enumerable.Range(1, cells % 4).Select(size => new { c1 = $"Hộ ông Mẫu {size}", c2 = size });
-                await SendAsync(host, row.Case!.Value, RequestSteps.Answer, new { q1 = amount, q2 = cells % 9, q3 = households });
+                var households = Enumerable
+                    .Range(1, cells % 4)
+                    .Select(size => new { c1 = $"Hộ ông Mẫu {size}", c2 = size });
+                await SendAsync(
+                    host,
+                    row.Case!.Value,
+                    RequestSteps.Answer,
+                    new
+                    {
+                        q1 = amount,
+                        q2 = cells % 9,
+                        q3 = households,
+                    }
+                );
                 cells++;
                 sum += amount;
             }

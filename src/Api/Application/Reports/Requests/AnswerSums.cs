@@ -26,7 +26,7 @@ internal static class AnswerSums
         int CountItems() => parts.Sum(part => part.ItemsOf(question.Id).Count());
     }
 
-    public static CoverageView CoverageOf(IReadOnlyList<UnitAnswer> asked, ViewContext context)
+    public static AnswerCoverageView CoverageOf(IReadOnlyList<UnitAnswer> asked, ViewContext context)
     {
         var answered = asked.Count(answer => answer.IsSent);
         var missing = UnitAnswer.PartsOf(asked).FindAll(part => !part.IsSent);
@@ -45,7 +45,11 @@ internal static class AnswerSums
         var others = missing.Count - MaxNamed;
         var names =
             string.Join("; ", named)
-            + (others > 0 ? context.Say($" và {context.Number(others)} đơn vị khác", $" and {context.Number(others)} more") : "");
+            + (
+                others > 0
+                    ? context.Say($" và {context.Number(others)} đơn vị khác", $" and {context.Number(others)} more")
+                    : ""
+            );
         var label =
             answered == asked.Count
                 ? context.Say("Cấp dưới của họ còn thiếu", "Missing below them")

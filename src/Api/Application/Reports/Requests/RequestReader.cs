@@ -3,7 +3,6 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Requests;
-using Procedures.Steps;
 
 namespace Procedures.Api.Application.Reports.Requests;
 
@@ -54,21 +53,29 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
             stored.Name,
             stored.Organisation,
             stored.LaunchedAt.Day,
-            Dates.ParseIso(given[AnswerWorkflow.Until].GetString()!),
+            AskedValues.DueOf(given),
             AskedValues.QuestionsOf(given),
             await WithUnitsBelowAsync(own, viewer, cancel)
         )
         {
             Campaign = visible,
             FirstAsker = new(given[AskedValues.FirstAsker].GetInt32()),
-            IsOfSomeUnits = given.ContainsKey(AskedValues.Units) || !SeesWhole(stored.Organisation, context),
+            IsOfSomeUnits = AskedValues.AreChosen(given) || !SeesWhole(stored.Organisation, context),
         };
     }
 
-    internal Task<List<CaseId>> SentAsync(OrganisationId asker, DateOnly first, DateOnly last, CancellationToken cancel) =>
-        answers.SentAsync(asker, first, last, cancel);
+    internal Task<List<CaseId>> SentAsync(
+        OrganisationId asker,
+        DateOnly first,
+        DateOnly last,
+        CancellationToken cancel
+    ) => answers.SentAsync(asker, first, last, cancel);
 
-    private async Task<List<UnitAnswer>> WithUnitsBelowAsync(List<AnswerRow> rows, Viewer viewer, CancellationToken cancel)
+    private async Task<List<UnitAnswer>> WithUnitsBelowAsync(
+        List<AnswerRow> rows,
+        Viewer viewer,
+        CancellationToken cancel
+    )
     {
         CaseId[] passedOn = [.. rows.Where(row => row.Answer.IsPassedOn).Select(row => row.Case).OfType<CaseId>()];
         if (passedOn.Length == 0)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Tests.Shared.Endpoints;
+using Procedures.Organisations;
 using Procedures.Requests;
 using Procedures.Running;
 
@@ -27,7 +28,7 @@ internal sealed class RequestChecks(Turn turn)
             var asked = turn.Dice.Pick(answers[request.Id])!.Organisation;
             await CheckAsync(request, turn.Staff.ProvincialOfficer);
             await CheckAsync(request, turn.Staff.OfficerOf(request.Organisation));
-            await CheckAsync(request, turn.Staff.Nearest(asked, Organisations.Roles.CellSecretary));
+            await CheckAsync(request, turn.Staff.Nearest(asked, Roles.CellSecretary));
         }
     }
 
@@ -55,7 +56,7 @@ internal sealed class RequestChecks(Turn turn)
             var sum = sent.Length == 0 ? (decimal?)null : sent.Sum(values => AmountIn(values, question.Text("id")));
             var isAsked = question.GetProperty("source").ValueKind == JsonValueKind.Null;
             Expect(
-                !isAsked || sum == (total.ValueKind == JsonValueKind.Null ? null : total.GetDecimal()),
+                !isAsked || sum == (total.ValueKind == JsonValueKind.Null ? (decimal?)null : total.GetDecimal()),
                 "a board's total differs from the sum of its answers"
             );
         }
