@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
 using DocumentFormat.OpenXml.Packaging;
@@ -21,7 +22,9 @@ public sealed partial class UpwardReportTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task The_report_and_the_year_count_the_meeting_that_was_entered()
     {
-        var members = (await host.GetAsync(TheRecords.Province, $"/api/members?organisation={host.Cell}")).Items().Length;
+        var members = (await host.GetAsync(TheRecords.Province, $"/api/members?organisation={host.Cell}"))
+            .Items()
+            .Length;
         var absent = (await host.PlainMembersAsync(host.Cell))[..2];
         var meeting = await host.MeetingAsync(host.Cell);
         (await ReadAsync(host.Secretary, January)).ShouldContain("Kỳ sinh hoạt chi bộ đã họp|0/1|");
@@ -32,21 +35,26 @@ public sealed partial class UpwardReportTests(AHost host) : IClassFixture<AHost>
         report.ShouldContain($"Tổng số đảng viên|{members}|");
         report.ShouldContain("Kỳ sinh hoạt chi bộ đã họp|1/1|chưa có số liệu|");
         var attendance = Attendance().Match(report).Groups;
-        (int.Parse(attendance[2].Value, null) - int.Parse(attendance[1].Value, null)).ShouldBe(absent.Length);
+        (
+            int.Parse(attendance[2].Value, CultureInfo.InvariantCulture)
+            - int.Parse(attendance[1].Value, CultureInfo.InvariantCulture)
+        ).ShouldBe(absent.Length);
         (await ReadAsync(host.Secretary, "/year")).ShouldContain("03/01|Sinh hoạt chi bộ thường kỳ|Đã xong");
-        (await ReadAsync(TheRecords.Commune, "/year")).ShouldMatch(@"Sinh hoạt chi bộ thường kỳ\|\d+ chi bộ: 1 đã xong");
+        (await ReadAsync(TheRecords.Commune, "/year")).ShouldMatch(
+            @"Sinh hoạt chi bộ thường kỳ\|\d+ chi bộ: 1 đã xong"
+        );
     }
 
     [Fact]
     public async Task The_report_lists_the_periods_papers_but_no_restricted_one()
     {
         await new ARegister(host, "QĐ/CB").NoteAsync("1", "outside").JsonAsync();
-        await new ARegister(host, "MẬT/CB", "C").IssueAsync("Người được xem xét");
+        await new ARegister(host, "TB/KT", "C").IssueAsync("Người được xem xét");
 
         var report = await ReadAsync(host.Secretary, January);
 
         report.ShouldContain("01-QĐ/CB|05/01/2026|Quyết định phân công nhiệm vụ");
-        report.ShouldNotContain("MẬT/CB");
+        report.ShouldNotContain("TB/KT");
         (await ReadAsync(host.Secretary, "/figures/report?period=2025-12")).ShouldNotContain("01-QĐ/CB");
         (await ReadAsync(TheRecords.Province, $"{January}&unit={host.Cell}")).ShouldNotContain("01-QĐ/CB");
     }

@@ -51,7 +51,9 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
             .Where(row => row.Status != CaseStatus.Withdrawn)
             .Where(row =>
                 procedures.Contains(row.Procedure) && (row.OpenedAt >= first || row.ClosedAt == null)
-                || row.UnitPath == path && row.Status == CaseStatus.Running && row.SubjectKind == Subject.OrganisationKind
+                || row.UnitPath == path
+                    && row.Status == CaseStatus.Running
+                    && row.SubjectKind == Subject.OrganisationKind
             )
             .OrderBy(row => row.OpenedAt)
             .Select(row => new YearCase(row.Procedure, row.Organisation, row.Period, row.Outcome)
@@ -91,7 +93,13 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
         var counts = await Within(db, scope, path)
             .Where(row => procedures.Contains(row.Procedure) && row.Period != null && periods.Contains(row.Period))
             .Where(row => row.UnitPath != path)
-            .GroupBy(row => new { row.Procedure, row.Period, row.UnitPath, row.Outcome })
+            .GroupBy(row => new
+            {
+                row.Procedure,
+                row.Period,
+                row.UnitPath,
+                row.Outcome,
+            })
             .Select(alike => new { alike.Key, Count = alike.Count() })
             .ToListAsync(cancel);
         return from row in counts

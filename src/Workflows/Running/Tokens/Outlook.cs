@@ -153,10 +153,14 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
             return null;
         foreach (var field in step.Fields.Where(field => !field.Private))
         {
-            var term = field.Prefill is PathTerm { Path: var path } && path.Split('.') is ["terms", var name]
-                ? definition.Terms.GetValueOrDefault(name)
-                : field.Prefill;
-            if (term is MembersTerm { Place: null } members && !SanctionWords.DependsOnSanction(members.That, definition))
+            var term =
+                field.Prefill is PathTerm { Path: var path } && path.Split('.') is ["terms", var name]
+                    ? definition.Terms.GetValueOrDefault(name)
+                    : field.Prefill;
+            if (
+                term is MembersTerm { Place: null } members
+                && !SanctionWords.DependsOnSanction(members.That, definition)
+            )
                 return (field, members);
         }
         return null;

@@ -17,7 +17,8 @@ public sealed class RequestInReportTests(RequestTests.Office office) : IClassFix
         var officer = host.ViewerOf(CommuneOfficer);
 
         var report = await host.Get<UpwardReports>().DraftAsync(officer, unit: null, UpwardPeriod.Parse("2027-01"));
-        var ofCell = await host.Get<UpwardReports>().DraftAsync(officer, OtherCell.Value, UpwardPeriod.Parse("2027-01"));
+        var ofCell = await host.Get<UpwardReports>()
+            .DraftAsync(officer, OtherCell.Value, UpwardPeriod.Parse("2027-01"));
 
         report.ShouldNotBeNull().Html.ShouldContain("&lt;");
         var text = UpwardReportTests.TextOf(report.Html);
@@ -39,7 +40,8 @@ public sealed class RequestInReportTests(RequestTests.Office office) : IClassFix
 
         async Task<YearRow> RowAsync(int? unit)
         {
-            var year = await host.Get<YearQueries>().OfAsync(host.ViewerOf(CommuneOfficer), unit, null, Language.Vietnamese);
+            var year = await host.Get<YearQueries>()
+                .OfAsync(host.ViewerOf(CommuneOfficer), unit, null, Language.Vietnamese);
             return year!.Months[0].Rows.Single(row => row.Notes.Contains("Số liệu Tết"));
         }
     }

@@ -28,7 +28,13 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
     ];
 
     /// <summary>The lines of the board that a monthly or quarterly report has too.</summary>
-    private static readonly string[] OfShortPeriods = [Figure.Informed, Figure.Proposals, Figure.Tasks, Figure.TasksInTime];
+    private static readonly string[] OfShortPeriods =
+    [
+        Figure.Informed,
+        Figure.Proposals,
+        Figure.Tasks,
+        Figure.TasksInTime,
+    ];
 
     /// <summary>Returns the first day on which the register knows the unit's members; null if it knows none.</summary>
     internal async Task<DateOnly?> BeginsAsync(OrganisationId unit, DateOnly today, CancellationToken cancel)
@@ -66,7 +72,9 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             where Usual.Contains(figure.Id) || figure.Total.N > 0 || earlier.N > 0
             select RowOf(figure, earlier, isComparable: !(isRunning && growing.Contains(figure.Id)));
 
-        var lines = (await board.LinesAsync(unit, period.Days, cancel)).Where(line => MayShow(line, unit, context)).ToArray();
+        var lines = (await board.LinesAsync(unit, period.Days, cancel))
+            .Where(line => MayShow(line, unit, context))
+            .ToArray();
         var others = lines.Where(line =>
             ids.Contains(line.Figure.Id)
                 ? line is { Figure.HasTarget: true, Now.Of: not null } && !period.IsShort
@@ -90,7 +98,12 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             var found = await known.OfAsync(context.Viewer, unit, of.Days, ids, context.Language, units: [], cancel);
             // the tree has no first day of its own, so it says nothing about the time before the register
             return from figure in found?.Figures ?? []
-                select figure.Id == KnownFigure.Cells && !(begins <= of.Days.Last) ? figure with { Total = Unknown } : figure;
+                select figure.Id == KnownFigure.Cells && !(begins <= of.Days.Last)
+                    ? figure with
+                    {
+                        Total = Unknown,
+                    }
+                    : figure;
         }
     }
 
@@ -109,7 +122,10 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             ["name"] = figure.Name,
             ["now"] = WordsOf(now),
             ["before"] = WordsOf(before),
-            ["change"] = isComparable && areWhole ? now.ToNumber().ChangeSince(before.ToNumber())?.Vi.Replace(' ', '\u00A0') : null,
+            ["change"] =
+                isComparable && areWhole
+                    ? now.ToNumber().ChangeSince(before.ToNumber())?.Vi.Replace(' ', '\u00A0')
+                    : null,
         };
     }
 

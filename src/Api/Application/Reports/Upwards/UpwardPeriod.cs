@@ -37,7 +37,9 @@ public sealed record UpwardPeriod(string Id, FigurePeriod Days, Text Name)
         if (id.Length < 4 || FormPeriods.Parse(id[..4]) is not { } year)
             return null;
         var firstDays = Enumerable.Range(0, 12).Select(year.First.AddMonths);
-        return firstDays.SelectMany(day => new[] { Of(Months, day), Of(Quarters, day) }).FirstOrDefault(period => period.Id == id);
+        return firstDays
+            .SelectMany(day => new[] { Of(Months, day), Of(Quarters, day) })
+            .FirstOrDefault(period => period.Id == id);
     }
 
     /// <summary>The month, the quarter and the year that have just ended or are running, and the latest first half-year.</summary>

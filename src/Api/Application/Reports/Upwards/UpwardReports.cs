@@ -85,9 +85,20 @@ public sealed class UpwardReports(
         var found = new List<(string Series, PaperLineView Line)>();
         foreach (var book in await papers.BooksAsync(unit, context.Language, cancel))
         {
-            var query = new PaperQuery(unit.Value, book.Series, book.Begins, From: period.Days.First, To: period.Days.Last);
-            await foreach (var line in papers.AllAsync(context.Viewer, query, descending: false, context.Language, cancel))
-                if (line is { IsRestricted: false, State: PaperStates.Issued or PaperStates.Outside or PaperStates.Lapsed })
+            var query = new PaperQuery(
+                unit.Value,
+                book.Series,
+                book.Begins,
+                From: period.Days.First,
+                To: period.Days.Last
+            );
+            await foreach (
+                var line in papers.AllAsync(context.Viewer, query, descending: false, context.Language, cancel)
+            )
+                if (
+                    line is
+                    { IsRestricted: false, State: PaperStates.Issued or PaperStates.Outside or PaperStates.Lapsed }
+                )
                     found.Add((book.Series, line));
         }
         if (found.Count > MostPapers)
@@ -126,9 +137,10 @@ public sealed class UpwardReports(
                 ["name"] = $"{late.ProcedureName(oldest).Vi}: {late.StepName(oldest).Vi.LowerFirst()}",
                 ["count"] = context.Number(step.Count()),
                 ["due"] = oldest.Due.Print(),
-                ["places"] = places.Length > MostPlaces
-                    ? $"{context.Number(places.Length)} tổ chức"
-                    : string.Join("; ", places.Select(context.OrganisationName)),
+                ["places"] =
+                    places.Length > MostPlaces
+                        ? $"{context.Number(places.Length)} tổ chức"
+                        : string.Join("; ", places.Select(context.OrganisationName)),
             },
         ];
     }

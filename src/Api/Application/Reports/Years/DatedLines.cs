@@ -96,10 +96,24 @@ internal static class DatedLines
                 continue;
             var state = @case.Visits.ContainsKey(RequestSteps.Collect) ? YearState.Done : YearState.Open;
             if (request.DueBelow is { } due)
-                entries.Add(new(scope.Unit, due, state) { HasDay = true, Name = @case.Name, Address = $"/requests/{@case.Id}" });
+                entries.Add(
+                    new(scope.Unit, due, state)
+                    {
+                        HasDay = true,
+                        Name = @case.Name,
+                        Address = $"/requests/{@case.Id}",
+                    }
+                );
             var again = scope.Context.Say($"{@case.Name}: gửi kỳ tiếp theo", $"{@case.Name}: sent again");
             if (request.NextOn is { } next)
-                entries.Add(new(scope.Unit, next, YearState.Ahead) { HasDay = true, Name = again, Address = $"/cases/{@case.Id}" });
+                entries.Add(
+                    new(scope.Unit, next, YearState.Ahead)
+                    {
+                        HasDay = true,
+                        Name = again,
+                        Address = $"/cases/{@case.Id}",
+                    }
+                );
         }
         var shown = entries.Where(entry => scope.Shows(entry.Due, entry.IsPending));
         return YearScope.ByMonth(definition, definition.Name, shown);

@@ -11,10 +11,12 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
 {
     public Definition Definition => definition;
 
-    public Period[] Periods { get; } = [.. scope.OutlookOf(definition, scope.Unit).Periods(every, scope.From, scope.To)];
+    public Period[] Periods { get; } =
+    [.. scope.OutlookOf(definition, scope.Unit).Periods(every, scope.From, scope.To)];
 
     /// <summary>The records from which the planned day is counted.</summary>
-    public (string Kind, string Value)[] Planning { get; } = opening is null ? [] : [.. Outlook.RecordsPlanning(opening)];
+    public (string Kind, string Value)[] Planning { get; } =
+        opening is null ? [] : [.. Outlook.RecordsPlanning(opening)];
 
     /// <summary>The suggested campaign that opens the cases. Its season is theirs.</summary>
     private RecurringLines? Campaign { get; init; }
@@ -39,9 +41,15 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         var campaigns =
             from other in all
             where opening is null
-            where other.Nodes.Values.Any(node => node.Campaign?.Opens.Any(opens => opens.Procedure == definition.Id) == true)
+            where
+                other.Nodes.Values.Any(node =>
+                    node.Campaign?.Opens.Any(opens => opens.Procedure == definition.Id) == true
+                )
             select Of(other, [], scope);
-        return new(definition, every, opening, scope) { Campaign = campaigns.FirstOrDefault(found => found is { IsSuggested: true }) };
+        return new(definition, every, opening, scope)
+        {
+            Campaign = campaigns.FirstOrDefault(found => found is { IsSuggested: true }),
+        };
     }
 
     /// <param name="lacksDay">whether an organisation lacks a record of <see cref="Planning"/></param>
@@ -54,6 +62,7 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         var withoutDay = places.Where(lacksDay).ToHashSet();
         scope.WithoutDay.UnionWith(withoutDay);
         var cases = scope.Cases[definition.Id].Where(IsShown).ToLookup(PeriodOf);
+        var hasOwnDays = opening is not null && Outlook.HasOwnDays(opening);
         foreach (var period in Periods)
         {
             var casesAt = cases[period.Id].ToLookup(row => row.Organisation);
@@ -66,15 +75,22 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
                 YearCase[] own = [.. casesAt[place].Where(row => row.Outcome != PeriodEnds.OutOfScope)];
                 if (own.Length == 0 && (casesAt.Contains(place) || scope.Tree.Get(place).Dissolved < period.End))
                     continue;
-                var hasOwnDays = !scope.IsWide && opening is not null && Outlook.HasOwnDays(opening);
-                var days = hasOwnDays ? await DaysAsync(place, period) : usualDays;
-                var entry = EntryOf(place, period, withoutDay.Contains(place) ? days with { Planned = null } : days, own);
+                var isCounted = scope.IsWide && place != scope.Unit;
+                var days = hasOwnDays && !isCounted ? await DaysAsync(place, period) : usualDays;
+                var knowsDay = !withoutDay.Contains(place) && !(hasOwnDays && isCounted);
+                var entry = EntryOf(place, period, knowsDay ? days : days with { Planned = null }, own);
                 entry = entry with { Members = await MembersAsync(entry, period) };
                 if (scope.Within.Contains(place) || entry.Members is [_, ..])
                     entries.Add(entry);
             }
             if (entries.Count > 0)
-                lines.Add(new($"{definition.Id}.{period.Id}", definition.Name, definition, entries) { Period = period, Campaign = Campaign?.Definition });
+                lines.Add(
+                    new($"{definition.Id}.{period.Id}", definition.Name, definition, entries)
+                    {
+                        Period = period,
+                        Campaign = Campaign?.Definition,
+                    }
+                );
         }
         return lines;
     }
@@ -90,7 +106,8 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
     {
         var state = scope.StateOf(definition, place, cases);
         var isRound = every.Rounds is not null;
-        var heldOn = state == YearState.Done && cases is [{ MetOn: { } met }] && period.Contains(met) ? met : (DateOnly?)null;
+        var heldOn =
+            state == YearState.Done && cases is [{ MetOn: { } met }] && period.Contains(met) ? met : (DateOnly?)null;
         var day = isRound ? period.End : heldOn ?? days.Planned;
         var last = days.Closes < period.End ? days.Closes.Value : period.End;
         var due = IsSuggested ? days.Opens ?? last : day ?? last;
@@ -127,7 +144,12 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
         if (!opening.OfOrganisations)
             return scope.IsWide
                 ? []
-                : [.. await scope.AskAsync(() => scope.OutlookOf(definition, scope.Unit).CellsInScope(opening, period))];
+                :
+                [
+                    .. await scope.AskAsync(() =>
+                        scope.OutlookOf(definition, scope.Unit).CellsInScope(opening, period)
+                    ),
+                ];
         var above = ListsMembers ? scope.Tree.AncestorsAt(scope.Unit, scope.Today) : [];
         IEnumerable<OrganisationId> candidates = IsSuggested ? [scope.Unit] : scope.Within.Concat(above);
         var isByType = Outlook.IsByType(opening);

@@ -29,7 +29,9 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         var rows = new YearRows(scope);
         var january = new DateOnly(scope.Year, 1, 1);
         var first = scope.IsCurrent ? YearScope.MonthOf(scope.Today) : january;
-        var earlier = lines.Where(line => scope.IsCurrent && line.Due() < first && line.Entries.Any(IsStillDue)).ToArray();
+        var earlier = lines
+            .Where(line => scope.IsCurrent && line.Due() < first && line.Entries.Any(IsStillDue))
+            .ToArray();
         var byMonth = lines.Except(earlier).ToLookup(line => YearScope.MonthOf(line.Due()));
         var view = new YearView(
             scope.Context.Organisation(scope.Unit),
@@ -96,7 +98,11 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         if (scope.WithoutDay.Count > 0)
         {
             var gap = Gap(new("Chưa ghi ngày họp hằng tháng", "No monthly meeting day"), [.. scope.WithoutDay], cells);
-            if (gap.Address is null && scope.RecordsDay is { } own && StartPermissions.OrganisationsFor(own, context, scope.Unit).Any())
+            if (
+                gap.Address is null
+                && scope.RecordsDay is { } own
+                && StartPermissions.OrganisationsFor(own, context, scope.Unit).Any()
+            )
                 gap = gap with { Address = $"/cases/start/{own.Id}?organisation={scope.Unit}" };
             yield return gap;
         }

@@ -24,7 +24,8 @@ internal sealed class YearRows(YearScope scope)
         if (line.Period is not { } period)
             return name;
         // the page names the year, a heading the month, and the row's day the round
-        var isPlain = period.Id == $"{scope.Year}" || period.Start.AddMonths(1) > period.End || period.Id == period.End.ToIso();
+        var isPlain =
+            period.Id == $"{scope.Year}" || period.Start.AddMonths(1) > period.End || period.Id == period.End.ToIso();
         return isPlain && !withMonth ? name : $"{name}, {Context.Say(period.Name)}";
     }
 

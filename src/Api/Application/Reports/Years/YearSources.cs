@@ -37,11 +37,21 @@ public sealed class YearSources(
 
     internal async Task<List<YearLine>> LinesAsync(YearScope scope, CancellationToken cancel)
     {
-        Definition[] all = [.. referenceData.Current.Definitions.Published.Where(definition => !definition.Class.IsNeedToKnow())];
-        var recurring = all.Select(definition => RecurringLines.Of(definition, all, scope)).OfType<RecurringLines>().ToArray();
+        Definition[] all =
+        [
+            .. referenceData.Current.Definitions.Published.Where(definition => !definition.Class.IsNeedToKnow()),
+        ];
+        var recurring = all.Select(definition => RecurringLines.Of(definition, all, scope))
+            .OfType<RecurringLines>()
+            .ToArray();
         var daily = all.Where(definition => definition.Start.Daily is not null).ToArray();
         var congresses = all.Where(Outlook.BeginsTerm).ToArray();
-        scope.Cases = await CasesAsync(scope, recurring, [.. daily, .. congresses, .. all.Where(DatedLines.IsSitting)], cancel);
+        scope.Cases = await CasesAsync(
+            scope,
+            recurring,
+            [.. daily, .. congresses, .. all.Where(DatedLines.IsSitting)],
+            cancel
+        );
         var states = await StatesAsync(scope, all, cancel);
         var announced = AnnouncedDays(states);
 
@@ -132,7 +142,11 @@ public sealed class YearSources(
     {
         YearEntry OnItsDay(YearEntry entry) =>
             entry.Cases is [{ Id: { } id }] && announced.TryGetValue(id, out var day)
-                ? entry with { Due = day, HasDay = true }
+                ? entry with
+                {
+                    Due = day,
+                    HasDay = true,
+                }
                 : entry;
         return line with { Entries = [.. line.Entries.Select(OnItsDay)] };
     }
@@ -163,7 +177,11 @@ public sealed class YearSources(
     }
 
     /// <summary>A wide unit reads only the members in the state that the condition requires, and nobody if it requires none.</summary>
-    private async Task<IEnumerable<MemberRecord>> MembersAsync(DailyStart daily, YearScope scope, CancellationToken cancel)
+    private async Task<IEnumerable<MemberRecord>> MembersAsync(
+        DailyStart daily,
+        YearScope scope,
+        CancellationToken cancel
+    )
     {
         if (!scope.IsWide)
             return await scope.AskAsync(() => Outlook.MembersOf(scope.Facts, scope.Within, scope.Today));

@@ -35,7 +35,10 @@ internal static class SearchablePages
         new("/cases?due=late", new("Việc quá hạn, đôn đốc", "Overdue tasks and follow-ups")),
         new("/cases?due=any", new("Thời hạn của các hồ sơ", "Deadlines of cases")),
         new("/campaigns", new("Đợt công tác", "Campaigns")),
-        new("/year", new("Lịch năm: họp, hết dự bị, huy hiệu, đại hội", "The year: meetings, probation, badges, congresses")),
+        new(
+            "/year",
+            new("Lịch năm: họp, hết dự bị, huy hiệu, đại hội", "The year: meetings, probation, badges, congresses")
+        ),
         new("/figures/report", new("Báo cáo tháng, quý, năm gửi cấp trên", "Monthly, quarterly or annual report")),
         new("/figures", new("Số liệu, chỉ tiêu", "Figures and targets")),
         new("/figures?tab=forms", new("Biểu thống kê, báo cáo số liệu", "Report forms")),

@@ -81,7 +81,11 @@ public sealed class OpeningStore(IDatabase database)
     )
     {
         var records = new List<(OrganisationId Of, RegisterRecord Record)>();
-        var queries = ReadRecordsOfKind.Of(organisations, row => records.Add((row.Organisation(5), RecordOf(row))), kind);
+        var queries = ReadRecordsOfKind.Of(
+            organisations,
+            row => records.Add((row.Organisation(5), RecordOf(row))),
+            kind
+        );
         await database.ReadAllAsync(queries, cancel);
         return records.ToLookup(found => found.Of, found => found.Record);
     }

@@ -110,7 +110,9 @@ internal static class ReportFormEndpoints
         UpwardReports reports
     )
     {
-        var reported = period is null ? UpwardPeriod.Of(FormPeriods.Current(caller.Viewer.Today)) : UpwardPeriod.Parse(period);
+        var reported = period is null
+            ? UpwardPeriod.Of(FormPeriods.Current(caller.Viewer.Today))
+            : UpwardPeriod.Parse(period);
         if (reported is null)
             return caller.Refuse(Refusals.NotFound);
         unit ??= forms.UnitOf(caller.Viewer, reported.Days)?.Value;
