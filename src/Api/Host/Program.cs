@@ -102,6 +102,7 @@ try
     app.MapPaperFields();
     app.MapReminderPreview();
     app.MapCases();
+    app.MapRequests();
     app.MapClosings();
     app.MapWorkItems();
     app.MapSuggestions();
@@ -149,6 +150,7 @@ try
     app.MapOverdueTasks();
     app.MapCalendarFeed();
     app.MapReportForms();
+    app.MapRequestTotals();
     app.MapPortal();
     app.GreetDemo();
 

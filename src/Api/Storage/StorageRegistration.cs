@@ -86,6 +86,7 @@ public static class StorageRegistration
         services.AddSingleton<MeetingStore>();
         services.AddSingleton<WaitingVoteStore>();
         services.AddSingleton<SubjectCaseStore>();
+        services.AddSingleton<YearCaseStore>();
         services.AddSingleton<StaleCaseStore>();
         services.AddSingleton<ClosingStore>();
         services.AddSingleton<SettingStore>();
@@ -164,6 +165,7 @@ public static class StorageRegistration
         services.AddSingleton<CommandProgress>();
         services.AddSingleton<CampaignStore>();
         services.AddSingleton<SubCaseStore>();
+        services.AddSingleton<AnswerStore>();
         services.AddSingleton<MemberBookCache>();
         services.AddSingleton<FigureStore>();
         services.AddMemoryCache();

@@ -49,6 +49,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             page,
             "/cases/start/register?situation=death",
             "/organisations/4",
+            "/year",
+            "/figures/report",
             "/guide/transfers",
             "/procedures/transfer",
             "/cases/start",
@@ -98,9 +100,11 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/organisations/4",
             "/organisations/2?q=thon",
             "/organisations/choose",
+            "/year",
             "/search",
             "/cases?since=31/02/2026",
             "/campaigns?all=true",
+            "/requests/new",
             "/members",
             "/lists/members/excel",
             "/cases?due=any",
@@ -152,6 +156,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/figures?tab=forms&period=2025-H2",
             "/figures?tab=forms&period=2025-H2&form=3&typing=true",
             "/figures?tab=meetings",
+            "/figures/report?period=2025",
+            "/year?line=cell-meeting.2026-01",
             "/closings",
             "/administration/begin",
             "/administration/updates",
@@ -196,6 +202,25 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         await official.PressAsync("Xem trước thời hạn bị dời");
         await page.ShouldSuitAllWidthsAsync();
         consoleErrors.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_known_figure_and_the_board_of_a_request_are_accessible_and_fit()
+    {
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), Widths.Phone);
+        var page = official.Page;
+        await official.SignInAsync("tochuc.xa01");
+        await page.GotoAsync("/requests/new");
+        await page.GetByLabel("Tên yêu cầu").FillAsync("Số liệu đầu năm");
+        await page.Locator("input[name='questions[0].text']").FillAsync("Số hộ nghèo");
+        await page.Locator("input[name='questions[1].text']").FillAsync("Số đảng viên nữ");
+        await page.GetByLabel("Hạn trả lời").FillAsync("30/06/2026");
+        await official.PressAsync("Lấy số có sẵn");
+        await page.Locator(".known-figure").WaitForAsync();
+        await page.ShouldSuitAllWidthsAsync();
+        await official.PressAsync("Gửi yêu cầu");
+
+        await VisitAsync(page, (await page.GetByText("Xem trả lời, tổng hợp").GetAttributeAsync("href"))!);
     }
 
     /// <summary>Collects the errors of the console from now on.</summary>

@@ -5,6 +5,9 @@ using Procedures.Api.Application.Reports.Figures.Forms;
 using Procedures.Api.Application.Reports.Figures.Locks;
 using Procedures.Api.Application.Reports.Home;
 using Procedures.Api.Application.Reports.Leading.UnitFollowUps;
+using Procedures.Api.Application.Reports.Requests;
+using Procedures.Api.Application.Reports.Upwards;
+using Procedures.Api.Application.Reports.Years;
 using Procedures.Api.Application.Shared.Exports;
 
 namespace Procedures.Api.Application.Registration;
@@ -17,6 +20,7 @@ internal static class FiguresRegistration
         services.AddSingleton<FigureEntries>();
         services.AddSingleton<BoardFigures>();
         services.AddSingleton<FigureQueries>();
+        services.AddSingleton<IListExport, RequestExport>();
         services.AddSingleton<FigureCaseLists>();
         services.AddSingleton<FigureLists>();
         services.AddSingleton<HomeQueries>();
@@ -25,10 +29,11 @@ internal static class FiguresRegistration
         services.AddSingleton<IListExport, FigureBoardExport>();
         services.AddSingleton<IListExport, FigureListExport>();
         services
-            .AddSingleton<FormReports>()
             .AddSingleton<FormQueries>()
             .AddSingleton<FormFiles>()
-            .AddSingleton<HalfYearPapers>();
+            .AddSingleton<UpwardFigures>()
+            .AddSingleton<UpwardReports>();
+        services.AddSingleton<YearQueries>().AddSingleton<YearSources>();
         services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
         services
             .AddSingleton<CaseTables>()

@@ -66,7 +66,7 @@ public sealed class ContentQueries(
     private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool isRecord = false)
     {
         var definition = found.Definition;
-        var recorded = RecordedContent.Of(found.Entries, definition, found.Definitions.Find, context.Language);
+        var recorded = RecordedContent.Of(found.Entries, definition, found.FindVersion, context.Language);
         var submissions = recorded.Steps.SelectMany(step => step.Submissions).ToArray();
         var people = isRecord ? await NamesThenAsync(submissions) : await NamesNowAsync(submissions, context);
         var distinct = isRecord

@@ -83,7 +83,9 @@ public sealed class StartQueries(
             .. StartPermissions.OrganisationsFor(definition, context, await PlaceOfAsync(viewer, given)),
         ];
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct();
-        var periods = PeriodsOf(definition, context.Today);
+        var periods = definition.Start.Every is null
+            ? NamedPeriod(definition, given.Period, context)
+            : PeriodsOf(definition, context.Today);
         var form = new StartForm(
             definition.ForOutsiders(),
             definition.Situations.FirstOrDefault(candidate => candidate.Id == situation)
@@ -174,6 +176,16 @@ public sealed class StartQueries(
         if (definition.Start.Every?.InCalendar(today) is not { } running)
             return [];
         return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
+    }
+
+    /// <summary>A procedure with openings offers only the period of the link, if that is around today.</summary>
+    private static Period[] NamedPeriod(Definition definition, string? named, ViewContext context)
+    {
+        if (named is null)
+            return [];
+        var facts = new Facts(context.Organisations, context.Competence, context.Rules, context.Calendars);
+        var outlook = new Outlook(definition, facts, context.Organisations.Root, context.Now);
+        return [.. outlook.NearPeriods().Where(period => period.Id == named).Take(1)];
     }
 
     private static MemberFilter MembersFor(Definition definition, GivenSubject given, ViewContext context)
