@@ -67,6 +67,7 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
     private static Field FieldOf(QuestionColumn column) =>
         new(column.Id, column.IsNumber ? FieldType.Number : FieldType.Text, new(column.Name))
         {
+            Key = true,
             Required = column.IsNumber,
             HasTotal = column.IsNumber,
         };

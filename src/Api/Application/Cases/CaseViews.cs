@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Papers;
+using Procedures.Requests;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -25,6 +26,8 @@ internal static class CaseViews
         var correctionRights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         var deadlines = @case
             .Deadlines.Values.Where(deadline => deadline.Reminder is null)
+            // an answer waits until its request is closed, so the day of its wait would mislead
+            .Where(deadline => !deadline.IsWait || definition.RequestRole is not RequestRole.Answers)
             .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
             .OrderBy(deadline => deadline.Due)
             .ThenBy(deadline => deadline.Id)

@@ -64,7 +64,9 @@ public sealed class UndoRights(
 
     public Refusal? RefusalToReopen(string step)
     {
-        var isReopenable = definition.Nodes.GetValueOrDefault(step) is HumanStep { Campaign: null };
+        // the answers of a closed request have ended, and an answer is returned instead
+        var isReopenable =
+            definition.RequestRole is null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Campaign: null };
         if (!isReopenable || @case.Visits.GetValueOrDefault(step) is not { Lapsed: false, Number: > 1 } visit)
             return Refusal.Invalid("step", "Đề nghị chọn một bước đã làm xong.", "Choose a completed step.");
         if (person == @case.Subject.Person || !Oversees(visit.Number, fromAbove: true, knowsSecrets: IsSecret(step)))

@@ -1,10 +1,12 @@
 using Procedures.Api.Tests.Reminders.Timers;
+using Procedures.Organisations;
 using Procedures.Requests;
 using static Procedures.Api.Tests.Cases.Requests.ARequest;
 
 namespace Procedures.Api.Tests.Cases.Requests;
 
 /// <summary>What the passing of time does to a request.</summary>
+[Trait("group", "slow")]
 public sealed class RequestClockTests
 {
     [Fact]
@@ -21,6 +23,25 @@ public sealed class RequestClockTests
         await host.CompleteAsync(await request.StateAsync(), RequestSteps.Review, "done", new { }, by: CommuneOfficer);
         await request.CatchUpAsync();
         (await request.AnswersAsync()).Select(answer => answer.Outcome).ShouldBe(["answered", "silent"], ignoreOrder: true);
+    }
+
+    [Fact]
+    public async Task A_repetition_asks_the_successor_of_two_merged_cells_once()
+    {
+        await using var host = await TimersHost.StartAsync(
+            Monday,
+            register: seed => seed with { Organisations = [.. seed.Organisations.Select(Merged)] }
+        );
+        var first = await SentAsync(host, Usual with { Due = "2027-01-18", Repeats = RequestRhythm.Monthly });
+
+        await host.MoveToAsync("2027-02-04T09:00");
+
+        var second = new ARequest(host, (await host.CasesAsync("request")).Single(row => row.Id != first.Id).Id);
+        await second.CatchUpAsync();
+        (await second.AnswersAsync()).ShouldHaveSingleItem().Organisation.ShouldBe(Cell);
+
+        static Organisation Merged(Organisation unit) =>
+            unit.Id == OtherCell ? unit with { Dissolved = new(2027, 1, 20), Successor = Cell } : unit;
     }
 
     [Fact]

@@ -5,8 +5,11 @@ using Procedures.Api.Application.Cases.Requests;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Meetings.Campaigns;
 using Procedures.Api.Tests.Reminders.Timers;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Requests;
 using Procedures.Running;
@@ -21,7 +24,15 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
     {
         internal TimersHost Host { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() => Host = await TimersHost.StartAsync(Monday);
+        /// <summary>As in a new office, the group of the request's procedure is switched off.</summary>
+        public async ValueTask InitializeAsync()
+        {
+            Host = await TimersHost.StartAsync(Monday);
+            var allOff = GroupSwitches.AllOn with { Usual = UnitSwitch.Off };
+            var board = Switchboard.Untouched.With(Topic.Of("tasks"), allOff);
+            await Host.Get<IDatabase>().WriteAsync([board.Storing(), ReferenceDataCache.Invalidating()]);
+            await Host.Get<ReferenceDataCache>().RefreshAsync(default);
+        }
 
         public ValueTask DisposeAsync() => Host.DisposeAsync();
     }

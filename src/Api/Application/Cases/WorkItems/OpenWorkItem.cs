@@ -219,7 +219,7 @@ internal sealed class OpenWorkItem(
                     ? context.Say("Ghi số đã có trên văn bản.", "Enter the number that the paper already has.")
                     : field.Help,
             LikelyDays = [.. LikelyDaysOf(field.Id).Select(DayOption)],
-            Fields = field.Fields?.Select(column => WithLikelyDays(column, field)).ToArray(),
+            Fields = field.Fields?.Select(column => WithExpectation(WithLikelyDays(column, field), defined)).ToArray(),
         };
     }
 
@@ -379,4 +379,8 @@ internal sealed class OpenWorkItem(
     }
 
     private string? Translate(Text? text) => text is { } given ? context.Say(given) : null;
+
+    /// <summary>A key column is not folded away, like a key field.</summary>
+    private static FieldView WithExpectation(FieldView column, Field? table) =>
+        table?.Fields.Any(own => own.Key && own.Id == column.Id) == true ? column with { IsExpected = true } : column;
 }

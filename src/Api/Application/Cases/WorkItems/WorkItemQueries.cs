@@ -90,10 +90,12 @@ public sealed class WorkItemQueries(
         );
         var vote = BaseChangeNotes.OpenVote.Of(found.State, found.Item, definition, offer);
         var baseChanges = await BaseChangeNotes.LoadAsync(members, [vote], context);
+        var unitRequest = CaseRequestView.Of(found.State, views.Definition(found.State));
         item = item with
         {
             AskedBy = AskedBy(found.State, context),
-            HasAnswersBelow = CaseRequestView.Of(found.State, views.Definition(found.State))?.DueBelow is not null,
+            HasAnswersBelow = unitRequest?.DueBelow is not null,
+            AnswersRequest = unitRequest?.Answer is not null,
             BaseChanged = baseChanges.About(vote),
         };
         var hidesPassages = viewer.IsOfflineCopy && item.DevicePermit is { MayPrintPrivate: true };

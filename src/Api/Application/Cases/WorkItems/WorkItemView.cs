@@ -81,6 +81,10 @@ public sealed record WorkItemView
     [JsonIgnore]
     public bool HasAnswersBelow { get; init; }
 
+    /// <summary>Whether the case is a unit's answer to a request.</summary>
+    [JsonIgnore]
+    public bool AnswersRequest { get; init; }
+
     /// <summary>A person or a body makes a judgement at this step.</summary>
     [JsonIgnore]
     public bool NeedsFacts { get; init; }

@@ -1,3 +1,5 @@
+using Procedures.Requests;
+
 namespace Procedures.Api.Portal.Cases.Content;
 
 /// <summary>The message that a page shows after a redirect. The address carries only the name of the act, never a sentence.</summary>
@@ -80,6 +82,9 @@ internal static class SuccessMessages
             ),
             "take-back" => new("Đã lấy lại việc vừa gửi.", "Submission undone."),
             "comment" => new("Đã ghi ý kiến vào lịch sử.", "Comment added to the history."),
+            RequestSteps.Return => new("Đã trả lại cho đơn vị sửa.", "The answer has been returned to the unit."),
+            RequestSteps.Close => new("Đã đóng yêu cầu.", "Request closed."),
+            RequestSteps.StopRepeating => new("Yêu cầu sẽ không gửi lại nữa.", "The request will not be sent again."),
             "request" => new("Đã gửi yêu cầu.", "Request sent."),
             "interrupt" => new("Đã ghi nhận sự việc.", "Event recorded."),
             "repair-asked" => new(

@@ -18,6 +18,16 @@ public sealed class PostedRequest(IFormCollection form)
     public int RowCount =>
         int.TryParse(form[Rows], CultureInfo.InvariantCulture, out var count) ? Math.Clamp(count, 1, MaxRows) : UsualRows;
 
+    private static readonly object?[] InOrderOfPage =
+    [
+        RequestFields.Name,
+        RequestFields.Questions,
+        RequestFields.Scope,
+        RequestFields.Units,
+        RequestFields.Due,
+        RequestFields.Note,
+    ];
+
     public static string NameOf(int row, string column) =>
         FieldPath.Under(FieldPath.Row(RequestFields.Questions, row), column);
 
@@ -60,7 +70,8 @@ public sealed class PostedRequest(IFormCollection form)
     {
         var rows = FilledRows;
         var byInput = errors
-            .ByPath.GroupBy(error => InputOf(error.Key), error => error.Value)
+            .ByPath.OrderBy(error => Array.IndexOf(InOrderOfPage, FieldPath.Parts(error.Key).FirstOrDefault()))
+            .GroupBy(error => InputOf(error.Key), error => error.Value)
             .ToDictionary(input => input.Key, IReadOnlyList<string> (input) => [.. input.SelectMany(list => list)]);
         return errors with { ByPath = byInput };
 
