@@ -7,6 +7,7 @@ using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Organisations;
@@ -22,8 +23,7 @@ namespace Procedures.Benchmarks.Running;
 /// </summary>
 internal static class RequestBenchmark
 {
-    private const int Starts = 3,
-        Visits = 20;
+    private const int Visits = 20;
     private const double MaxRatio = 3;
     private const string Reader = "bithu.tinh";
 
@@ -40,8 +40,9 @@ internal static class RequestBenchmark
         await databases.SettleAsync(database);
 
         var dashboard = await MeasureAsync(database, "/");
-        var board = await MeasureAsync(database, $"/requests/{request}");
-        await CheckTotalAsync(database, request, sum);
+        var board = await MeasureAsync(database, $"/requests/{request}", program =>
+            CheckTotalAsync(program, request, sum)
+        );
         Row("first visit", board.First, dashboard.First);
         Row("later visits", board.Later, dashboard.Later);
 
@@ -56,28 +57,29 @@ internal static class RequestBenchmark
             );
     }
 
-    /// <summary>Returns the medians of the first visit after a start, and of the visits after it.</summary>
-    private static async Task<(double First, double Later)> MeasureAsync(Database database, string address)
-    {
-        var times = new List<(int Visit, double Ms)>();
-        for (var start = 0; start < Starts; start++)
-        {
-            await using var program = await PublishedProgram.StartAsync(database, settings: WithKey);
-            using var browser = await program.BrowserAsync(Reader, opensFirstPage: false);
-            for (var visit = 0; visit <= Visits; visit++)
-            {
-                var started = Stopwatch.GetTimestamp();
-                await browser.GetStringAsync(new Uri(address, UriKind.Relative));
-                times.Add((visit, Stopwatch.GetElapsedTime(started).TotalMilliseconds));
-            }
-        }
-        var byFirst = times.ToLookup(time => time.Visit == 0, time => time.Ms);
-        return (Sample.Median(byFirst[true]), Sample.Median(byFirst[false]));
-    }
-
-    private static async Task CheckTotalAsync(Database database, CaseId request, decimal sum)
+    /// <summary>Returns the time of the first visit after a start, and the median of the visits after it.</summary>
+    private static async Task<(double First, double Later)> MeasureAsync(
+        Database database,
+        string address,
+        Func<PublishedProgram, Task>? checkAsync = null
+    )
     {
         await using var program = await PublishedProgram.StartAsync(database, settings: WithKey);
+        using var browser = await program.BrowserAsync(Reader, opensFirstPage: false);
+        var times = new List<double>();
+        for (var visit = 0; visit <= Visits; visit++)
+        {
+            var started = Stopwatch.GetTimestamp();
+            await browser.GetStringAsync(new Uri(address, UriKind.Relative));
+            times.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
+        }
+        if (checkAsync is not null)
+            await checkAsync(program);
+        return (times[0], Sample.Median(times.Skip(1)));
+    }
+
+    private static async Task CheckTotalAsync(PublishedProgram program, CaseId request, decimal sum)
+    {
         using var client = await program.ClientAsync(Reader);
         var board = await client.GetFromJsonAsync<JsonElement>(
             new Uri($"/api/requests/{request}/totals", UriKind.Relative)
@@ -156,7 +158,8 @@ internal static class RequestBenchmark
     {
         var answer = (await StoredCases.ReadAsync(host.Store.Reader(default), [id]))[id];
         var item = answer.WorkItems.Values.Single(task => task.Step == step);
-        var assignee = item.Assignees[0];
+        if (item.Assignees is not [var assignee, ..])
+            throw new InvalidOperationException($"Nobody can answer {answer.Number}.");
         var command = new CompleteWorkItem(
             item.Id,
             null,
