@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Reports.Requests;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Callers;
-using Procedures.Running;
+using Procedures.Api.Storage.Cases.Running;
 
 namespace Procedures.Api.Host.Endpoints.Reports;
 
