@@ -64,7 +64,7 @@ internal sealed class ARequest(TimersHost host, CaseId id)
     public async Task<CaseState[]> AnswersAsync()
     {
         var number = (await StateAsync()).Number;
-        var rows = (await host.CasesAsync("request~collect")).Where(row =>
+        var rows = (await host.CasesAsync("unit-request~collect")).Where(row =>
             row.Number.StartsWith($"{number}-", StringComparison.Ordinal)
         );
         return await Task.WhenAll(rows.Select(row => host.StateAsync(row.Id)));

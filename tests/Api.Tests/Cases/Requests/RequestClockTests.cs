@@ -36,7 +36,7 @@ public sealed class RequestClockTests
 
         await host.MoveToAsync("2027-02-04T09:00");
 
-        var second = new ARequest(host, (await host.CasesAsync("request")).Single(row => row.Id != first.Id).Id);
+        var second = new ARequest(host, (await host.CasesAsync("unit-request")).Single(row => row.Id != first.Id).Id);
         await second.CatchUpAsync();
         (await second.AnswersAsync()).ShouldHaveSingleItem().Organisation.ShouldBe(Cell);
 
@@ -53,13 +53,13 @@ public sealed class RequestClockTests
 
         await host.MoveToAsync("2027-02-04T09:00");
 
-        var second = new ARequest(host, (await host.CasesAsync("request")).Single(row => row.Id != first.Id).Id);
+        var second = new ARequest(host, (await host.CasesAsync("unit-request")).Single(row => row.Id != first.Id).Id);
         await second.CatchUpAsync();
         (await first.StateAsync()).Outcome.ShouldBe("closed");
         (await second.CaseOfAsync(Cell)).Deadlines.Values.Single().Due.ShouldBe(new DateOnly(2027, 2, 18));
         await second.RaiseAsync(RequestSteps.StopRepeating);
         await host.MoveToAsync("2027-03-05T08:00");
-        (await host.CasesAsync("request")).Length.ShouldBe(2);
+        (await host.CasesAsync("unit-request")).Length.ShouldBe(2);
         (await second.CaseOfAsync(Cell)).IsClosed.ShouldBeFalse();
     }
 }

@@ -31,7 +31,7 @@ internal static class RequestActs
     private static bool IsToAnswer(CaseState @case) => IsAnswer(@case) && WorkActs.HasWork(@case);
 
     private static Func<CaseState, bool> WaitsAt(string step) =>
-        @case => @case.Procedure == "request" && @case.Tokens.Values.Any(token => token.Node == step);
+        @case => @case.Procedure == "unit-request" && @case.Tokens.Values.Any(token => token.Node == step);
 
     /// <summary>Most requests go to a few units, because each unit gets a case.</summary>
     private static async Task AskAsync(Turn turn)
