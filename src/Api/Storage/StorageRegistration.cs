@@ -196,6 +196,7 @@ public static class StorageRegistration
         services.AddSingleton<OpeningStore>();
         services.AddSingleton<KeptRecordStore>();
         services.AddSingleton<ScopeStore>();
+        services.AddSingleton<AdoptionStore>().AddSingleton<CoveringCampaigns>();
         services.AddSingleton<FigureEntryStore>();
         services.AddSingleton<OpenCaseStore>();
         services.AddSingleton<ProposalStore>();

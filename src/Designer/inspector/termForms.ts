@@ -40,6 +40,7 @@ export const formGroups = [
       { id: 'startOfYear', shape: 'date', name: t('ngày đầu năm của', 'first day of the year of') },
       { id: 'startOfQuarter', shape: 'date', name: t('ngày đầu quý của', 'first day of the quarter of') },
       { id: 'endOfYear', shape: 'one', name: t('ngày cuối của năm', 'last day of the year') },
+      { id: 'words', shape: 'many', name: t('ghép chữ từ', 'the text made of') },
       { id: 'years', shape: 'many', name: t('các năm, như 2027–2032, của', 'the years, as in 2027–2032, of') },
       { id: 'dayOfPeriod', shape: 'day', name: t('ngày trong tháng đầu của kỳ', 'day of the period’s first month') },
       { id: 'nextDay', shape: 'day', name: t('ngày sắp tới trong tháng', 'next occurrence of a day of the month') },

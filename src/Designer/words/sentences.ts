@@ -158,6 +158,7 @@ const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
   startOfYear: (date) => t('ngày đầu năm của ', 'first day of the year of ') + date,
   startOfQuarter: (date) => t('ngày đầu quý của ', 'first day of the quarter of ') + date,
   endOfYear: (year) => t('ngày cuối của ', 'last day of ') + year,
+  words: (...parts) => t('ghép chữ từ ', 'text made of ') + parts.join(', '),
   years: (...parts) => t('các năm của ', 'years of ') + parts.join(', '),
   nextDay: (number) => t(`ngày ${number} sắp tới`, `the next day ${number}`),
   dayOfPeriod: (number) => t(`ngày ${number} của kỳ`, `day ${number} of the period`),

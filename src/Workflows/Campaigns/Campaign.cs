@@ -20,6 +20,12 @@ public sealed record Campaign
 
     public ImmutableArray<Opens> Opens { get; init; } = [];
 
+    /// <summary>
+    /// Whether units of several levels launch it for the same subjects. It then counts the cases that exist already, and
+    /// is not launched below a unit whose campaign covers them.
+    /// </summary>
+    public bool Adopts { get; init; }
+
     /// <summary>Conditions for subjects in the scope that get no case. The first condition that holds gives the reason.</summary>
     public ImmutableArray<Named> Excluded { get; init; } = [];
 

@@ -13,6 +13,7 @@ internal static class CampaignReader
         var campaign = new Campaign
         {
             Opens = [.. activity["opens"].Input.Items.Select(Opens).OfType<Opens>()],
+            Adopts = activity["adopts"].Input.Flag,
             Excluded = [.. activity["excluded"].Input.Items.Select(Named).OfType<Named>()],
             On = activity["on"].Input.Term,
             Milestones = [.. milestones.Items.Select(Milestone)],

@@ -24,6 +24,16 @@ public static class CampaignRefusals
             $"{campaign} was launched on {on.Print()}. Add units to that campaign."
         );
 
+    /// <summary>The code of <see cref="Covered"/>.</summary>
+    public const string IsCovered = "covered-by-campaign";
+
+    public static Refusal Covered(string campaign, string launcher, DateOnly on) =>
+        new(
+            IsCovered,
+            $"{launcher} đã phát động “{campaign}” ngày {on.Print()}. Đơn vị làm theo đợt đó, không phải mở thêm.",
+            $"{launcher} launched “{campaign}” on {on.Print()}. It covers this unit, so no other campaign is needed."
+        );
+
     public static Refusal Order(Text lower, Text higher) =>
         new(
             "milestones-order",

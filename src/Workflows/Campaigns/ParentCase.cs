@@ -1,12 +1,18 @@
 namespace Procedures.Campaigns;
 
-/// <summary>The step of another case that opened this one, and the progress that it counts for this one.</summary>
+/// <summary>The step of another case that opened or adopted this one, and the progress that it counts for this one.</summary>
 /// <param name="Version">the version on which the campaign was launched; its milestones apply to this case until the case ends</param>
 /// <param name="Row">for whom it was opened: a <see cref="ScopeKey"/></param>
 public sealed record ParentCase(CaseId Case, string Version, string Step, long Row)
 {
     /// <summary>What the campaign is called.</summary>
     public string Name { get; init; } = "";
+
+    /// <summary>The unit to which the campaign is limited; null: it has no such limit.</summary>
+    public OrganisationId? Unit { get; init; }
+
+    /// <summary>The case goes on, but this campaign no longer counts it.</summary>
+    public bool HasLeft { get; init; }
 
     /// <summary>The values from the launching case that the milestones' due dates are computed from, by path.</summary>
     public ImmutableSortedDictionary<string, JsonElement>? Given { get; init; }

@@ -7,17 +7,18 @@ namespace Procedures.Campaigns;
 /// <summary>Measures the progress of a sub-case. Restricted data is never counted.</summary>
 internal static class SubCaseMeter
 {
+    /// <param name="before">what the campaign has counted so far</param>
     /// <param name="secret">steps of the sub-case that are restricted</param>
     /// <param name="completed">the step that has just been completed; null: none was</param>
     public static SubCaseProgress Of(
         Campaign campaign,
         CaseState @case,
+        SubCaseProgress? before,
         ImmutableHashSet<string> secret,
         IValues values,
         string? completed
     )
     {
-        var before = @case.Parent?.Progress;
         var closing = ClosingReasons.Of(@case);
         var meetsGoal = campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished;
         // Bulk closing does not make a case done, but a case that was already done stays done.

@@ -40,6 +40,9 @@ public sealed record Definition
     public Circle? Circle { get; init; }
     public bool HasCircle => Circle is not null && Class.IsNeedToKnow();
 
+    /// <summary>Whether it launches a campaign that units of several levels may launch for the same subjects.</summary>
+    public bool AdoptsCases => Nodes.Values.Any(node => node.Campaign is { Adopts: true });
+
     /// <summary>
     /// The <see cref="Organisations.Matter"/> that this procedure decides, for looking up the competence table. The default is the
     /// procedure's id.

@@ -78,6 +78,19 @@ public sealed partial record YearsTerm(ImmutableArray<Term> Sources) : ComputedT
     private static partial Regex Year();
 }
 
+/// <summary>Values as one text, separated by spaces: "Xếp loại năm 2026". Empty values are left out.</summary>
+public sealed record WordsTerm(ImmutableArray<Term> Sources) : ComputedTerm
+{
+    internal override string Name => "words";
+    internal override ImmutableArray<Term> Parts => Sources;
+
+    public override Value Of(IValues values)
+    {
+        string[] words = [.. Sources.Select(source => source.Of(values).Print()).Where(word => word.Length > 0)];
+        return words.Length == 0 ? Value.Empty : Value.Of(string.Join(' ', words));
+    }
+}
+
 /// <summary>A number as text without a thousands separator: the year 2026, not 2.026.</summary>
 public sealed record PlainNumber(Term Number) : ComputedTerm
 {

@@ -60,6 +60,7 @@ internal static class TermJson
             "mean" => new Mean(ParseList(part, at)),
             "nextDay" => new NextDay(Parse(part, at)),
             "endOfYear" => new EndOfYear(Parse(part, at)),
+            "words" => new WordsTerm(ParseList(part, at)),
             "years" => new YearsTerm(ParseList(part, at)),
             "plain" => new PlainNumber(Parse(part, at)),
             "share" => ParsePair(part, at, (a, b) => new ShareOf(a, b)),

@@ -44,6 +44,7 @@ internal static class TermFormat
             Operator("startOfYear", ATerm, "The first day of the date's year."),
             Operator("startOfQuarter", ATerm, "The first day of the date's quarter."),
             Operator("endOfYear", ATerm, "The last day of a year."),
+            Operator("words", Terms, "These values as one text, separated by spaces."),
             Operator("years", Terms, "The years of these values, joined by a dash."),
             Operator("holds", ACondition, "Whether the condition holds."),
             Operator("within", Terms, "[a, b]: whether organisation a is b, or is below it."),

@@ -1,3 +1,4 @@
+using Procedures.Campaigns;
 using Procedures.Organisations;
 
 namespace Procedures.Running;
@@ -14,7 +15,7 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
             @case.Id,
             @case.Subject.Person,
             @case.Organisation,
-            @case.Parent?.Case,
+            @case.CampaignAt(@case.Organisation, directory, today)?.Case,
             PathOf(@case.Organisation, directory, today)
         );
 

@@ -58,6 +58,8 @@ namespace Procedures.Running;
 [JsonDerivedType(typeof(ScopeAdjusted), "scope-adjusted")]
 [JsonDerivedType(typeof(ProgressChanged), "progress-changed")]
 [JsonDerivedType(typeof(CampaignChanged), "campaign-changed")]
+[JsonDerivedType(typeof(CaseAdopted), "case-adopted")]
+[JsonDerivedType(typeof(CampaignLeft), "campaign-left")]
 [JsonDerivedType(typeof(AskingEnded), "asking-ended")]
 [JsonDerivedType(typeof(AnswersClosed), "answers-closed")]
 [JsonDerivedType(typeof(MilestoneMoved), "milestone-moved")]

@@ -704,6 +704,8 @@ public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
             RulesUsed = @case.RulesUsed,
             // the circle is not restored, so it still shows who knew the case in the meantime
             Circle = @case.Circle ?? before.Circle,
+            Parent = @case.Parent is { HasLeft: true } ? @case.Parent : before.Parent,
+            AdoptedBy = @case.AdoptedBy,
             Deadlines = deadlines,
         };
     }

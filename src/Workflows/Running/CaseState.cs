@@ -104,6 +104,9 @@ public sealed record CaseState
     /// <summary>The step of another case that opened this one; null: this is not a sub-case.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
 
+    /// <summary>The campaigns that count this case although they did not open it; null: none.</summary>
+    public ImmutableArray<Campaigns.ParentCase>? AdoptedBy { get; init; }
+
     /// <summary>Cases that get the answer of this one; null: none.</summary>
     public ImmutableSortedSet<CaseId>? Joined { get; init; }
 

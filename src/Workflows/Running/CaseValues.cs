@@ -456,16 +456,9 @@ internal sealed class CaseValues(
     /// <summary>Returns the name of the case's campaign, or the due date of one of its milestones.</summary>
     private Value Campaign(string name)
     {
-        if (State.Parent is not { } parent)
-            return Value.Empty;
-        if (name == "name")
-            return Value.Of(parent.Name);
-        var milestones = run.Campaigns.CampaignOf(parent)?.Milestones ?? [];
-        var (index, milestone) = milestones.Index().FirstOrDefault(entry => entry.Item.Id == name);
-        if (milestone is null)
-            return Value.Empty;
-        var ownDate = parent.Progress?.Milestones.ElementAtOrDefault(index).Due;
-        return Value.Of(ownDate ?? (milestone.Due is PathTerm planned ? ValueFromParent(planned.Path).Day : null));
+        if (name != "name")
+            return Value.Of(run.Campaigns.DueOf(name));
+        return run.Campaigns.Leading is { } campaign ? Value.Of(campaign.Name) : Value.Empty;
     }
 
     /// <summary>What may follow a place in a path.</summary>

@@ -237,19 +237,33 @@ public sealed record EndCampaign(string Step, Campaigns.CampaignCounts Counts) :
 public sealed record MoveMilestone(string Step, string Milestone, DateOnly To, string Reason) : CaseCommand;
 
 /// <summary>The subject has left the scope of the campaign that opened the case.</summary>
-public sealed record LeaveScope(string Reason) : CaseCommand;
+public sealed record LeaveScope(string Reason) : CaseCommand
+{
+    /// <summary>The launching case; null: the one that opened this case.</summary>
+    public CaseId? Campaign { get; init; }
+}
+
+/// <summary>A campaign counts this case, running or finished, in place of opening another.</summary>
+public sealed record AdoptCase(Campaigns.ParentCase Campaign) : CaseCommand;
 
 /// <summary>The case that asked this one for an answer has moved on.</summary>
 /// <param name="Withdrawn">nobody needs the answer any more</param>
 public sealed record EndAsking(bool Withdrawn) : CaseCommand
 {
-    /// <summary>The case that opened this one is discarded.</summary>
+    /// <summary>The launching case; null: the one that opened this case.</summary>
+    public CaseId? Campaign { get; init; }
+
+    /// <summary>The launching case is discarded.</summary>
     public bool Discarded { get; init; }
 }
 
 /// <summary>The campaign that opened the case has a new name, or its milestones have new due dates.</summary>
 public sealed record ChangeCampaign(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
-    : CaseCommand;
+    : CaseCommand
+{
+    /// <summary>The launching case; null: the one that opened this case.</summary>
+    public CaseId? Campaign { get; init; }
+}
 
 /// <summary>Posts, absences or organisations have changed, so the assignees of open tasks are found again.</summary>
 public sealed record RerouteWork(string Reason) : CaseCommand

@@ -61,6 +61,7 @@ public static class Engine
             // a span that outlives the case (the time to complain) is recounted too
             RecountDeadlines recount => run.Deadlines.Recount(recount),
             AttemptBarred => run.Bars.NotifyOfAttempt(),
+            AdoptCase adopt => run.Campaigns.Adopt(adopt),
             FollowLife => run.SubjectChanges.FollowLife(),
             FollowDetails => run.Names.FollowDetails(),
             JoinSubject join => run.SubjectChanges.JoinSubject(join),

@@ -4066,7 +4066,6 @@ partial class PostgresDbModelSnapshot : ModelSnapshot
                     .HasName("pk_sub_cases");
 
                 b.HasIndex("CaseId")
-                    .IsUnique()
                     .HasDatabaseName("ix_sub_cases_case_id");
 
                 b.HasIndex("Parent", "NextDue")

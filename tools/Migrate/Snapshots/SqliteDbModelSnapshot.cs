@@ -3766,7 +3766,6 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasName("pk_sub_cases");
 
                 b.HasIndex("CaseId")
-                    .IsUnique()
                     .HasDatabaseName("ix_sub_cases_case_id");
 
                 b.HasIndex("Parent", "NextDue")

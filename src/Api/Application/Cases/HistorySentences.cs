@@ -474,6 +474,16 @@ internal sealed class HistorySentences(
                 $"Đã tổng hợp ngày {closed.On.Print()}, không nhận thêm ý kiến.",
                 $"Responses were summarised on {closed.On.Print()}; no more are accepted."
             ),
+            CaseAdopted adopted => Line(
+                "case-adopted",
+                $"Hồ sơ được tính vào đợt “{adopted.Campaign.Name}”.",
+                $"The case now counts in “{adopted.Campaign.Name}”."
+            ),
+            CampaignLeft left => Line(
+                "campaign-left",
+                $"Hồ sơ không còn tính vào đợt “{left.Name}”, và vẫn được làm tiếp.",
+                $"The case no longer counts in “{left.Name}”, and goes on."
+            ),
             CampaignChanged changed => Line(
                 "campaign-changed",
                 $"Đợt “{changed.Name}” đổi hạn các mốc.",

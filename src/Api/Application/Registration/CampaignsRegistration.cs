@@ -10,6 +10,7 @@ internal static class CampaignsRegistration
     public static IServiceCollection AddCampaigns(this IServiceCollection services)
     {
         services.AddSingleton<ScopeFinder>();
+        services.AddSingleton<CaseAdoption>();
         services.AddSingleton<MilestoneMoves>();
         services.AddSingleton<CampaignLauncher>().AddSingleton<LaunchPreparation>();
         services.AddSingleton<CampaignMonitor>();

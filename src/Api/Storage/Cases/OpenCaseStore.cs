@@ -34,7 +34,7 @@ public sealed class OpenCaseStore(IDatabase database)
         $"select procedure, organisation, count(*) from {CaseRows.ForAnybody} c where status in ('running', 'suspended') group by procedure, organisation"
     );
     private static readonly Statement SubCasesAbout = new(
-        $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $2:int) and parent is not null and status in ('running', 'suspended') order by opened_at"
+        $"select id from {CaseRows.ForSystem} c where subject_person in ($1:int, $2:int) and (parent is not null or exists (select 1 from sub_cases s where s.case_id = c.id)) and status in ('running', 'suspended') order by opened_at"
     );
     private static readonly Statement CasesBelow = new(
         $"select id from {CaseRows.ForAnybody} c where unit_path >= $1:text and unit_path < $2:text and status in ('running', 'suspended')"

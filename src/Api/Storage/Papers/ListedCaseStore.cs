@@ -3,17 +3,19 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Papers;
 
-/// <summary>Finds the cases outside any campaign that may share a list. It gives ids only; their states are read through the gate.</summary>
+/// <summary>Finds the cases that may share a list outside a campaign of its issuer. It gives ids only; their states are read through the gate.</summary>
 public sealed class ListedCaseStore(IDatabase database)
 {
     // a case that had ended before the day of a paper cannot be on it
     private static readonly string Candidates = $"""
         select c.id from {CaseRows.ForAnybody} c
-        where c.procedure = $1:text and c.parent is null and c.unit_path >= $2:text and c.unit_path < $3:text and (c.closed_at is null or c.closed_at >= $4:long)
+        where c.procedure = $1:text and c.unit_path >= $2:text and c.unit_path < $3:text and (c.closed_at is null or c.closed_at >= $4:long)
         """;
 
-    private static readonly Statement OfPeriod = new($"{Candidates} and c.period = $5:text");
-    private static readonly Statement WithoutPeriod = new($"{Candidates} and c.period is null");
+    private static readonly Statement OfPeriod = new(
+        $"{Candidates} and c.period = $5:text and not exists (select 1 from {CaseRows.ForSystem} p where p.id = c.parent and $2 like p.unit_path || '%')"
+    );
+    private static readonly Statement WithoutPeriod = new($"{Candidates} and c.period is null and c.parent is null");
 
     /// <param name="path">the issuer's place in the tree</param>
     /// <param name="day">the date of the paper</param>

@@ -35,6 +35,7 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
         ["startOfYear"] = new("ngày đầu năm của {0}", "first day of the year of {0}"),
         ["startOfQuarter"] = new("ngày đầu quý của {0}", "first day of the quarter of {0}"),
         ["endOfYear"] = new("ngày cuối của {0}", "last day of {0}"),
+        ["words"] = new("ghép chữ ({0})", "text made of ({0})"),
         ["years"] = new("các năm của ({0})", "years of ({0})"),
         ["holds"] = new("có khi {0}", "yes if {0}"),
         ["within"] = new("{0} thuộc {1}", "{0} is within {1}"),

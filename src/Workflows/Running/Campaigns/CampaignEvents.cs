@@ -99,20 +99,37 @@ public sealed record AnswersClosed(DateOnly On) : CaseEvent
 /// <summary>The progress that the campaign counts for this case has changed.</summary>
 public sealed record ProgressChanged(SubCaseProgress Progress) : CaseEvent
 {
+    /// <summary>The campaign that has adopted the case; null: the one that opened it.</summary>
+    public CaseId? Adopter { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            Parent = @case.Parent! with { Progress = Progress },
-        };
+        @case.WithCampaign(Adopter, campaign => campaign with { Progress = Progress });
 }
 
 /// <summary>A milestone's due date or the campaign's name has changed.</summary>
 public sealed record CampaignChanged(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
     : CaseEvent
 {
+    /// <summary>The campaign that has adopted the case; null: the one that opened it.</summary>
+    public CaseId? Adopter { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            Parent = @case.Parent! with { Name = Name, Given = Given },
-        };
+        @case.WithCampaign(Adopter, campaign => campaign with { Name = Name, Given = Given });
+}
+
+/// <summary>A campaign counts this case from now on, in place of opening another.</summary>
+public sealed record CaseAdopted(ParentCase Campaign) : CaseEvent
+{
+    // taking back the last step would restore a state without this campaign
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case.AllCampaigns().Any(known => known.Case == Campaign.Case)
+            ? @case.WithCampaign(Campaign.Case, _ => Campaign) with { Last = null }
+            : @case with { AdoptedBy = (@case.AdoptedBy ?? []).Add(Campaign), Last = null };
+}
+
+/// <summary>The case goes on, but this campaign no longer counts it.</summary>
+public sealed record CampaignLeft(CaseId Campaign, string Name) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case.WithCampaign(Campaign, campaign => campaign with { HasLeft = true }) with { Last = null };
 }

@@ -13,10 +13,29 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         "This step waits for other cases automatically and cannot be assigned."
     );
 
-    /// <summary>Records the progress of a sub-case after every step.</summary>
+    /// <summary>The highest campaign that counts the case.</summary>
+    internal ParentCase? Leading => State.CampaignAt(State.Organisation, Facts.Organisations, Today);
+
+    /// <summary>Records the progress of a sub-case after every step, for each campaign that counts it. Its sheets follow those campaigns.</summary>
     internal void RecordProgress()
     {
-        if (State?.Parent is not { } parent || CampaignOf(parent) is not { } campaign)
+        if (State is null or { Parent: null, AdoptedBy: null })
+            return;
+        foreach (var counting in State.CountedBy())
+        {
+            if (HasMovedOutOf(counting))
+                Leave(counting);
+            else
+                RecordProgressIn(counting);
+        }
+        if (State is { AdoptedBy: not null } or { Parent.HasLeft: true })
+            foreach (var item in State.WorkItems.Values)
+                Run.SharedSheets.FollowCampaign(item);
+    }
+
+    private void RecordProgressIn(ParentCase counting)
+    {
+        if (CampaignOf(counting) is not { } campaign)
             return;
         var completed = (
             Run.Events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted
@@ -24,13 +43,58 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         var progress = SubCaseMeter.Of(
             campaign,
             State,
+            counting.Progress,
             Definition.SecretSteps(),
-            parent.Given is { } given ? new GivenValues(Values(), given) : Values(),
+            counting.Given is { } given ? new GivenValues(Values(), given) : Values(),
             completed
         );
-        if (!progress.Equals(parent.Progress ?? SubCaseProgress.Begun))
-            Emit(new ProgressChanged(progress));
+        if (!progress.Equals(counting.Progress ?? SubCaseProgress.Begun))
+            Emit(new ProgressChanged(progress) { Adopter = AdopterOf(counting) });
     }
+
+    private bool HasMovedOutOf(ParentCase counting) =>
+        counting.Unit is { } unit && !State.IsClosed && !Facts.Organisations.IsWithin(State.Organisation, unit, Today);
+
+    /// <summary>Returns the launching case if it has only adopted this one; null if it opened it.</summary>
+    private CaseId? AdopterOf(ParentCase counting) => counting.Case == State.Parent?.Case ? null : counting.Case;
+
+    /// <param name="campaign">the launching case; null: the one that opened this case</param>
+    private ParentCase? Counting(CaseId? campaign) =>
+        State.CountedBy().FirstOrDefault(counting => counting.Case == (campaign ?? State.Parent?.Case));
+
+    /// <summary>Lets another campaign count the case. Its deadlines apply only where they are earlier.</summary>
+    internal Decision Adopt(AdoptCase adopt)
+    {
+        RefuseUnless(State.Outcome is not (CaseEnds.Discarded or ScopeChange.OutOfScope), Refusal.CaseClosed);
+        // a case that is done stays done since the same day, even if it was closed in bulk later
+        var done = State.AllCampaigns().Select(known => known.Progress).LastOrDefault(known => known?.Done is not null);
+        var adopter = adopt.Campaign with { Progress = done };
+        var dueBefore = DueDatesOf(adopter);
+        Emit(new CaseAdopted(adopter));
+        RecordProgress();
+        if (!State.IsClosed && !dueBefore.SequenceEqual(DueDatesOf(adopter)))
+            Run.ComputedDates.FollowData("campaign", $"Theo hạn của đợt “{adopter.Name}”.");
+        return Accept(Nothing);
+    }
+
+    private DateOnly?[] DueDatesOf(ParentCase counting) =>
+        [.. (CampaignOf(counting)?.Milestones ?? []).Select(milestone => DueOf(milestone.Id))];
+
+    /// <summary>Returns the earliest due date that the campaigns of the case give to a milestone.</summary>
+    internal DateOnly? DueOf(string milestone) => State.CountedBy().Min(counting => DueIn(counting, milestone));
+
+    private DateOnly? DueIn(ParentCase counting, string id)
+    {
+        var milestones = CampaignOf(counting)?.Milestones ?? [];
+        var (index, milestone) = milestones.Index().FirstOrDefault(entry => entry.Item.Id == id);
+        if (milestone is null)
+            return null;
+        var planned = milestone.Due is PathTerm term ? GivenValues.At(counting.Given, term.Path)?.Day : null;
+        return counting.Progress?.Milestones.ElementAtOrDefault(index).Due ?? planned;
+    }
+
+    /// <summary>The deadlines of open tasks stay as they are.</summary>
+    private void Leave(ParentCase counting) => Emit(new CampaignLeft(counting.Case, counting.Name));
 
     /// <summary>The campaign as it was configured when it opened the case.</summary>
     internal Campaign? CampaignOf(ParentCase parent) =>
@@ -81,6 +145,14 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     /// <summary>Ends a sub-case because the case that asked has moved on. A given answer stays valid, and no answer counts as silent.</summary>
     internal Decision EndAsking(EndAsking end)
     {
+        if (end.Campaign is not null && Counting(end.Campaign) is null)
+            return Accept(Nothing);
+        // a campaign ends only the cases that it opened and that no other campaign needs
+        if (Counting(end.Campaign) is { } counting && (AdopterOf(counting) is not null || State.CountedBy().Length > 1))
+        {
+            Leave(counting);
+            return Accept(Nothing);
+        }
         if (end.Discarded)
         {
             Emit(new CaseDiscarded("Hồ sơ đã mở hồ sơ này bị hủy."));
@@ -98,11 +170,17 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
-    /// <summary>Ends the case because its subject has left the campaign's scope, even if it has open work.</summary>
+    /// <summary>
+    /// Ends the case because its subject has left the campaign's scope, even if it has open work. An adopted case goes on.
+    /// </summary>
     internal Decision LeaveScope(LeaveScope leave)
     {
         RequireReason(leave.Reason);
-        EndOutOfScope(leave.Reason);
+        var counting = Counting(leave.Campaign);
+        if (counting is not null && AdopterOf(counting) is not null)
+            Leave(counting);
+        else if (counting is not null || leave.Campaign is null)
+            EndOutOfScope(leave.Reason);
         return Accept(Nothing);
     }
 
@@ -116,11 +194,11 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     internal Decision ChangeCampaign(ChangeCampaign change)
     {
         if (
-            State.Parent is not { } parent
+            Counting(change.Campaign) is not { } parent
             || parent.Name == change.Name && GivenValues.AreSame(parent.Given, change.Given)
         )
             return Accept(Nothing);
-        Emit(new CampaignChanged(change.Name, change.Given, change.Reason));
+        Emit(new CampaignChanged(change.Name, change.Given, change.Reason) { Adopter = AdopterOf(parent) });
         RecordProgress();
         Run.ComputedDates.FollowData("campaign", change.Reason);
         return Accept(Nothing);

@@ -45,7 +45,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             )
             : new(
                 State.Id,
-                State.Parent?.Case,
+                Run.Campaigns.Leading?.Case,
                 Run.Routing.PlaceOf(related.Of) is { } place ? Facts.Organisations.PathAt(place, Today) : null,
                 null,
                 null,

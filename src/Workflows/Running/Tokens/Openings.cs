@@ -65,6 +65,19 @@ public static class Openings
         }
     }
 
+    /// <summary>Whether a case for this period is still suggested today, as the rating of a year is in January.</summary>
+    public static bool IsInSeason(Definition definition, Period period, Facts facts, Instant now)
+    {
+        try
+        {
+            return OpeningCheck.OfNobody(definition, facts, now).Suggests(period);
+        }
+        catch (Exception unknown) when (unknown is FactMissing or Rules.RuleFaultException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Whether a condition is true today for an organisation. Also true if it needs facts that are not loaded.</summary>
     public static bool CanHold(
         Condition condition,
@@ -190,6 +203,13 @@ internal sealed class OpeningCheck(
             ? opening.Suggest!.Words
             : SanctionWords.NeutralSuggestion;
     }
+
+    public bool Suggests(Period period) =>
+        definition.Start.Openings.Any(opening =>
+            opening is { Suggest: not null, Every: not null }
+            && !DependsOnSubject(opening)
+            && IsOpen(opening, DaysOf(opening, period))
+        );
 
     /// <summary>Returns the periods in which a suggestion's day has come and its last day has not passed, for any subject.</summary>
     public string? OpenPeriods()

@@ -13,7 +13,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
         var rights = Rights;
         RefuseUnless(
             rights.IsDiscardable,
-            State.Parent is null
+            State.Parent is null or { HasLeft: true }
                 ? new(
                     "cannot-discard",
                     "Quy trình này không cho hủy hồ sơ.",
@@ -110,6 +110,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
             Organisation = State.Organisation,
             Subject = earlier.Subject with { Person = State.Subject.Person },
             Parent = State.Parent,
+            AdoptedBy = State.AdoptedBy,
             Joined = State.Joined,
             Dossier = State.Dossier,
             // the votes that a meeting has written stay in their cases

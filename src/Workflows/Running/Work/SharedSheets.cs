@@ -1,3 +1,4 @@
+using Procedures.Campaigns;
 using Procedures.Rules;
 using Procedures.Steps;
 
@@ -25,7 +26,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         {
             Group = sheet.Group?.Of(values) is { IsEmpty: false } group ? group.Print() : null,
             Order = sheet.Order is { } order ? SheetRow.OrderOf(order.Of(values)) : null,
-            Campaign = State.Parent?.Case,
+            Campaign = CampaignAt(place ?? State.Organisation),
             PutOff = before?.PutOff,
         };
     }
@@ -36,6 +37,15 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         if (RowToday(item) is { } row && row != item.Together)
             Emit(new SheetRowMoved(item.Id, item.Step, row));
     }
+
+    /// <summary>Moves the work to the sheet of the campaign that covers its handler now.</summary>
+    internal void FollowCampaign(WorkItem item)
+    {
+        if (item.Together is { } row && CampaignAt(row.Organisation) is var campaign && campaign != row.Campaign)
+            Emit(new SheetRowMoved(item.Id, item.Step, row with { Campaign = campaign }));
+    }
+
+    private CaseId? CampaignAt(OrganisationId place) => State.CampaignAt(place, Facts.Organisations, Today)?.Case;
 
     /// <summary>Recomputes the task's row for today. If the rules name nobody, the row stays on its sheet.</summary>
     internal SheetRow? RowToday(WorkItem item)

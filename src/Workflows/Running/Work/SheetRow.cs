@@ -15,7 +15,7 @@ public sealed record SheetRow(string Sheet, OrganisationId Organisation)
     /// <summary>Its place among the others: text that is compared letter by letter.</summary>
     public string? Order { get; init; }
 
-    /// <summary>The case whose campaign opened this row's case; null: none did. Rows of different campaigns are on different sheets.</summary>
+    /// <summary>The highest campaign that counts this row's case and covers the sheet's organisation. Rows of different campaigns are on different sheets.</summary>
     public CaseId? Campaign { get; init; }
 
     /// <summary>The day to which somebody has put it off; the others of its sheet do not wait for it.</summary>

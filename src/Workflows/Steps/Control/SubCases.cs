@@ -410,6 +410,13 @@ internal static class SubCasesKind
                     "Fills in the first form with values from this case"
                 )
             ),
+            StepInput.YesNo(
+                "Adopts",
+                "Tính cả hồ sơ đã có",
+                "Adopt existing cases",
+                "Khi nhiều cấp cùng phát động: hồ sơ đã mở được tính vào đợt, không mở lại",
+                "For a campaign that several levels launch. Existing cases count in it and are not opened again"
+            ),
             StepInput.NamedList(
                 "Excluded",
                 "Không mở cho ai",

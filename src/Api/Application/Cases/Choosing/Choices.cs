@@ -14,7 +14,20 @@ public sealed record Choice(int Id, OrganisationId Place, string Name, string Pa
 }
 
 /// <param name="Case">the case that exists already, if the viewer may see it</param>
-public sealed record Hindrance(string Words, CaseId? Case = null);
+public sealed record Hindrance(string Words, CaseId? Case = null)
+{
+    /// <summary>The campaign from above that covers the unit already.</summary>
+    public CaseId? Campaign { get; init; }
+
+    /// <summary>Where the work goes on instead; null: nowhere that the viewer may see.</summary>
+    public string? Address =>
+        (Case, Campaign) switch
+        {
+            ({ } @case, _) => $"/cases/{@case}",
+            (_, { } campaign) => $"/campaigns/{campaign}",
+            _ => null,
+        };
+}
 
 /// <summary>What a search of the chooser has found.</summary>
 /// <param name="Total">the number of matches; null if there are more than are shown and they were not counted</param>

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Procedures.Api.Storage.Cases.FactLoading;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
@@ -22,6 +23,7 @@ public sealed class SuggestionFinder(
     ReferenceDataCache referenceData,
     DueWorkStore members,
     OpeningStore reads,
+    CoveringCampaigns covering,
     ILogger<SuggestionFinder> log
 )
 {
@@ -81,6 +83,22 @@ public sealed class SuggestionFinder(
         var changed = await suggestions.ChangedAsync(people, Instant.StartOf(now.Day));
         return changed.Count > 0 && await DropObsoleteAsync(changed, now);
     }
+
+    /// <summary>Removes the suggestions of a campaign for the units that one from above covers now.</summary>
+    public async Task DropCoveredAsync(Definition definition, OrganisationId launcher, DateOnly today)
+    {
+        var covered = new List<StoredSuggestion>();
+        var directory = referenceData.Current.Directory;
+        var waiting = await suggestions.WaitingAsync(definition.Id);
+        foreach (var suggestion in waiting.Where(suggestion => directory.IsWithin(suggestion.Place, launcher, today)))
+            if (await IsCoveredAsync(definition, suggestion.Place, suggestion.Occasion, today))
+                covered.Add(suggestion);
+        if (covered.Count > 0)
+            await suggestions.DropAsync(covered);
+    }
+
+    private async Task<bool> IsCoveredAsync(Definition definition, OrganisationId unit, Occasion occasion, DateOnly today) =>
+        await covering.FindAsync(definition, unit, occasion.Period, referenceData.Current.Directory, today) is not null;
 
     private async Task<bool> DropObsoleteAsync(IEnumerable<PersonId> people, Instant now)
     {
@@ -187,6 +205,7 @@ public sealed class SuggestionFinder(
         var inUse = current.InUse;
         foreach (var (subject, place) in subjects.Where(candidate => inUse.At(definition.Id, candidate.Place, now.Day)))
         foreach (var suggestion in await SuggestedAsync(subject, place))
+            if (!await IsCoveredAsync(definition, place, suggestion.Occasion, now.Day))
             found.Add(
                 new(
                     suggestions.KeyOf(subject, suggestion.Occasion),

@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
+using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -50,15 +51,15 @@ public sealed class StartQueries(
             ];
             if (given.Member is not null && !isAboutMember && situations.Length == 0)
                 continue;
-            OrganisationId[] places = [.. StartPermissions.OrganisationsFor(definition, context, only).Take(2)];
+            var places = PlacesOffered(definition, context, only, most: 2);
             if (places.Length == 0)
                 continue;
             if (isAboutMember && !await HasEligibleMemberAsync(definition, given, only, context))
                 continue;
             var hindrance = places is [var place]
-                ? await HindranceAsync(definition, place, given.Member, context)
+                ? await HindranceAsync(definition, place, given.Member, context, UsualPeriod(definition, context))
                 : null;
-            if (hindrance is null or { Case: not null })
+            if (hindrance is null or { Address: not null })
                 offers.Add(new StartOffer(definition, situations, hindrance));
         }
         return offers;
@@ -78,10 +79,7 @@ public sealed class StartQueries(
         if (definitions.Latest(procedure) is not { } definition)
             return null;
         var context = views.Context(viewer, language);
-        OrganisationId[] places =
-        [
-            .. StartPermissions.OrganisationsFor(definition, context, await PlaceOfAsync(viewer, given)),
-        ];
+        var places = PlacesOffered(definition, context, await PlaceOfAsync(viewer, given), int.MaxValue);
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct();
         var periods = PeriodsOf(definition, context.Today);
         var form = new StartForm(
@@ -90,7 +88,7 @@ public sealed class StartQueries(
         )
         {
             Periods = periods,
-            Period = periods.FirstOrDefault(period => period.Id == given.Period) ?? periods.LastOrDefault(),
+            Period = periods.FirstOrDefault(period => period.Id == given.Period) ?? UsualPeriod(definition, context),
             MayStart = places.Length > 0,
             IsInUse = context.Uses(candidate => candidate.Id == definition.Id),
             Starters = string.Join(", ", roles.Select(context.RoleInSentence)),
@@ -176,6 +174,28 @@ public sealed class StartQueries(
         return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
     }
 
+    /// <summary>The period that people mean: the last one while a case for it is still suggested, or else the running one.</summary>
+    private static Period? UsualPeriod(Definition definition, ViewContext context)
+    {
+        if (PeriodsOf(definition, context.Today) is not [var last, var running])
+            return null;
+        var facts = new Facts(context.Organisations, context.Competence, context.Rules, context.Calendars);
+        return Openings.IsInSeason(definition, last, facts, context.Now) ? last : running;
+    }
+
+    /// <summary>A campaign is offered for the viewer's own units, not for each unit below whose post is vacant.</summary>
+    private static OrganisationId[] PlacesOffered(Definition definition, ViewContext context, OrganisationId? only, int most)
+    {
+        if (only is null && definition.AdoptsCases)
+        {
+            var units = context.Viewer.Posts.Select(post => post.Organisation).Distinct();
+            OrganisationId[] own = [.. units.SelectMany(unit => StartPermissions.OrganisationsFor(definition, context, unit))];
+            if (own.Length > 0)
+                return own;
+        }
+        return [.. StartPermissions.OrganisationsFor(definition, context, only).Take(most)];
+    }
+
     private static MemberFilter MembersFor(Definition definition, GivenSubject given, ViewContext context)
     {
         var directory = context.Organisations;
@@ -242,6 +262,8 @@ public sealed class StartQueries(
         };
         if (await runner.PreviewOpeningAsync(definition.Id, command) is not { } refused)
             return null;
+        if (refused.Refusal.Code == CampaignRefusals.IsCovered)
+            return new Hindrance(context.Say(refused.Refusal.Sentence)) { Campaign = refused.Other };
         if (refused.Other is { } other && await cases.FindAsync(viewer.ForReads(), other) is { State: var existing })
             return new Hindrance(context.Say(ExistingCaseText(existing)), other);
         return new Hindrance(context.Say(refused.Refusal.Sentence));

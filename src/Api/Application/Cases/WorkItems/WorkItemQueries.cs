@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Register;
+using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
@@ -217,7 +218,7 @@ public sealed class WorkItemQueries(
     /// <summary>Says for whom a sub-case is done. It uses only what the sub-case was given.</summary>
     private static string? AskedBy(CaseState @case, ViewContext context)
     {
-        if (@case.Parent is not { } parent)
+        if (@case.CampaignAt(@case.Organisation, context.Organisations, context.Today) is not { } parent)
             return null;
         if (parent.Given is { } given && given.TryGetValue(Consultation.AskedBy, out var asker))
             return context.Say($"Nơi gửi: {asker}.", $"Sent by {asker}.");

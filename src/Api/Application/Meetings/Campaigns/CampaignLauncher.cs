@@ -77,6 +77,7 @@ public sealed class CampaignLauncher(
         var opened = 0;
         do
         {
+            await preparation.AdoptAsync(campaign, definition, cancel);
             for (var index = 0; index < definition.Opens.Length; index++)
             {
                 var (more, isComplete) = await OpenAsync(campaign, definition, index, cancel);
@@ -84,6 +85,8 @@ public sealed class CampaignLauncher(
                 if (!isComplete)
                     return opened;
             }
+            // somebody else may have opened a subject's case first, while this launch was running
+            await preparation.AdoptAsync(campaign, definition, cancel);
             await CloseRemovedAsync(campaign, cancel);
         } while (
             !await campaigns.TryMarkRunningAsync(campaign, cancel)
@@ -108,7 +111,7 @@ public sealed class CampaignLauncher(
         var nextAnalyseAt = CasesUntilAnalyse;
         var waitCount = database.WaitCount;
         var idleCommits = CommitsUntilIdle;
-        var parentValues = MilestoneMoves.ParentValuesFor(campaign, definition);
+        var parent = CaseAdoption.ParentOf(campaign, definition, referenceData.Current, campaign.LaunchedAt.Day);
         await using var pipeline = new OpeningPipeline<PlannedBlock>(
             runner,
             database,
@@ -132,7 +135,7 @@ public sealed class CampaignLauncher(
                     campaign,
                     index,
                     rows,
-                    [.. rows.Select(row => OpenCommandFor(row, campaign, index, parentValues))]
+                    [.. rows.Select(row => OpenCommandFor(row, campaign, index, parent))]
                 )
                 {
                     YieldsToUsers = idleCommits < CommitsUntilIdle,
@@ -171,7 +174,7 @@ public sealed class CampaignLauncher(
         PlannedRow row,
         StoredCampaign campaign,
         int index,
-        ImmutableSortedDictionary<string, JsonElement> parentValues
+        ParentCase parent
     )
     {
         var directory = referenceData.Current.Directory;
@@ -195,22 +198,18 @@ public sealed class CampaignLauncher(
         {
             By = Actor.Clock,
             Occasion = campaign.Launch.Period is { } period ? new Occasion(period) : null,
-            Parent = new ParentCase(campaign.Id, campaign.Version, campaign.Step, row.Row)
-            {
-                Name = campaign.Name,
-                Given = parentValues.IsEmpty ? null : parentValues,
-            },
+            Parent = parent with { Row = row.Row },
         };
     }
 
-    /// <summary>Ends the cases whose subjects were removed from the scope, even if somebody has work in them.</summary>
+    /// <summary>Ends the cases whose subjects were removed from the scope, even if somebody has work in them. Adopted ones go on.</summary>
     private async Task CloseRemovedAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         foreach (var (@case, ground) in await campaigns.LeavingAsync(campaign, cancel))
         {
             var reason = $"{campaign.Name}: đưa ra khỏi phạm vi, {ScopeGrounds.NameOf(ground).Vi.ToLowerInvariant()}.";
             if (
-                await runner.RunAsync(@case, new LeaveScope(reason) { By = Actor.Clock }, cancel: cancel)
+                await runner.RunAsync(@case, new LeaveScope(reason) { By = Actor.Clock, Campaign = campaign.Id }, cancel: cancel)
                 is RunResult.Refused refused
             )
                 log.LogWarning(

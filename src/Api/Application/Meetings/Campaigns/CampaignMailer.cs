@@ -51,7 +51,7 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
                 ahead
             );
         return outbox.QueueAsync(
-            KeyOf(campaign, letter, today) + keySuffix,
+            keySuffix.Length == 0 ? KeyOf(campaign, letter, today) : KeyOf($"{campaign.Id}", campaign, letter, today) + keySuffix,
             kind,
             null,
             campaign.Class,
@@ -63,9 +63,17 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
         );
     }
 
-    private static string KeyOf(StoredCampaign campaign, CampaignLetter letter, DateOnly day) =>
+    /// <summary>Campaigns of several levels count the same cases, so they share the day's one reminder.</summary>
+    private string KeyOf(StoredCampaign campaign, CampaignLetter letter, DateOnly day)
+    {
+        var workflow = referenceData.Current.Definitions.Find(campaign.Version);
+        var sender = workflow is { AdoptsCases: true } ? $"{workflow.Id}{campaign.Launch.Period?.Id}" : $"{campaign.Id}";
+        return KeyOf(sender, campaign, letter, day);
+    }
+
+    private static string KeyOf(string sender, StoredCampaign campaign, CampaignLetter letter, DateOnly day) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"campaign/{campaign.Id}/{campaign.Step}/{letter.Unit}/{day:yyyyMMdd}/{letter.To.Person}"
+            $"campaign/{sender}/{campaign.Step}/{letter.Unit}/{day:yyyyMMdd}/{letter.To.Person}"
         );
 }

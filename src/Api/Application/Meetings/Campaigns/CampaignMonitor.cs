@@ -15,6 +15,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 public sealed class CampaignMonitor(
     CampaignStore campaigns,
     CaseRunner runner,
+    CaseAdoption adoption,
     ReferenceDataCache referenceData,
     CaseClock clock,
     Quarantine quarantine
@@ -64,6 +65,7 @@ public sealed class CampaignMonitor(
         CancellationToken cancel
     )
     {
+        await adoption.RunAsync(campaign, definition, cancel);
         var directory = referenceData.Current.Directory;
         var counts = TallySums.Of(
             await campaigns.TalliesAsync(campaign, today, cancel: cancel),
@@ -98,6 +100,7 @@ public sealed class CampaignMonitor(
         var end = new EndAsking(campaign.State == CampaignStates.Withdrawn)
         {
             By = Actor.Clock,
+            Campaign = campaign.Id,
             Discarded = campaign.State == CampaignStates.Discarded,
         };
         var after = -1L;

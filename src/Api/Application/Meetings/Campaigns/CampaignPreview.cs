@@ -4,6 +4,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
+using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;
 using Procedures.Definitions;
@@ -31,9 +32,15 @@ public sealed record LaunchPreviewView(
     /// <summary>Every organisation that gets no case, by reason.</summary>
     public IReadOnlyList<LeftOutView> LeftOut { get; init; } = [];
 
+    /// <summary>Existing cases, running or finished, that the campaign would count in place of opening others.</summary>
+    public PreviewListView Adopted { get; init; } = new(0, []);
+
+    /// <summary>The id of the campaign from above that covers this unit already; null if there is none.</summary>
+    public string? CoveredBy { get; init; }
+
     /// <summary>Nothing is in the scope, so there is nothing to launch.</summary>
     [JsonIgnore]
-    public bool IsEmpty => Trouble is null && ToOpen + OpenAlready.Count == 0;
+    public bool IsEmpty => Trouble is null && ToOpen + OpenAlready.Count + Adopted.Count == 0;
 }
 
 public sealed record PreviewUnitView(OrganisationReference Unit, int Count);
@@ -47,13 +54,14 @@ public sealed class CampaignPreview(
     CaseStore cases,
     CaseDryRun dryRuns,
     ScopeFinder scopes,
+    CoveringCampaigns covering,
     ReferenceDataCache referenceData,
     ViewContexts views
 )
 {
     private const int MaxListed = 20;
 
-    /// <summary>The refusal of a launch that would open no case; null for any other command.</summary>
+    /// <summary>The refusal of a launch that would count no case, or that a campaign from above has made needless; null for any other command.</summary>
     public async Task<Refusal?> RefuseEmptyAsync(CaseState @case, Command command)
     {
         if (
@@ -67,6 +75,8 @@ public sealed class CampaignPreview(
             || accepted.Events.Only<CampaignLaunched>() is not [var launched]
         )
             return null;
+        if (await CoveringAsync(@case) is { } above)
+            return above.Refusal;
         await foreach (
             var subject in scopes.FindAsync(campaign, launched, @case.Organisation, referenceData.Current, default)
         )
@@ -78,6 +88,15 @@ public sealed class CampaignPreview(
             "No organisation or member is in the scope of this campaign. Discard the case and start one with the right scope."
         );
     }
+
+    private Task<CoveringCampaign?> CoveringAsync(CaseState @case) =>
+        covering.FindAsync(
+            views.Definition(@case),
+            @case.Organisation,
+            @case.Occasion?.Period,
+            referenceData.Current.Directory,
+            views.ProvinceReader().Today
+        );
 
     /// <summary>Null when there is nothing to launch at this task, or the viewer may not see it.</summary>
     public async Task<LaunchPreviewView?> OfAsync(
@@ -106,21 +125,18 @@ public sealed class CampaignPreview(
         {
             By = Actors.At(viewer, found.State.Organisation, context),
         };
+        if (item.Part == SubCases.Launching && await CoveringAsync(found.State) is { } above)
+            return Troubled(above.Refusal) with { CoveredBy = above.Id.ToString() };
         return await dryRuns.TryAsync(found.State, launch, cancel) switch
         {
-            Refused refused => new(
-                0,
-                context.Today,
-                context.Say(refused.Refusal.Sentence),
-                [],
-                [],
-                new(0, []),
-                new(0, [])
-            ),
+            Refused refused => Troubled(refused.Refusal),
             Accepted accepted when accepted.Events.OfType<CampaignLaunched>().FirstOrDefault() is { } launched =>
                 await CountAsync(campaign, launched, found.State.Organisation, context, cancel),
             _ => null,
         };
+
+        LaunchPreviewView Troubled(Refusal refusal) =>
+            new(0, context.Today, context.Say(refusal.Sentence), [], [], new(0, []), new(0, []));
     }
 
     /// <summary>Returns the organisations that the last launch of a case has left out; null if the viewer sees no such launch.</summary>
@@ -153,13 +169,17 @@ public sealed class CampaignPreview(
         var reasons = new Dictionary<string, int>();
         var places = new HashSet<OrganisationId>();
         var alreadyOpen = new List<string>();
-        var open = await OpenCaseNumbersAsync(campaign, cancel);
+        var adopted = new List<string>();
+        // only a case of the same period matters to a campaign that adopts
+        var open = campaign.Adopts ? [] : await OpenCaseNumbersAsync(campaign, cancel);
         var unattended = new List<string>();
         var toOpen = 0;
         await foreach (var subject in scopes.FindAsync(campaign, launched, organisation, current, cancel))
         {
             if (subject.Excluded is { } reason)
                 reasons[reason] = reasons.GetValueOrDefault(reason) + 1;
+            else if (subject.Adopted is { } existing)
+                adopted.Add($"{subject.Name}: {existing}");
             else if (open.TryGetValue((subject.Key.Opens, subject.Person, subject.Organisation), out var number))
                 alreadyOpen.Add($"{subject.Name}: {number}");
             else
@@ -194,6 +214,7 @@ public sealed class CampaignPreview(
             new(alreadyOpen.Count, [.. alreadyOpen.Take(MaxListed)])
         )
         {
+            Adopted = new(adopted.Count, [.. adopted.Take(MaxListed)]),
             LeftOut = await scopes.LeftOutAsync(campaign, launched, organisation, current, context),
         };
     }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Cases.Occasions;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
@@ -6,12 +7,14 @@ using Procedures.Campaigns;
 
 namespace Procedures.Api.Application.Meetings.Campaigns;
 
-/// <summary>Does what comes before a launch opens cases: it passes on moved milestones, and stores the scope.</summary>
+/// <summary>Does what comes before a launch opens cases: it passes on moved milestones, stores the scope, and adopts existing cases.</summary>
 public sealed class LaunchPreparation(
     IDatabase database,
     CampaignStore campaigns,
     ScopeFinder scopes,
     MilestoneMoves moves,
+    CaseAdoption adoption,
+    SuggestionFinder suggestions,
     CaseClock clock
 )
 {
@@ -33,7 +36,12 @@ public sealed class LaunchPreparation(
             await moves.NotifyAsync(campaign, definition, batchSize, cancel);
         if (campaign.State == CampaignStates.Preparing)
             await StoreScopeOnceAsync(campaign, definition, current, cancel);
+        if (definition.Adopts && current.Definitions.Find(campaign.Version) is { } workflow)
+            await suggestions.DropCoveredAsync(workflow, campaign.Organisation, clock.Today);
     }
+
+    internal Task AdoptAsync(StoredCampaign campaign, Campaign definition, CancellationToken cancel) =>
+        adoption.RunAsync(campaign, definition, cancel);
 
     /// <summary>Storing a scope first deletes the old rows, so only the first host may do it.</summary>
     private Task<bool> StoreScopeOnceAsync(

@@ -44,6 +44,7 @@ public sealed class MilestoneMoves(
         new(campaign.Name, ParentValuesFor(campaign, definition), moves.Count == 0 ? "" : moves[^1].Reason)
         {
             By = Actor.Clock,
+            Campaign = campaign.Id,
         };
 
     /// <summary>Emails the new date to each unit that has not reached the milestone.</summary>

@@ -15,8 +15,11 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 /// Finds the subjects of a step from its workflow and the register on the counting day. Both the preview and the launch
 /// use it.
 /// </summary>
-public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
+public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, CaseClock clock)
 {
+    // A case without a period that was finished longer ago belongs to an earlier round.
+    private const int MonthsOfFinishedCases = 12;
+
     /// <summary>Whether the reference can be evaluated from the table's columns, without reading a member's whole record.</summary>
     private static bool NeedsOnlyColumns(Reference reference) =>
         reference.IsRule
@@ -50,10 +53,8 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
         for (var index = 0; index < campaign.Opens.Length; index++)
         {
             var opens = campaign.Opens[index];
-            var top = opens.Under is { } under
-                ? referenceData.Directory.Place(under, organisation, launch.On) ?? organisation
-                : organisation;
-            var search = new ScopeSearch(index, top, campaign, launch, referenceData);
+            var search = SearchOf(index, campaign, launch, organisation, referenceData);
+            var existing = await AdoptableAsync(search, stored: null, cancel);
             var subjects = opens.For switch
             {
                 OrganisationsIn organisations => OrganisationsAsync(organisations.Condition, search, cancel),
@@ -61,9 +62,94 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
                 _ => FormRows(index, launch, referenceData.Directory).ToAsyncEnumerable(),
             };
             await foreach (var subject in subjects)
-                if (TakesPart(subject.Organisation, opens, organisation, referenceData))
+            {
+                if (existing.Remove(subject.Key, out var adopted))
+                    yield return subject with { Excluded = null, Adopted = adopted.Number };
+                else if (TakesPart(subject.Organisation, opens, organisation, referenceData))
                     yield return subject;
+            }
+            foreach (var subject in existing.Values.Select(found => OutsideScope(found, search)).OfType<ScopeSubject>())
+                yield return subject;
         }
+    }
+
+    /// <summary>
+    /// Returns the subject of a case that counts although the register no longer puts it in the scope: a member who has
+    /// left, or an organisation whose finished case has changed its record. Null for any other.
+    /// </summary>
+    private static ScopeSubject? OutsideScope(AdoptableCase found, ScopeSearch search)
+    {
+        var isMember = search.Campaign.Opens[search.Index].For is MembersIn;
+        if (!isMember && !(found.IsClosed && PeriodOf(search) is null))
+            return null;
+        PersonId? person = isMember ? new PersonId(found.Key.Id) : null;
+        return new(found.Key, found.Organisation, person, found.Name) { Adopted = found.Number };
+    }
+
+    /// <summary>Returns the existing cases of one procedure that a launched campaign does not count yet.</summary>
+    internal async Task<IEnumerable<AdoptableCase>> AdoptableAsync(
+        StoredCampaign stored,
+        Campaign campaign,
+        int index,
+        ReferenceData referenceData,
+        CancellationToken cancel
+    )
+    {
+        var search = SearchOf(index, campaign, stored.Launch, stored.Organisation, referenceData);
+        return (await AdoptableAsync(search, stored, cancel)).Values;
+    }
+
+    private async Task<Dictionary<ScopeKey, AdoptableCase>> AdoptableAsync(
+        ScopeSearch search,
+        StoredCampaign? stored,
+        CancellationToken cancel
+    )
+    {
+        var (index, top, campaign, launch, referenceData) = search;
+        var opens = campaign.Opens[index];
+        var latest = new Dictionary<ScopeKey, AdoptableCase>();
+        if (!campaign.Adopts || opens.For is RowsAt)
+            return latest;
+        var period = PeriodOf(search);
+        var path = referenceData.Directory.ReachAt(top, clock.Today);
+        var since = launch.On.AddMonths(-MonthsOfFinishedCases);
+        foreach (var found in await adoptions.FindAsync(new(index, opens.Procedure, path, period, since), stored, cancel))
+            if (period is not null || !found.IsClosed || await WasInScopeAsync(found, search, cancel))
+                latest[found.Key] = found;
+        return latest;
+    }
+
+    /// <summary>Whether an organisation met the campaign's condition on the day when its case was opened.</summary>
+    private async Task<bool> WasInScopeAsync(AdoptableCase found, ScopeSearch search, CancellationToken cancel)
+    {
+        var directory = search.ReferenceData.Directory;
+        if (search.Campaign.Opens[search.Index].For is not OrganisationsIn scope)
+            return false;
+        var day = found.OpenedOn;
+        var facts = await scopes.OrganisationsAsync(day, cancel, directory.PathAt(found.Organisation, clock.Today));
+        var values = new OrganisationValues(directory.Get(found.Organisation), facts, search.ReferenceData, day);
+        return scope.Condition.Holds(new GivenValues(values, search.Launch.Given));
+    }
+
+    /// <summary>The period of the sub-cases: that of the launching case, or else the running one of their procedure.</summary>
+    private static string? PeriodOf(ScopeSearch search)
+    {
+        var procedure = search.ReferenceData.Definitions.Latest(search.Campaign.Opens[search.Index].Procedure);
+        return (search.Launch.Period ?? procedure?.Start.Every?.InCalendar(search.Launch.On))?.Id;
+    }
+
+    private static ScopeSearch SearchOf(
+        int index,
+        Campaign campaign,
+        CampaignLaunched launch,
+        OrganisationId organisation,
+        ReferenceData referenceData
+    )
+    {
+        var top = campaign.Opens[index].Under is { } under
+            ? referenceData.Directory.Place(under, organisation, launch.On) ?? organisation
+            : organisation;
+        return new(index, top, campaign, launch, referenceData);
     }
 
     /// <summary>Returns the organisations that get no case, by reason.</summary>

@@ -49,7 +49,7 @@ public sealed class ListedCases(
     )
     {
         if (
-            @case.Parent is not { } parent
+            @case.CampaignAt(paper.Issuer, context.Organisations, paper.Date) is not { } parent
             || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path
             || !viewer.Sees(path)
         )
@@ -135,7 +135,7 @@ public sealed class ListedCases(
     {
         if (organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
             return [];
-        if (@case.Parent is { Case: var campaign })
+        if (@case.CampaignAt(paper.Issuer, organisations, paper.Date) is { Case: var campaign })
             return await subCases.CasesWithinAsync(campaign, path);
         if (@case.Class.IsNeedToKnow() || await WasIssuedAloneAsync(paper, @case))
             return [];

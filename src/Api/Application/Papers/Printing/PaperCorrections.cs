@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Register;
+using Procedures.Campaigns;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Printing;
@@ -140,7 +141,7 @@ public sealed class PaperCorrections(
         if (issuing.Count == 0 || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
             return [];
 
-        if (found.State.Parent is { Case: var campaign })
+        if (found.State.CampaignAt(paper.Issuer, context.Organisations, paper.Date) is { Case: var campaign })
             issuing = [.. issuing.Intersect(await subCases.CasesWithinAsync(campaign, path))];
         var others = new List<FoundCase>();
         foreach (var id in issuing)

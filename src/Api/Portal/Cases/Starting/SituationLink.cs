@@ -30,9 +30,8 @@ public sealed record SituationLink(Situation Situation, string About, string Add
     }
 
     public static string AddressOf(StartOffer offer, GivenSubject given, Situation? situation = null) =>
-        offer.Existing is { Case: { } existing }
-            ? $"/cases/{existing}"
-            : Addresses.With(
+        offer.Existing?.Address
+            ?? Addresses.With(
                 $"/cases/start/{Uri.EscapeDataString(offer.Procedure.Id)}",
                 ("situation", situation?.Id),
                 ("member", $"{given.Member}"),

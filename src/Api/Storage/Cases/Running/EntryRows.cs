@@ -50,6 +50,8 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         rows.AddEntry(after.Id, entry, head, isSecret: after.Class.IsNeedToKnow());
         rows.AddCase(before, after, path, moved);
         rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
+        if (before is not null)
+            rows.AddRange(LeftDrafts.FollowingCampaign(before, entry));
         if (before?.Parts is not null)
             rows.AddRange(await InterruptedDrafts.OfAsync(before, after, entry, loader));
         // Where a procedure is off, a running case emails only what people do in it.
@@ -87,7 +89,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
         rows.AddRange(
             SubCaseCalls
-                .OfSubCase(before, after, path, moved, current.Directory, now.Day)
+                .OfSubCase(before, accepted, path, moved, current.Directory, now.Day)
                 .Concat(SubCaseCalls.OfCampaigns(before, after, entry, definition, current, now.Day))
         );
         foreach (var file in loader.Files)

@@ -46,6 +46,25 @@ internal static class LeftDrafts
         """
     );
 
+    private static readonly Statement MoveSheet = new(
+        """
+        update sheet_drafts set sheet_group = $2:text where sheet_group = $1:text
+        and not exists (select 1 from sheet_drafts d where d.person = sheet_drafts.person and d.sheet_group = $2)
+        """
+    );
+
+    /// <summary>A sheet gets another key when a campaign adopts or leaves its cases. What was typed on it moves too.</summary>
+    public static IEnumerable<Call> FollowingCampaign(CaseState before, CaseEntry entry)
+    {
+        foreach (var moved in entry.Events.Only<SheetRowMoved>())
+        {
+            var to = moved.Row.Key;
+            var from = before.WorkItems.GetValueOrDefault(moved.WorkItem)?.Together?.Key ?? to;
+            if (from != to && from with { Campaign = to.Campaign } == to)
+                yield return MoveSheet.With(from.ToString(), to.ToString());
+        }
+    }
+
     /// <summary>The calls must follow the entry's rows of assignees.</summary>
     public static IEnumerable<Call> Of(MovedTask task, CaseState @case, Definition definition, DateOnly today)
     {

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Cases.FactLoading;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -92,6 +93,13 @@ internal sealed class OpeningPlanner(
             if (existing is { } opened)
                 return (new RunResult.Refused(OpenedAlready(accepted.State, opened.Number), opened.Case), null);
         }
+        var period = accepted.State.Occasion?.Period;
+        if (
+            command.Parent is null
+            && await CoveringCampaigns.FindAsync(read, definition, command.Organisation, period, current.Directory, now.Day)
+            is { } covering
+        )
+            return (new RunResult.Refused(covering.Refusal, covering.Id), null);
         var done = new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version);
         if (command.IsPreview)
             return (done, null);

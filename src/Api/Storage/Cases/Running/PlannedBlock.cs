@@ -69,7 +69,7 @@ public sealed class PlannedBlock(
                     );
                 counts.Change(
                     planned,
-                    SubCaseCalls.RowOf(done.Case, place.UnitPath, place.Grassroots)! with
+                    SubCaseCalls.RowOf(done.Case, done.Case.Parent!, place.UnitPath, place.Grassroots) with
                     {
                         Added = row.Added,
                     }

@@ -101,13 +101,15 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         $"""
         select w.case_id, w.step, w.sheet_group from sub_cases s join work_items w on w.case_id = s.case_id
         where s.parent = $3:case and s.unit_path >= $4:text and s.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Unrestricted}
+        and exists (select 1 from {CaseRows.ForSystem} o where o.id = $3 and o.period is null)
         """
     );
 
-    private static readonly Statement DoneInPeriod = new(
+    // a year has one quota, whichever campaigns its cases came from
+    private static readonly Statement InPeriod = new(
         $"""
-        select w.case_id, w.step, w.sheet_group from {CaseRows.ForSystem} o join {CaseRows.ForSystem} c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
-        where o.id = $3:case and c.unit_path >= $4:text and c.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Unrestricted}
+        select w.case_id, w.step, w.state, w.item, w.version from {CaseRows.ForSystem} o join {CaseRows.ForSystem} c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
+        where o.id = $3:case and c.unit_path >= $4:text and c.unit_path < $5:text and {OnAnyDay} and w.state in ('open', 'done') and w.{ByClass.Unrestricted}
         """
     );
 
@@ -213,7 +215,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     /// for showing.
     /// </summary>
     /// <param name="path">the path of the organisation whose sheet it is</param>
-    /// <param name="similarCases">outside a campaign, done work counts if it has the same procedure and period as one of these cases</param>
+    /// <param name="similarCases">work counts in any campaign if it has the same procedure and period as one of these cases</param>
     /// <param name="except">open work that is left out while it has this version</param>
     public async Task<IReadOnlyList<(CaseState State, string Step)>> OthersAsync(
         SheetKey sheet,
@@ -235,9 +237,14 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
             if (row.Text(2) is var key && (key == first || SheetKey.Read(key)?.Campaign == list.Campaign))
                 to.Add((row.Case(0), row.Text(1)));
         }
-        IEnumerable<Call> done = list.Campaign is { } campaign
-            ? [DoneInCampaign.With(first, last, campaign, path, end)]
-            : similarCases.Select(id => DoneInPeriod.With(first, last, id, path, end));
+        void AddOfPeriod(Row row)
+        {
+            var isExcepted = row.Text(2) == "open" && except.Contains((row.Case(0), row.Int(3), row.Int(4)));
+            (isExcepted ? excluded : found).Add((row.Case(0), row.Text(1)));
+        }
+        Call[] done = list.Campaign is { } campaign ? [DoneInCampaign.With(first, last, campaign, path, end)] : [];
+        var ofAnyCampaign = list with { Campaign = null };
+        var ofPeriod = similarCases.Select(id => InPeriod.With($"{ofAnyCampaign}", $"{ofAnyCampaign}/", id, path, end));
         // open work is read first, so that work finished between the reads is not missed
         await database.ReadAsync(
             cancel,
@@ -246,6 +253,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
                     Add(row, except.Contains((row.Case(0), row.Int(3), row.Int(4))) ? excluded : found)
                 ),
                 .. done.Select(call => new Query(call, row => Add(row, found))),
+                .. ofPeriod.Select(call => new Query(call, AddOfPeriod)),
             ]
         );
         found.ExceptWith(excluded);
@@ -279,16 +287,24 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     {
         if (sheets.Count == 0)
             return [];
-        var ofOrganisation = $"%.{sheets.First().Organisation}.%";
+        var ofOrganisation = $"%.{sheets.First().Organisation}%";
         var counted = await database.ListAsync(
             Progress.With(campaign, path, UnitPaths.EndOf(path), ofOrganisation),
             row => (All: row.Int(0), Open: row.Int(1), Since: row.Instant(2), Sheet: row.Text(3)),
             cancel
         );
+        // work that was done before the campaign adopted its case has kept its key
+        var bySheet = counted.ToLookup(count => SheetKey.Read(count.Sheet) is { } key ? key with { Campaign = campaign } : default);
         var found =
             from sheet in sheets
-            join count in counted on sheet.ToString() equals count.Sheet
-            select new SheetProgress(sheet, count.All, count.Open, count.Since);
+            let counts = bySheet[sheet].ToArray()
+            where counts.Length > 0
+            select new SheetProgress(
+                sheet,
+                counts.Sum(count => count.All),
+                counts.Sum(count => count.Open),
+                counts.MinBy(count => count.Since.Milliseconds).Since
+            );
         return [.. found.OrderBy(part => part.Since.Milliseconds)];
     }
 }

@@ -102,6 +102,9 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     private static readonly Statement About = new(
         $"select {Columns}, s.subject_key from suggestions s where s.procedure = $1:text and s.person = $2:int and {Waits}"
     );
+    private static readonly Statement OfProcedure = new(
+        $"select {Columns} from suggestions s where s.procedure = $1:text and {Waits}"
+    );
     private static readonly Statement DropOne = new(
         "delete from suggestions where id = $1:long and dismissed_at is null"
     );
@@ -154,6 +157,9 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     /// <summary>What a procedure suggests about somebody, each with its key.</summary>
     public Task<List<(StoredSuggestion Suggestion, byte[] Key)>> AboutAsync(string procedure, PersonId person) =>
         database.ListAsync(About.With(procedure, person), row => (Of(row), row.Bytes(11)));
+
+    public Task<List<StoredSuggestion>> WaitingAsync(string procedure) =>
+        database.ListAsync(OfProcedure.With(procedure), Of);
 
     /// <summary>Returns those of the people about whom the register has recorded something since an instant.</summary>
     public async Task<List<PersonId>> ChangedAsync(PersonId[] people, Instant since)

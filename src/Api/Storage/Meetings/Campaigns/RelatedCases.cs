@@ -23,7 +23,7 @@ internal static class RelatedCases
         new(
             $"""
             select c.id, c.subject_name, coalesce(s.state, case c.status when 'finished' then 'done' when 'withdrawn' then 'ended' else 'open' end), m.definition_version, s.step, coalesce(s."row", 0), {SubCaseStatements.Days}
-            from {CaseRows.ForAnybody} c left join sub_cases s on s.case_id = c.id left join campaigns m on m.case_id = s.parent and m.step = s.step
+            from {CaseRows.ForAnybody} c left join sub_cases s on s.case_id = c.id and s.parent = c.parent left join campaigns m on m.case_id = s.parent and m.step = s.step
             where {subject} and c.procedure = $2 and c.id <> $3 order by c.opened_at, c.number
             """,
             type,

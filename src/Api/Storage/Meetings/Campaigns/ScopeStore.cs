@@ -14,7 +14,11 @@ public sealed record ScopeSubject(
     PersonId? Person,
     string Name,
     string? Excluded = null
-);
+)
+{
+    /// <summary>The number of the subject's case that the campaign adopts; null: there is none.</summary>
+    public string? Adopted { get; init; }
+}
 
 /// <summary>Reads the register as of a counting day, to determine the scope of a campaign.</summary>
 public sealed class ScopeStore(IDatabase database)

@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Cases.Projecting;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -11,69 +12,101 @@ namespace Procedures.Api.Storage.Meetings.Campaigns;
 /// <summary>The rows that a step writes, in its own commit, for the campaign that its case belongs to and for one that it launches.</summary>
 internal static class SubCaseCalls
 {
-    /// <summary>Builds a sub-case's row from its state. Returns null if the case is not a sub-case.</summary>
-    public static SubCaseRow? RowOf(CaseState @case, string unitPath, OrganisationId grassroots) =>
-        @case.Parent is not { } parent
-            ? null
-            : new SubCaseRow
-            {
-                Parent = parent.Case,
-                Step = parent.Step,
-                Row = parent.Row,
-                CaseId = @case.Id,
-                Organisation = @case.Organisation,
-                Person = @case.Subject.Person,
-                UnitPath = unitPath,
-                Grassroots = grassroots,
-                State = StateOf(@case),
-                Result = parent.Progress?.Result,
-                DoneOn = parent.Progress?.Done,
-                UndoneBy = parent.Progress?.UndoneBy,
-                Structure = parent.Progress is { Structure: > 0 and var structure } ? structure : null,
-                Shown = parent.Progress?.Shown?.GetRawText(),
-                Late = parent.Progress?.WasLate ?? false,
-                NextDue = parent.Progress?.NextDue,
-                Milestones = parent.Progress?.Milestones ?? [],
-            };
+    /// <summary>Builds a sub-case's row in one of its campaigns.</summary>
+    public static SubCaseRow RowOf(CaseState @case, ParentCase parent, string unitPath, OrganisationId grassroots) =>
+        new()
+        {
+            Parent = parent.Case,
+            Step = parent.Step,
+            Row = parent.Row,
+            CaseId = @case.Id,
+            Organisation = @case.Organisation,
+            Person = @case.Subject.Person,
+            UnitPath = unitPath,
+            Grassroots = grassroots,
+            State = StateOf(@case, parent),
+            Result = parent.Progress?.Result,
+            DoneOn = parent.Progress?.Done,
+            UndoneBy = parent.Progress?.UndoneBy,
+            Structure = parent.Progress is { Structure: > 0 and var structure } ? structure : null,
+            Shown = parent.Progress?.Shown?.GetRawText(),
+            Late = parent.Progress?.WasLate ?? false,
+            NextDue = parent.Progress?.NextDue,
+            Milestones = parent.Progress?.Milestones ?? [],
+        };
 
-    private static string StateOf(CaseState @case) =>
+    private static string StateOf(CaseState @case, ParentCase parent) =>
         @case switch
         {
             { Outcome: ScopeChange.OutOfScope or CaseEnds.Discarded } => SubCaseRow.Removed,
-            { Parent.Progress.Done: not null } => SubCaseRow.Done,
+            _ when parent.Progress?.Done is not null => SubCaseRow.Done,
             { IsClosed: true } => SubCaseRow.Ended,
             _ => SubCaseRow.Open,
         };
 
     /// <summary>
-    /// Returns the calls that store and recount a sub-case. For a new one it writes only the row, because the opener counts the whole
-    /// block.
+    /// Returns the calls that store and recount a sub-case in all its campaigns. For a new one it writes only the row, because
+    /// the opener counts the whole block.
     /// </summary>
     /// <param name="moved">the step has moved the case to another place in the tree</param>
     public static IEnumerable<Call> OfSubCase(
         CaseState? before,
-        CaseState after,
+        Accepted accepted,
         string unitPath,
         bool moved,
         OrganisationDirectory directory,
         DateOnly today
     )
     {
-        if (after.Parent is null)
+        var after = accepted.State;
+        if (after is { Parent: null, AdoptedBy: null })
             return [];
         var grassroots = GrassrootsOf(after.Organisation, directory, today);
         if (before is null)
-            return [SubCaseStatements.BeginOf(RowOf(after, unitPath, grassroots)!)];
-        var put = SubCaseStatements.PutOf(RowOf(after, unitPath, grassroots)!);
-        return !moved && put.Values.SequenceEqual(SubCaseStatements.PutOf(RowOf(before, unitPath, grassroots)!).Values)
-            ? []
-            :
-            [
-                SubCaseStatements.LockCase.With(after.Id),
-                SubCaseStatements.UncountCase.With(after.Id),
-                put,
-                SubCaseStatements.CountCase.With(after.Id),
-            ];
+            return [SubCaseStatements.BeginOf(RowOf(after, after.Parent!, unitPath, grassroots))];
+
+        var adopter = accepted.Events.Only<CaseAdopted>().FirstOrDefault()?.Campaign.Case;
+        var changes = new List<Call>();
+        var adoption = new List<Call>();
+        foreach (var campaign in after.AllCampaigns())
+        {
+            var row = RowOf(after, campaign, unitPath, grassroots);
+            var earlier = before.CountedBy().FirstOrDefault(counting => counting.Case == campaign.Case);
+            if (campaign.Case == adopter && !campaign.HasLeft)
+                adoption.AddRange(OfAdoption(row));
+            else if (earlier is null)
+                continue;
+            else if (campaign.HasLeft)
+                changes.Add(SubCaseStatements.Leave.With(row.Parent, row.Step, row.Row, after.Id));
+            else if (moved || !AreSame(row, RowOf(before, earlier, unitPath, grassroots)))
+                changes.Add(SubCaseStatements.PutOf(row));
+        }
+        if (changes.Count == 0)
+            return adoption;
+        return
+        [
+            SubCaseStatements.LockCase.With(after.Id),
+            SubCaseStatements.UncountCase.With(after.Id),
+            .. changes,
+            SubCaseStatements.CountCase.With(after.Id),
+            .. adoption,
+        ];
+    }
+
+    private static bool AreSame(SubCaseRow row, SubCaseRow other) =>
+        SubCaseStatements.PutOf(row).Values.SequenceEqual(SubCaseStatements.PutOf(other).Values);
+
+    /// <summary>The row has no case yet, so it is found by its key. If it is missing, the subject came after the launch.</summary>
+    private static Call[] OfAdoption(SubCaseRow row)
+    {
+        object?[] key = [row.Parent, row.Step, row.Row, row.Row];
+        return
+        [
+            SubCaseStatements.LockRows.With(key),
+            SubCaseStatements.UncountRows.With(key),
+            SubCaseStatements.PutOf(row with { Added = true }),
+            SubCaseStatements.CountRows.With(key),
+        ];
     }
 
     /// <summary>Whether it is one of the calls by which <see cref="OfSubCase"/> counts a case again.</summary>

@@ -308,6 +308,11 @@ internal static class SubCaseStatements
         "update sub_cases set state = 'removed', reason = $4:text where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
+    /// <summary>Stops counting a case that goes on without this campaign.</summary>
+    public static readonly Statement Leave = new(
+        "update sub_cases set state = 'removed' where parent = $1:case and step = $2:text and \"row\" = $3:long and case_id = $4:case"
+    );
+
     /// <summary>Marks a planned subject as getting no case after all.</summary>
     public static readonly Statement Exclude = new(
         "update sub_cases set state = 'excluded', reason = $4:text where parent = $1:case and step = $2:text and \"row\" = $3:long"
@@ -355,11 +360,12 @@ internal static class SubCaseStatements
         """
     );
 
-    /// <summary>Writes a record in the register for everybody who gets no case, with the reason.</summary>
+    /// <summary>Writes a record in the register for everybody who gets no case, with the reason, unless another campaign has.</summary>
     public static readonly Statement RecordExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, data)
         select $3:text, person, case when person is null then organisation end, unit_path, $4:day, $5:long, $6:text, $7:text || reason || $8:text from sub_cases where parent = $1:case and step = $2:text and state = 'excluded' and reason is not null
+        and not exists (select 1 from records r where r.person = sub_cases.person and r.kind = $3 and r.state is null and substr(r.data, 1, length($7)) = $7 and not exists (select 1 from records n where n.replaces = r.id))
         and exists (select 1 from campaigns where case_id = $1 and step = $2 and state = 'preparing') order by "row"
         """
     );

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Campaigns;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Operation.Backup;
@@ -10,7 +11,7 @@ internal static class SubCaseVerification
 {
     private static readonly Statement ReadRows = CaseBatch.InRange(
         "sub_cases",
-        $"grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days}"
+        $"grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days}, parent"
     );
 
     private static readonly Statement ReadPlace = new(
@@ -28,22 +29,25 @@ internal static class SubCaseVerification
         var faults = new List<(CaseId, string)>();
         if (cases.Count == 0)
             return faults;
-        var withoutRow = cases.ToDictionary(@case => @case.Id);
+        var withoutRow = cases
+            .SelectMany(@case => @case.CountedBy(), (@case, campaign) => (Case: @case, Campaign: campaign))
+            .ToDictionary(counted => (counted.Case.Id, counted.Campaign.Case));
         await database.ReadAsync(cancel, new Query(ReadRows.With(cases[0].Id, cases[^1].Id), row =>
             {
-                if (withoutRow.Remove(row.Case(row.LastColumn), out var @case) && !Agrees(row, @case))
-                    faults.Add((@case.Id, "its campaign status does not match its entries"));
+                var key = (row.Case(row.LastColumn), row.Case(row.LastColumn - 1));
+                if (withoutRow.Remove(key, out var counted) && !Agrees(row, counted.Case, counted.Campaign))
+                    faults.Add((counted.Case.Id, "its campaign status does not match its entries"));
             }));
-        foreach (var @case in withoutRow.Values)
-            if (!await IsReplacedAsync(database, @case, cancel))
+        foreach (var (@case, campaign) in withoutRow.Values)
+            if (!await IsReplacedAsync(database, @case, campaign, cancel))
                 faults.Add((@case.Id, "is not in the scope of any campaign"));
         return faults;
     }
 
-    private static bool Agrees(Row row, CaseState @case)
+    private static bool Agrees(Row row, CaseState @case, ParentCase campaign)
     {
         // take the stored unit path, which follows the tree, and accept that a subject was removed from the scope
-        var expected = SubCaseCalls.RowOf(@case, row.Text(1), row.Organisation(0))! with { Added = row.Flag(7) };
+        var expected = SubCaseCalls.RowOf(@case, campaign, row.Text(1), row.Organisation(0)) with { Added = row.Flag(7) };
         var stored = expected with
         {
             State = row.Text(2) == SubCaseRow.Removed ? expected.State : row.Text(2),
@@ -60,9 +64,9 @@ internal static class SubCaseVerification
     }
 
     /// <summary>Whoever is taken out of the scope and added again gets a new case, which takes the row of the closed one.</summary>
-    private static async Task<bool> IsReplacedAsync(IDatabase database, CaseState @case, CancellationToken cancel)
+    private static async Task<bool> IsReplacedAsync(IDatabase database, CaseState @case, ParentCase parent, CancellationToken cancel)
     {
-        if (@case is not { IsClosed: true, Parent: { } parent })
+        if (!@case.IsClosed)
             return false;
         return await database.AnyAsync(ReadPlace.With(parent.Case, parent.Step, parent.Row), cancel);
     }

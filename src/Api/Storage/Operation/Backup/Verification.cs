@@ -195,7 +195,7 @@ public sealed class Verification(
             VerifySeals(stored, findings);
             if (stored.IsDestroyed || stored.History.Count == 0)
                 continue;
-            if (await ReplayAsync(stored, findings, cancel) is { Parent: not null } subCase)
+            if (await ReplayAsync(stored, findings, cancel) is { } subCase and not { Parent: null, AdoptedBy: null })
                 subCases.Add(subCase);
         }
         foreach (var (id, fault) in await SubCaseVerification.RowsAsync(database, subCases, cancel))

@@ -226,24 +226,43 @@ public sealed class FigureCaseStore(
             : new(circulation, row.Organisation(1), rowCounts, row.Day(2));
     }
 
-    /// <summary>The cells in the scope of the period's campaign, and which of them have held their congress by its end; null: there was none.</summary>
+    /// <summary>
+    /// The cells in the scope of the latest campaign over each, and which of them have held their congress by the period's
+    /// end; null: there was none.
+    /// </summary>
     private async Task<IReadOnlyList<FigureCase>?> CongressesAsync(
         string path,
         FigurePeriod period,
         CancellationToken cancel
     )
     {
-        if (await CampaignAsync(period, cancel) is not var (stored, opens))
-            return null;
-        var call = ReadCongresses.With(
-            stored.Id,
-            stored.Step,
-            path,
-            UnitPaths.EndOf(path),
-            new ScopeKey(opens, 0).Row,
-            new ScopeKey(opens + 1, 0).Row
-        );
-        return await database.ListAsync(call, CongressOf, cancel);
+        var directory = referenceData.Current.Directory;
+        List<FigureCase>? cells = null;
+        var covered = new HashSet<OrganisationId>();
+        foreach (var (head, campaign, opens) in await CongressCampaignsAsync(period, cancel))
+        {
+            var unit = campaign.Adopts ? head.Organisation : directory.Root;
+            var unitPath = directory.PathAt(unit, head.LaunchedAt.Day);
+            var coversAll = unit == directory.Root || path.StartsWith(unitPath, StringComparison.Ordinal);
+            if (!coversAll && !unitPath.StartsWith(path, StringComparison.Ordinal) || covered.Contains(unit))
+                continue;
+            if (await campaigns.OfAsync([head], cancel) is not [var stored] || stored.Class.IsNeedToKnow())
+                continue;
+            var call = ReadCongresses.With(
+                stored.Id,
+                stored.Step,
+                path,
+                UnitPaths.EndOf(path),
+                new ScopeKey(opens, 0).Row,
+                new ScopeKey(opens + 1, 0).Row
+            );
+            var found = await database.ListAsync(call, CongressOf, cancel);
+            (cells ??= []).AddRange(found.Where(cell => !covered.Contains(cell.Organisation)));
+            if (coversAll)
+                break;
+            covered.UnionWith(directory.WithinAt(unit, head.LaunchedAt.Day));
+        }
+        return cells;
 
         FigureCase CongressOf(Row row)
         {
@@ -252,28 +271,21 @@ public sealed class FigureCaseStore(
         }
     }
 
-    /// <summary>The latest campaign of cells' congresses that was launched by the end of a period, and which of its procedures they are.</summary>
-    private async Task<(StoredCampaign Campaign, int Opens)?> CampaignAsync(
+    /// <summary>The campaigns of cells' congresses that were launched by the end of a period, the latest first, and which of their procedures those are.</summary>
+    private async Task<IEnumerable<(CampaignHead Head, Campaign Campaign, int Opens)>> CongressCampaignsAsync(
         FigurePeriod period,
         CancellationToken cancel
     )
     {
-        var congresses = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Congresses);
+        var definitions = referenceData.Current.Definitions;
+        var congresses = definitions.ProceduresFeeding(FigureFeed.Congresses);
         var end = Instant.StartOf(period.Last.AddDays(1));
-        foreach (
-            var head in await campaigns.LaunchedBeforeAsync(ReadScope.ForSystem, end, new CaseId(Guid.Empty), cancel)
-        )
-        {
-            if (
-                referenceData.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign
-                is not { } campaign
-            )
-                continue;
-            var opens = campaign.Opens.ToList().FindIndex(opened => congresses.Contains(opened.Procedure));
-            if (opens >= 0 && await campaigns.OfAsync([head], cancel) is [var stored] && !stored.Class.IsNeedToKnow())
-                return (stored, opens);
-        }
-        return null;
+        return from head in await campaigns.LaunchedBeforeAsync(ReadScope.ForSystem, end, new CaseId(Guid.Empty), cancel)
+            let campaign = definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign
+            where campaign is not null
+            let opens = campaign.Opens.ToList().FindIndex(opened => congresses.Contains(opened.Procedure))
+            where opens >= 0
+            select (head, campaign, opens);
     }
 
     /// <summary>Number, subject and outcome of cases that a figure counts.</summary>

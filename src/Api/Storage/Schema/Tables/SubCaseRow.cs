@@ -79,7 +79,8 @@ public sealed record SubCaseRow
                 builder.Property<DateOnly?>($"Due_{number}");
                 builder.Property<DateOnly?>($"Reached_{number}");
             }
-            builder.HasIndex(row => row.CaseId).IsUnique();
+            // a case has a row in each campaign that opened or adopted it
+            builder.HasIndex(row => row.CaseId);
             // for one unit of a campaign, and for what is late in it
             builder.HasIndex(row => new
             {
