@@ -33,6 +33,7 @@ public sealed class StoredFormatTests
         InlineData("format-1-disclosed"),
         InlineData("format-1-meeting"),
         InlineData("format-1-campaign"),
+        InlineData("format-1-adopted"),
         InlineData("format-1-beside"),
         InlineData("format-1-circle"),
         InlineData("format-1-eased"),
@@ -75,6 +76,7 @@ public sealed class StoredFormatTests
             "format-1-disclosed",
             "format-1-meeting",
             "format-1-campaign",
+            "format-1-adopted",
             "format-1-beside",
             "format-1-circle",
             "format-1-eased",
@@ -163,6 +165,7 @@ public sealed class StoredFormatTests
         InlineData("format-1-disclosed"),
         InlineData("format-1-meeting"),
         InlineData("format-1-campaign"),
+        InlineData("format-1-adopted"),
         InlineData("format-1-beside"),
         InlineData("format-1-circle"),
         InlineData("format-1-eased"),
@@ -189,6 +192,7 @@ public sealed class StoredFormatTests
             "format-1-disclosed" => Of(Disclosing()),
             "format-1-meeting" => Of(Meeting()),
             "format-1-campaign" => Of(Campaign()),
+            "format-1-adopted" => Of(Adopted()),
             "format-1-circle" => Of(Restricted()),
             "format-1-eased" => Of(RestrictionLifted()),
             "format-1-asking" => Of(Asking()),
@@ -207,6 +211,23 @@ public sealed class StoredFormatTests
         File.WriteAllText(path, JsonSerializer.Serialize(stored, Readable) + "\n");
 
         static Stored Of(ACase @case) => new(@case.Entries, JsonElement.Parse(CaseJson.Write(@case.State)));
+    }
+
+    /// <summary>One campaign adopts a running case and leaves it. Another adopts it when it has finished.</summary>
+    private static ACase Adopted()
+    {
+        var @case = Of(new WorkflowBuilder().Task("work").Finish("done").Lines("work > done"));
+        var first = new ParentCase(new(new Guid("00000000-0000-0000-0000-000000000002")), "first-1", "launch", 6)
+        {
+            Name = "Đợt của xã",
+            Unit = @case.State.Organisation,
+        };
+        var second = first with { Case = new(new Guid("00000000-0000-0000-0000-000000000003")), Unit = null };
+        @case.Does(new AdoptCase(first) { By = Actor.Clock });
+        @case.Does(new LeaveScope("Mở nhầm") { By = Actor.Clock, Campaign = first.Case });
+        @case.Completes("work");
+        @case.Does(new AdoptCase(second) { By = Actor.Clock });
+        return @case;
     }
 
     private static ACase Corrected()

@@ -180,6 +180,7 @@ internal sealed partial class Storm(Desk desk)
         var turn = new Turn(desk, new Dice(desk.Office.Today.DayNumber));
         await new PeopleChecks(turn).RunAsync();
         new TimerChecks(turn).Run();
+        await new CampaignChecks(turn).RunAsync();
         await desk.Mails.RunAsync();
         await new FigureChecks(turn).RunAsync();
         await new OutsiderChecks(turn).RunAsync();

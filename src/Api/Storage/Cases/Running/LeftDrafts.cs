@@ -59,9 +59,9 @@ internal static class LeftDrafts
         foreach (var moved in entry.Events.Only<SheetRowMoved>())
         {
             var to = moved.Row.Key;
-            var from = before.WorkItems.GetValueOrDefault(moved.WorkItem)?.Together?.Key ?? to;
-            if (from != to && from with { Campaign = to.Campaign } == to)
-                yield return MoveSheet.With(from.ToString(), to.ToString());
+            var earlier = before.WorkItems.GetValueOrDefault(moved.WorkItem)?.Together?.Key ?? to;
+            if (earlier != to && earlier with { Campaign = to.Campaign } == to)
+                yield return MoveSheet.With(earlier.ToString(), to.ToString());
         }
     }
 

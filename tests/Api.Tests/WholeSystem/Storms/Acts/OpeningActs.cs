@@ -16,6 +16,7 @@ internal static class OpeningActs
         new("open", 55, turn => OpenAsync(turn, turn.Dice.Pick(Definitions(turn))!)),
         new("open-admission", 8, turn => OpenAsync(turn, "admission")),
         new("open-campaign", 1, OpenCampaignAsync),
+        new("launch-own-campaign", 2, LaunchOwnCampaignAsync),
         new("follow-suggestion", 6, turn => AnswerSuggestionAsync(turn, "open")),
         new("dismiss-suggestion", 1, turn => AnswerSuggestionAsync(turn, "dismiss")),
     ];
@@ -47,6 +48,7 @@ internal static class OpeningActs
                 procedure = procedure.Id,
                 organisation = choice.Place.Value,
                 subject,
+                period = form!.Period?.Id,
             };
             var reply = await turn.PostAsync(starter, route, body);
             // the page must not tell beforehand that a restricted case stands in the way
@@ -96,6 +98,21 @@ internal static class OpeningActs
         var campaigns = Definitions(turn)
             .Where(definition => definition.Nodes.Values.Any(node => node.Campaign is not null));
         return OpenAsync(turn, turn.Dice.Pick(campaigns)!, "/api/campaigns");
+    }
+
+    /// <summary>A cell or a small committee goes from the start page to the launch, so that later campaigns find cases to adopt.</summary>
+    private static async Task LaunchOwnCampaignAsync(Turn turn)
+    {
+        if (
+            turn.Dice.Pick(Definitions(turn).Where(definition => definition.AdoptsCases)) is not { } procedure
+            || await OpenAsync(turn, procedure, "/api/campaigns") is not { } opened
+        )
+            return;
+        var launching = turn.About(opened);
+        // the plan, then the launch
+        for (var step = 0; step < 2 && launching.Item() is { } item; step++)
+            if (await StepForm.OpenAsync(launching, item, turn.Staff.HolderOf(item)) is { } form)
+                await form.SendAsync();
     }
 
     private static async Task AnswerSuggestionAsync(Turn turn, string verb)
