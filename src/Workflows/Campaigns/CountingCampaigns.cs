@@ -34,11 +34,7 @@ public static class CountingCampaigns
             .MinBy(campaign => campaign.Unit is { } unit ? tree.AncestorsAt(unit, on).Count : 0);
 
     /// <param name="campaign">the launching case; null: the one that opened this case</param>
-    internal static CaseState WithCampaign(
-        this CaseState @case,
-        CaseId? campaign,
-        Func<ParentCase, ParentCase> change
-    )
+    internal static CaseState WithCampaign(this CaseState @case, CaseId? campaign, Func<ParentCase, ParentCase> change)
     {
         if (campaign is null || campaign == @case.Parent?.Case)
             return @case with { Parent = change(@case.Parent!) };

@@ -123,13 +123,23 @@ public sealed record CaseAdopted(ParentCase Campaign) : CaseEvent
     // taking back the last step would restore a state without this campaign
     public override CaseState ApplyTo(CaseState @case) =>
         @case.AllCampaigns().Any(known => known.Case == Campaign.Case)
-            ? @case.WithCampaign(Campaign.Case, _ => Campaign) with { Last = null }
-            : @case with { AdoptedBy = (@case.AdoptedBy ?? []).Add(Campaign), Last = null };
+            ? @case.WithCampaign(Campaign.Case, _ => Campaign) with
+            {
+                Last = null,
+            }
+            : @case with
+            {
+                AdoptedBy = (@case.AdoptedBy ?? []).Add(Campaign),
+                Last = null,
+            };
 }
 
 /// <summary>The case goes on, but this campaign no longer counts it.</summary>
 public sealed record CampaignLeft(CaseId Campaign, string Name) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
-        @case.WithCampaign(Campaign, campaign => campaign with { HasLeft = true }) with { Last = null };
+        @case.WithCampaign(Campaign, campaign => campaign with { HasLeft = true }) with
+        {
+            Last = null,
+        };
 }

@@ -18,7 +18,8 @@ public sealed class UndoRights(
 )
 {
     /// <summary>Whether the case can be discarded. A sub-case cannot: it is removed from its campaign's scope instead.</summary>
-    public bool IsDiscardable => !@case.IsClosed && @case.Parent is null or { HasLeft: true } && definition.AllowsDiscarding;
+    public bool IsDiscardable =>
+        !@case.IsClosed && @case.Parent is null or { HasLeft: true } && definition.AllowsDiscarding;
 
     /// <summary>Whether the person opened the case, nobody else has acted, and no paper has a number.</summary>
     public bool IsAloneInIt =>

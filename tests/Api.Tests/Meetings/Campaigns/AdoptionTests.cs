@@ -103,8 +103,8 @@ public abstract class AdoptionTests : IAsyncLifetime
 
         await LaunchAsync(Commune, papersBy: "2027-01-25");
 
-        (await DueOfAsync(early)).ShouldBe(new(2027, 1, 20));
-        (await DueOfAsync(await CaseOfAsync(MemberOf(OtherCell, 4)))).ShouldBe(new(2027, 1, 25));
+        (await DueOfAsync(early)).ShouldBe(new DateOnly(2027, 1, 20));
+        (await DueOfAsync(await CaseOfAsync(MemberOf(OtherCell, 4)))).ShouldBe(new DateOnly(2027, 1, 25));
         (await drafts.FindAsync(typist, await SheetOfAsync(early))).ShouldNotBeNull();
     }
 
@@ -157,7 +157,13 @@ public abstract class AdoptionTests : IAsyncLifetime
 
         async Task AdjustAsync(string change)
         {
-            var row = new { member = member.Value, change, ground = "not-eligible", on = "2027-01-11" };
+            var row = new
+            {
+                member = member.Value,
+                change,
+                ground = "not-eligible",
+                on = "2027-01-11",
+            };
             await Forms.DoAsync(ofCommune, RatingProcedures.Step, new { rows = new[] { row } });
             await host.Get<CampaignLauncher>().RunAsync();
         }
@@ -224,7 +230,9 @@ public abstract class AdoptionTests : IAsyncLifetime
     public async Task The_province_adopts_the_screenings_and_congresses_of_a_commune(string campaign, string procedure)
     {
         await LaunchByExampleAsync(Commune);
-        (await host.CasesAsync(procedure)).Select(row => row.Organisation).ShouldBe([Cell, OtherCell], ignoreOrder: true);
+        (await host.CasesAsync(procedure))
+            .Select(row => row.Organisation)
+            .ShouldBe([Cell, OtherCell], ignoreOrder: true);
 
         var ofProvince = await LaunchByExampleAsync(DemoProvince.Province);
 
@@ -236,7 +244,9 @@ public abstract class AdoptionTests : IAsyncLifetime
         async Task<CaseId> LaunchByExampleAsync(OrganisationId unit)
         {
             var opened = (await TryOpenAsync(campaign, unit, period: null)).ShouldBeOfType<RunResult.Done>().Case;
-            var step = host.Get<DefinitionStore>().Latest(campaign)!.HumanSteps.Single(step => step.Campaign is not null);
+            var step = host.Get<DefinitionStore>()
+                .Latest(campaign)!
+                .HumanSteps.Single(step => step.Campaign is not null);
             await Forms.AdvanceToAsync(opened.Id, step.Id);
             await Forms.DoAsync(opened.Id, step.Id);
             await host.Get<CampaignLauncher>().RunAsync();

@@ -97,7 +97,12 @@ public sealed class SuggestionFinder(
             await suggestions.DropAsync(covered);
     }
 
-    private async Task<bool> IsCoveredAsync(Definition definition, OrganisationId unit, Occasion occasion, DateOnly today) =>
+    private async Task<bool> IsCoveredAsync(
+        Definition definition,
+        OrganisationId unit,
+        Occasion occasion,
+        DateOnly today
+    ) =>
         await covering.FindAsync(definition, unit, occasion.Period, referenceData.Current.Directory, today) is not null;
 
     private async Task<bool> DropObsoleteAsync(IEnumerable<PersonId> people, Instant now)
@@ -206,14 +211,14 @@ public sealed class SuggestionFinder(
         foreach (var (subject, place) in subjects.Where(candidate => inUse.At(definition.Id, candidate.Place, now.Day)))
         foreach (var suggestion in await SuggestedAsync(subject, place))
             if (!await IsCoveredAsync(definition, place, suggestion.Occasion, now.Day))
-            found.Add(
-                new(
-                    suggestions.KeyOf(subject, suggestion.Occasion),
-                    subject.Person,
-                    place,
-                    WithAddressee(suggestion, subject, current.Directory, now.Day)
-                )
-            );
+                found.Add(
+                    new(
+                        suggestions.KeyOf(subject, suggestion.Occasion),
+                        subject.Person,
+                        place,
+                        WithAddressee(suggestion, subject, current.Directory, now.Day)
+                    )
+                );
         return found;
 
         async Task<ImmutableArray<Suggestion>> SuggestedAsync(Subject subject, OrganisationId place)

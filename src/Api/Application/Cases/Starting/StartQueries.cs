@@ -184,12 +184,20 @@ public sealed class StartQueries(
     }
 
     /// <summary>A campaign is offered for the viewer's own units, not for each unit below whose post is vacant.</summary>
-    private static OrganisationId[] PlacesOffered(Definition definition, ViewContext context, OrganisationId? only, int most)
+    private static OrganisationId[] PlacesOffered(
+        Definition definition,
+        ViewContext context,
+        OrganisationId? only,
+        int most
+    )
     {
         if (only is null && definition.AdoptsCases)
         {
             var units = context.Viewer.Posts.Select(post => post.Organisation).Distinct();
-            OrganisationId[] own = [.. units.SelectMany(unit => StartPermissions.OrganisationsFor(definition, context, unit))];
+            OrganisationId[] own =
+            [
+                .. units.SelectMany(unit => StartPermissions.OrganisationsFor(definition, context, unit)),
+            ];
             if (own.Length > 0)
                 return own;
         }

@@ -174,7 +174,7 @@ public sealed class WorkItemQueries(
 
         bool IsViewersTask(WorkItem item) =>
             item.Assignees.Any(assignee => assignee.Person == viewer.Person)
-            && definition.Step(item.Step).Campaign is null;
+            && (definition.Step(item.Step).Campaign is null || item.Part == SubCases.Launching);
 
         // a step that has come back waits for something, and so does a meeting that was just called
         bool IsNew(WorkItem item) =>

@@ -170,12 +170,7 @@ public sealed class CampaignLauncher(
         return (opened, false);
     }
 
-    private OpenCase OpenCommandFor(
-        PlannedRow row,
-        StoredCampaign campaign,
-        int index,
-        ParentCase parent
-    )
+    private OpenCase OpenCommandFor(PlannedRow row, StoredCampaign campaign, int index, ParentCase parent)
     {
         var directory = referenceData.Current.Directory;
         // If a member's cell has ended, the case opens in the cell's successor. An organisation that has ended gets no case.
@@ -209,7 +204,11 @@ public sealed class CampaignLauncher(
         {
             var reason = $"{campaign.Name}: đưa ra khỏi phạm vi, {ScopeGrounds.NameOf(ground).Vi.ToLowerInvariant()}.";
             if (
-                await runner.RunAsync(@case, new LeaveScope(reason) { By = Actor.Clock, Campaign = campaign.Id }, cancel: cancel)
+                await runner.RunAsync(
+                    @case,
+                    new LeaveScope(reason) { By = Actor.Clock, Campaign = campaign.Id },
+                    cancel: cancel
+                )
                 is RunResult.Refused refused
             )
                 log.LogWarning(

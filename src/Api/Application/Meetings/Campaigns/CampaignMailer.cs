@@ -51,7 +51,9 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
                 ahead
             );
         return outbox.QueueAsync(
-            keySuffix.Length == 0 ? KeyOf(campaign, letter, today) : KeyOf($"{campaign.Id}", campaign, letter, today) + keySuffix,
+            keySuffix.Length == 0
+                ? KeyOf(campaign, letter, today)
+                : KeyOf($"{campaign.Id}", campaign, letter, today) + keySuffix,
             kind,
             null,
             campaign.Class,
@@ -67,7 +69,9 @@ public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceDa
     private string KeyOf(StoredCampaign campaign, CampaignLetter letter, DateOnly day)
     {
         var workflow = referenceData.Current.Definitions.Find(campaign.Version);
-        var sender = workflow is { AdoptsCases: true } ? $"{workflow.Id}{campaign.Launch.Period?.Id}" : $"{campaign.Id}";
+        var sender = workflow is { AdoptsCases: true }
+            ? $"{workflow.Id}{campaign.Launch.Period?.Id}"
+            : $"{campaign.Id}";
         return KeyOf(sender, campaign, letter, day);
     }
 

@@ -37,7 +37,12 @@ public sealed class CaseAdoption(
     }
 
     /// <summary>Returns what a case knows of a campaign that opens or adopts it.</summary>
-    internal static ParentCase ParentOf(StoredCampaign campaign, Campaign definition, ReferenceData current, DateOnly today)
+    internal static ParentCase ParentOf(
+        StoredCampaign campaign,
+        Campaign definition,
+        ReferenceData current,
+        DateOnly today
+    )
     {
         var given = MilestoneMoves.ParentValuesFor(campaign, definition);
         var unit = definition.Adopts
@@ -63,7 +68,9 @@ public sealed class CaseAdoption(
                 return;
             (CaseId Case, Command Command)[] commands =
             [
-                .. batch.Select(@case => (@case.Id, (Command)new AdoptCase(parent with { Row = @case.Key.Row }) { By = Actor.Clock })),
+                .. batch.Select(@case =>
+                    (@case.Id, (Command)new AdoptCase(parent with { Row = @case.Key.Row }) { By = Actor.Clock })
+                ),
             ];
             var results = await runner.RunUnrelatedSkippingRefusedAsync(commands, cancel);
             // a block has only running cases; a finished one is read from its entries

@@ -64,7 +64,11 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
             await foreach (var subject in subjects)
             {
                 if (existing.Remove(subject.Key, out var adopted))
-                    yield return subject with { Excluded = null, Adopted = adopted.Number };
+                    yield return subject with
+                    {
+                        Excluded = null,
+                        Adopted = adopted.Number,
+                    };
                 else if (TakesPart(subject.Organisation, opens, organisation, referenceData))
                     yield return subject;
             }
@@ -113,7 +117,9 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
         var period = PeriodOf(search);
         var path = referenceData.Directory.ReachAt(top, clock.Today);
         var since = launch.On.AddMonths(-MonthsOfFinishedCases);
-        foreach (var found in await adoptions.FindAsync(new(index, opens.Procedure, path, period, since), stored, cancel))
+        foreach (
+            var found in await adoptions.FindAsync(new(index, opens.Procedure, path, period, since), stored, cancel)
+        )
             if (period is not null || !found.IsClosed || await WasInScopeAsync(found, search, cancel))
                 latest[found.Key] = found;
         return latest;

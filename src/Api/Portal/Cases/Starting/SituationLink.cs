@@ -31,10 +31,10 @@ public sealed record SituationLink(Situation Situation, string About, string Add
 
     public static string AddressOf(StartOffer offer, GivenSubject given, Situation? situation = null) =>
         offer.Existing?.Address
-            ?? Addresses.With(
-                $"/cases/start/{Uri.EscapeDataString(offer.Procedure.Id)}",
-                ("situation", situation?.Id),
-                ("member", $"{given.Member}"),
-                ("organisation", $"{given.Organisation}")
-            );
+        ?? Addresses.With(
+            $"/cases/start/{Uri.EscapeDataString(offer.Procedure.Id)}",
+            ("situation", situation?.Id),
+            ("member", $"{given.Member}"),
+            ("organisation", $"{given.Organisation}")
+        );
 }

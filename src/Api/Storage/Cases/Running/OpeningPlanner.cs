@@ -96,8 +96,15 @@ internal sealed class OpeningPlanner(
         var period = accepted.State.Occasion?.Period;
         if (
             command.Parent is null
-            && await CoveringCampaigns.FindAsync(read, definition, command.Organisation, period, current.Directory, now.Day)
-            is { } covering
+            && await CoveringCampaigns.FindAsync(
+                read,
+                definition,
+                command.Organisation,
+                period,
+                current.Directory,
+                now.Day
+            )
+                is { } covering
         )
             return (new RunResult.Refused(covering.Refusal, covering.Id), null);
         var done = new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version);

@@ -287,24 +287,16 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     {
         if (sheets.Count == 0)
             return [];
-        var ofOrganisation = $"%.{sheets.First().Organisation}%";
+        var ofOrganisation = $"%.{sheets.First().Organisation}.%";
         var counted = await database.ListAsync(
             Progress.With(campaign, path, UnitPaths.EndOf(path), ofOrganisation),
             row => (All: row.Int(0), Open: row.Int(1), Since: row.Instant(2), Sheet: row.Text(3)),
             cancel
         );
-        // work that was done before the campaign adopted its case has kept its key
-        var bySheet = counted.ToLookup(count => SheetKey.Read(count.Sheet) is { } key ? key with { Campaign = campaign } : default);
         var found =
             from sheet in sheets
-            let counts = bySheet[sheet].ToArray()
-            where counts.Length > 0
-            select new SheetProgress(
-                sheet,
-                counts.Sum(count => count.All),
-                counts.Sum(count => count.Open),
-                counts.MinBy(count => count.Since.Milliseconds).Since
-            );
+            join count in counted on sheet.ToString() equals count.Sheet
+            select new SheetProgress(sheet, count.All, count.Open, count.Since);
         return [.. found.OrderBy(part => part.Since.Milliseconds)];
     }
 }

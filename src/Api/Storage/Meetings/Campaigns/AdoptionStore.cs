@@ -48,11 +48,15 @@ public sealed class AdoptionStore(IDatabase database)
 
     /// <summary>Returns the cases whose subjects have no case in the campaign and were not removed from it, the oldest first.</summary>
     /// <param name="campaign">null: it has no rows yet</param>
-    public Task<List<AdoptableCase>> FindAsync(AdoptionSearch search, StoredCampaign? campaign, CancellationToken cancel)
+    public Task<List<AdoptableCase>> FindAsync(
+        AdoptionSearch search,
+        StoredCampaign? campaign,
+        CancellationToken cancel
+    )
     {
         object?[] values =
         [
-            campaign?.Id ?? default,
+            campaign?.Id ?? new CaseId(Guid.Empty),
             campaign?.Step ?? "",
             new ScopeKey(search.Opens, 0).Row,
             search.Procedure,

@@ -51,10 +51,11 @@ public sealed class CoveringCampaigns(IDatabase database)
         var path = directory.PathAt(unit, today);
         return await read.OneAsync<CoveringCampaign?>(
             Read.With(definition.Id, path, UnitPaths.EndOf(path), period?.Id),
-            row => new(
-                row.Case(0),
-                CampaignRefusals.Covered(row.Text(1), directory.NameOf(row.Organisation(2)), row.Instant(3).Day)
-            )
+            row =>
+                new(
+                    row.Case(0),
+                    CampaignRefusals.Covered(row.Text(1), directory.NameOf(row.Organisation(2)), row.Instant(3).Day)
+                )
         );
     }
 }

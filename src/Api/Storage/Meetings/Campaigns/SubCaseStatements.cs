@@ -310,7 +310,7 @@ internal static class SubCaseStatements
 
     /// <summary>Stops counting a case that goes on without this campaign.</summary>
     public static readonly Statement Leave = new(
-        "update sub_cases set state = 'removed' where parent = $1:case and step = $2:text and \"row\" = $3:long and case_id = $4:case"
+        "update sub_cases set reason = case when state = 'removed' then reason else 'other' end, state = 'removed' where parent = $1:case and step = $2:text and \"row\" = $3:long and case_id = $4:case"
     );
 
     /// <summary>Marks a planned subject as getting no case after all.</summary>

@@ -47,7 +47,10 @@ internal static class SubCaseVerification
     private static bool Agrees(Row row, CaseState @case, ParentCase campaign)
     {
         // take the stored unit path, which follows the tree, and accept that a subject was removed from the scope
-        var expected = SubCaseCalls.RowOf(@case, campaign, row.Text(1), row.Organisation(0)) with { Added = row.Flag(7) };
+        var expected = SubCaseCalls.RowOf(@case, campaign, row.Text(1), row.Organisation(0)) with
+        {
+            Added = row.Flag(7),
+        };
         var stored = expected with
         {
             State = row.Text(2) == SubCaseRow.Removed ? expected.State : row.Text(2),
@@ -64,7 +67,12 @@ internal static class SubCaseVerification
     }
 
     /// <summary>Whoever is taken out of the scope and added again gets a new case, which takes the row of the closed one.</summary>
-    private static async Task<bool> IsReplacedAsync(IDatabase database, CaseState @case, ParentCase parent, CancellationToken cancel)
+    private static async Task<bool> IsReplacedAsync(
+        IDatabase database,
+        CaseState @case,
+        ParentCase parent,
+        CancellationToken cancel
+    )
     {
         if (!@case.IsClosed)
             return false;

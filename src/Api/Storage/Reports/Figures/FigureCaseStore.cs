@@ -280,7 +280,12 @@ public sealed class FigureCaseStore(
         var definitions = referenceData.Current.Definitions;
         var congresses = definitions.ProceduresFeeding(FigureFeed.Congresses);
         var end = Instant.StartOf(period.Last.AddDays(1));
-        return from head in await campaigns.LaunchedBeforeAsync(ReadScope.ForSystem, end, new CaseId(Guid.Empty), cancel)
+        return from head in await campaigns.LaunchedBeforeAsync(
+                ReadScope.ForSystem,
+                end,
+                new CaseId(Guid.Empty),
+                cancel
+            )
             let campaign = definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign
             where campaign is not null
             let opens = campaign.Opens.ToList().FindIndex(opened => congresses.Contains(opened.Procedure))

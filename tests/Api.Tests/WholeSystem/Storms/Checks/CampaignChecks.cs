@@ -13,9 +13,7 @@ internal sealed class CampaignChecks(Turn turn)
     {
         CaseState[] cases =
         [
-            .. turn.Desk.Cases.All.Where(@case =>
-                @case.Outcome is not (CaseEnds.Discarded or ScopeChange.OutOfScope)
-            ),
+            .. turn.Desk.Cases.All.Where(@case => @case.Outcome is not (CaseEnds.Discarded or ScopeChange.OutOfScope)),
         ];
         CheckOneCaseEach(cases);
         var counted = cases
