@@ -80,7 +80,7 @@ public sealed class StartPageTests(AHost host)
     }
 
     [Fact]
-    public async Task A_campaign_of_the_province_is_not_opened_for_one_commune()
+    public async Task The_province_does_not_open_a_campaign_for_one_commune()
     {
         var officer = await AtAsync("chuyenvien.tinh", "/cases/start/rating-campaign");
         officer.Texts(Offered).ShouldBe(["Đảng bộ tỉnh Lam Giang"]);

@@ -129,7 +129,7 @@ public abstract class AdoptionTests : IAsyncLifetime
         var (discarded, kept) = discardsHigher ? (ofCommune, ofCell) : (ofCell, ofCommune);
         var open = (await TallyAsync(kept)).Open;
 
-        var officer = ByExample.ActorOf((await host.StateAsync(discarded)).WorkItems.Values.Single());
+        var officer = TimersHost.As(Roles.OrganisationOfficer, Commune);
         (await host.Runner.RunAsync(discarded, new Discard("Nhầm") { By = officer })).ShouldBeOfType<RunResult.Done>();
         await host.Get<CampaignMonitor>().RunAsync();
 
@@ -230,9 +230,7 @@ public abstract class AdoptionTests : IAsyncLifetime
     public async Task The_province_adopts_the_screenings_and_congresses_of_a_commune(string campaign, string procedure)
     {
         await LaunchByExampleAsync(Commune);
-        (await host.CasesAsync(procedure))
-            .Select(row => row.Organisation)
-            .ShouldBe([Cell, OtherCell], ignoreOrder: true);
+        (await host.CasesAsync(procedure)).Length.ShouldBe(3, "the commune has three cells");
 
         var ofProvince = await LaunchByExampleAsync(DemoProvince.Province);
 

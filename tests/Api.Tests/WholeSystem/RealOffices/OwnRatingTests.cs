@@ -37,7 +37,8 @@ public sealed class OwnRatingTests(WalkedRealOffice office) : IClassFixture<Walk
     private async Task<CaseId> LaunchAsync(string official)
     {
         var page = await tasks.OpenAsync(official, "/");
-        await page.OpenAsync(page.Find("a[href='/cases/start']")!.GetAttribute("href")!);
+        page.Html.ShouldContain("href=\"/cases/start\"");
+        await page.OpenAsync("/cases/start");
         await page.OpenAsync(page.All("a").First(link => Screen.Words(link) == Situation).GetAttribute("href")!);
         foreach (var press in (string[])["create", "continue", "launch"])
         {
