@@ -104,7 +104,7 @@ public sealed class StartPageTests(AHost host)
         await openedLater.PostAsync("start", province);
 
         secondTab.Address.ShouldBe(firstTab.Address, "it has only repeated the first");
-        openedLater.Link("Đang có hồ sơ").ShouldStartWith("/cases/");
+        openedLater.Link("Đã có hồ sơ").ShouldStartWith("/cases/");
     }
 
     [Theory]
