@@ -30,12 +30,11 @@ public sealed record SituationLink(Situation Situation, string About, string Add
     }
 
     public static string AddressOf(StartOffer offer, GivenSubject given, Situation? situation = null) =>
-        offer.Existing is { Case: { } existing }
-            ? $"/cases/{existing}"
-            : Addresses.With(
-                $"/cases/start/{Uri.EscapeDataString(offer.Procedure.Id)}",
-                ("situation", situation?.Id),
-                ("member", $"{given.Member}"),
-                ("organisation", $"{given.Organisation}")
-            );
+        offer.Existing?.Address
+        ?? Addresses.With(
+            $"/cases/start/{Uri.EscapeDataString(offer.Procedure.Id)}",
+            ("situation", situation?.Id),
+            ("member", $"{given.Member}"),
+            ("organisation", $"{given.Organisation}")
+        );
 }
