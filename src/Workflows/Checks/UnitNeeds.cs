@@ -77,6 +77,7 @@ public sealed class UnitNeeds
             {
                 if (
                     PlaceOf(place, peers[0], competence, role) is not { } at
+                    || directory.IsOutside(at, day)
                     || directory.Roles.Find(role)?.At.Contains(TypeOf(at)) != true
                 )
                     continue;
@@ -162,7 +163,7 @@ public sealed class UnitNeeds
     }
 
     private bool HasSeats(Seat seat) =>
-        seat.Body != Bodies.CellMeeting && directory.Bodies.IsAt(seat.Body, TypeOf(seat.Organisation));
+        seat.Body != Bodies.CellMeeting && !directory.IsOutside(seat.Organisation, day) && directory.Bodies.IsAt(seat.Body, TypeOf(seat.Organisation));
 
     private string TypeOf(OrganisationId organisation) => directory.TypeAt(organisation, day);
 }

@@ -83,7 +83,29 @@ public sealed record Organisation(
 
     /// <summary>Returns its flags on a day.</summary>
     public IEnumerable<string> MarksAt(DateOnly on) =>
-        Flags.Where(flag => flag.Covers(on) && !IsFormerKind(flag)).Select(flag => flag.Value);
+        Flags.Where(flag => flag.Covers(on) && IsMark(flag)).Select(flag => flag.Value);
+
+    /// <summary>Former kinds and board names are stored among the flags too.</summary>
+    internal static bool IsMark(Dated<string> flag) => !IsFormerKind(flag) && !IsBoard(flag);
+
+    private static bool IsBoard(Dated<string> flag) => BoardName.FromFlag(flag.Value) is not null;
+
+    /// <summary>Every name that its organisation board has had, apart from the usual one.</summary>
+    public IEnumerable<BoardName> Boards => Flags.Select(flag => BoardName.FromFlag(flag.Value)).OfType<BoardName>();
+
+    /// <summary>Returns what its organisation board is called on a day; null if it has the usual name.</summary>
+    public BoardName? BoardAt(DateOnly on) =>
+        Flags.FirstOrDefault(flag => flag.Covers(on) && IsBoard(flag)) is { } row ? BoardName.FromFlag(row.Value) : null;
+
+    /// <summary>Returns the organisation with another board name from a day on. Earlier days keep theirs.</summary>
+    internal Organisation WithBoard(BoardName? board, DateOnly from)
+    {
+        // a name that is replaced on its first day stays as an empty period, because a paper may have its symbol
+        var earlier = Flags
+            .Select(flag => IsBoard(flag) && !(flag.To < from) ? flag with { To = from.AddDays(-1) } : flag)
+            .Where(flag => (flag.Value, flag.From) != (board?.AsFlag, from));
+        return this with { Flags = board is null ? [.. earlier] : [.. earlier, new(board.AsFlag, from)] };
+    }
 
     public bool HasFlag(string flag, DateOnly on) => Flags.Any(row => row.Value == flag && row.Covers(on));
 

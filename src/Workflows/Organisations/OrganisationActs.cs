@@ -127,6 +127,10 @@ public static partial class OrganisationActs
                 founding.From
             )
         );
+        created = created.WithBoard(BoardName.Of(profile), founding.From) with
+        {
+            ProvisionalCode = founding.HasProvisionalCode,
+        };
         return new(
             null,
             [created],
@@ -191,11 +195,11 @@ public static partial class OrganisationActs
         }
         if (errors.Count > 0)
             return Refuse(errors);
-        var after = Apply(fields.Aggregate(current, (result, field) => field.Take(result, wanted)), organisation) with
-        {
-            Types = types,
-            Flags = flags,
-        };
+        var edited = fields.Aggregate(current, (result, field) => field.Take(result, wanted));
+        var after = Apply(edited, organisation) with { Types = types, Flags = flags };
+        // a correction begins today too, so that earlier papers keep the board's name
+        if (BoardName.Of(edited) != BoardName.Of(current))
+            after = after.WithBoard(BoardName.Of(edited), edit.From ?? facts.Today);
         // signed papers keep the name under which they were signed
         if (after.Name != organisation.Name || after.NameEn != organisation.NameEn || after.Place != organisation.Place)
             after = after with
@@ -393,6 +397,8 @@ public static partial class OrganisationActs
             Code = Dotted(typed.Code),
             Place = TidyOrNull(typed.Place),
             Symbol = TidyOrNull(typed.Symbol),
+            Board = TidyOrNull(typed.Board),
+            BoardSymbol = TidyOrNull(typed.BoardSymbol),
             Kind = TidyOrNull(typed.Kind),
             Area = TidyOrNull(typed.Area),
         };
@@ -430,6 +436,8 @@ public static partial class OrganisationActs
             errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose a sector from the list."));
         if (profile.Area is { } area && !OrganisationAreas.IsKnown(area))
             errors.TryAdd("area", new("Đề nghị chọn khu vực trong danh sách.", "Choose the area from the list."));
+        if (BoardName.Of(profile)?.FaultBeside(profile.Symbol) is var (field, sentence))
+            errors.TryAdd(field, sentence);
         if (!CodePattern().IsMatch(profile.Code))
             errors.TryAdd(
                 "code",
@@ -501,7 +509,7 @@ public static partial class OrganisationActs
         [
             // a flag that was wrong from the start gets an end before its first day
             .. rows.Select(row =>
-                row.To is null && !wanted.Contains(row.Value)
+                row.To is null && Organisation.IsMark(row) && !wanted.Contains(row.Value)
                     ? row with
                     {
                         To = (from is { } day && day > row.From ? day : row.From).AddDays(-1),

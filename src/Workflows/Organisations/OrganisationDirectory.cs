@@ -18,6 +18,7 @@ public sealed partial class OrganisationDirectory
     private readonly Dictionary<PersonId, string> names = [];
     private readonly Lazy<ILookup<PersonId, BodyMember>> seatsOfPerson;
     private readonly ILookup<OrganisationId, Organisation> predecessors;
+    private readonly Organisation[] everStandalone;
     private readonly Recent<(OrganisationId, DateOnly), string> paths;
 
     /// <summary>
@@ -52,6 +53,9 @@ public sealed partial class OrganisationDirectory
             .ToDictionary(group => group.Key, group => group.Order().ToImmutableArray());
         predecessors = all.Where(organisation => organisation.Successor is not null)
             .ToLookup(organisation => organisation.Successor!.Value);
+        everStandalone = Array.FindAll(all, organisation =>
+            organisation.Flags.Any(flag => flag.Value == OrganisationFlags.Standalone)
+        );
         var held = positions.OrderBy(post => post.Id).ToArray();
         posts = held.GroupBy(post => (post.Organisation, post.Role))
             .ToDictionary(group => group.Key, group => group.ToImmutableArray());

@@ -15,6 +15,12 @@ public sealed record OrganisationProfile(
     CommitteeTerm? Term = null
 )
 {
+    /// <summary>What the committee calls its organisation board; null: the usual name.</summary>
+    public string? Board { get; init; }
+
+    /// <summary>The board's symbol in the numbers of its papers; null: the initials of its name.</summary>
+    public string? BoardSymbol { get; init; }
+
     public static OrganisationProfile Of(Organisation one, DateOnly on) =>
         new(
             one.Name,
@@ -27,7 +33,11 @@ public sealed record OrganisationProfile(
             one.Place,
             one.Symbol,
             one.Term
-        );
+        )
+        {
+            Board = one.BoardAt(on)?.Name,
+            BoardSymbol = one.BoardAt(on)?.OwnSymbol,
+        };
 
     public static string Joined(IEnumerable<string> flags)
     {
@@ -97,6 +107,18 @@ public sealed record OrganisationField(
             new("Ký hiệu văn bản", "Reference code on papers"),
             profile => profile.Symbol,
             (profile, from) => profile with { Symbol = from.Symbol }
+        ),
+        new(
+            "board",
+            new("Tên ban làm công tác tổ chức", "Name of the organisation board"),
+            profile => profile.Board,
+            (profile, from) => profile with { Board = from.Board }
+        ),
+        new(
+            "boardSymbol",
+            new("Ký hiệu văn bản của ban", "Reference code of the board"),
+            profile => profile.BoardSymbol,
+            (profile, from) => profile with { BoardSymbol = from.BoardSymbol }
         ),
         new(
             "term",

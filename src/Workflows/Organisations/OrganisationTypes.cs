@@ -77,8 +77,15 @@ public static class OrganisationFlags
     /// <summary>The cell is divided into Party groups, which may meet each by itself.</summary>
     public const string PartyGroups = "party-groups";
 
+    /// <summary>
+    /// The committee uses the system alone, and its province is outside. Setup records this. It is not among <see cref="All"/>, so no list
+    /// and no competence table can name it.
+    /// </summary>
+    public const string Standalone = "standalone";
+
     private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>
     {
+        [Standalone] = new("Tỉnh ủy chưa dùng hệ thống", "The province is outside the system"),
         [DelegatedToAdmit] = new("Được ủy quyền kết nạp", "Authorised to admit members"),
         [EthnicMinority] = new("Đồng bào dân tộc thiểu số", "Ethnic minority"),
         [Border] = new("Biên giới", "Border"),

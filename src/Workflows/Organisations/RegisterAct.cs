@@ -135,6 +135,9 @@ public sealed record FoundOrganisation(
     PaperMark? Paper = null
 ) : OrganisationAct(default(OrganisationId))
 {
+    /// <summary>See <see cref="Organisations.Organisation.ProvisionalCode"/>.</summary>
+    public bool HasProvisionalCode { get; init; }
+
     [JsonIgnore]
     public override string Name => "organisation-founded";
 

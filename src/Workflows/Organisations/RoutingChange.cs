@@ -83,6 +83,7 @@ internal sealed class RoutingComparison(
         before.ParentAt(id, on) != after.ParentAt(id, then)
         || before.TypeAt(id, on) != after.TypeAt(id, then)
         || before.SuccessorAt(id, on) != after.SuccessorAt(id, then)
+        || before.IsOutside(id, on) != after.IsOutside(id, then)
         || OrganisationFlags.All.Any(flag => before.HasFlag(id, flag, on) != after.HasFlag(id, flag, then));
 
     private Text PlaceWords(OrganisationId id)

@@ -50,6 +50,8 @@ internal static class CommonFields
         new("paper.code", new("Mã mẫu trong hồ sơ", "Dossier code"), Paper),
         new("paper.series", new("Ký hiệu sau số", "Number suffix"), Paper),
         new("paper.amends", new("Số, ngày của danh sách được sửa đổi", "Number and date of the amended list"), Paper),
+        new("paper.board", new("Tên riêng của ban tổ chức", "Own name of the organisation board"), Paper),
+        new("paper.provinceBoard", new("Ban tổ chức của tỉnh ủy", "The province’s organisation board"), Paper),
         new("paper.issuerName", new("Cơ quan ban hành", "Issued by"), Paper),
         new("paper.issuer", new("Cơ quan ban hành, chữ hoa", "Issued by, in capitals"), Paper),
         new("paper.committee", new("Cấp ủy của cơ quan ban hành", "Issuer’s own committee"), Paper),

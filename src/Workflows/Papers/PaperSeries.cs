@@ -32,6 +32,16 @@ public static class PaperSeries
     /// <summary>Whether the series is that of an organisation board.</summary>
     public static bool IsOfBoard(string series) => SymbolOf(series) is Board or Board + Province;
 
+    /// <summary>Whether the series is that of this committee's board, under any symbol that the board has had.</summary>
+    public static bool IsOfBoard(string series, Organisation? committee) =>
+        IsOfBoard(series)
+        || committee?.Boards.Any(board => SymbolOf(series) == board.Symbol || SymbolOf(series) == board.Symbol + Province)
+            == true;
+
+    /// <summary>Whether a board that took this symbol would share its books with another body.</summary>
+    internal static bool IsOfAnotherBody(string symbol) =>
+        symbol is Cell or Committee or Province or Commission or Commission + Province or Congress;
+
     /// <summary>Whether the series is that of an inspection commission.</summary>
     public static bool IsOfCommission(string series) => SymbolOf(series) is Commission or Commission + Province;
 
@@ -56,7 +66,7 @@ public static class PaperSeries
         var isProvince = issuer == tree.Root;
         if (IsOfOrganisation(drawn))
             return With(drawn, organisation.Symbol ?? (isProvince ? Province : Committee));
-        var organ = IsOfBoard(drawn) ? Board : Commission;
+        var organ = IsOfBoard(drawn) ? organisation.BoardAt(on)?.Symbol ?? Board : Commission;
         return With(drawn, isProvince ? organ + Province : organ);
     }
 

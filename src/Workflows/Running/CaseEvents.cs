@@ -354,6 +354,13 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
     /// <summary>The number is shared: another case of the same list has already taken it.</summary>
     public bool Again { get; init; }
 
+    /// <summary>A province outside the system issued it. It is in no book here, and is not printed.</summary>
+    public bool IsOutside { get; init; }
+
+    /// <summary>Whether it gets a line in its book.</summary>
+    [JsonIgnore]
+    public bool TakesNumber => !Again && !IsOutside;
+
     /// <summary>The register of papers had held the number for this paper.</summary>
     public bool Held { get; init; }
 

@@ -28,6 +28,7 @@ internal sealed partial class Run
     internal LateEntry LateEntry => field ??= new(this);
 
     internal PaperEntries PaperEntries => field ??= new(this);
+    internal OutsideSteps Outside => field ??= new(this);
 
     internal SameDayMeetings SameDayMeetings => field ??= new(this);
     internal BirthDates BirthDates => field ??= new(this);

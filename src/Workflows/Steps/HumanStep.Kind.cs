@@ -108,6 +108,9 @@ public abstract partial record HumanStep
     /// <summary>The step has no assignee. The system starts and completes it.</summary>
     public virtual bool IsUnattended => false;
 
+    /// <summary>A province outside the system does the step, and an officer enters it from that province's paper.</summary>
+    public virtual bool IsOutside => false;
+
     /// <summary>A second person, named in the field <c>secondPerson</c>, confirms what was entered.</summary>
     public virtual bool IsConfirmed => false;
 

@@ -163,6 +163,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/seats/suggestions",
             "/organisations/cells",
             "/administration/approvers",
+            "/administration/office",
             "/administration/contacts?organisation=12",
             "/administration/systems",
             "/administration/anchors",

@@ -76,7 +76,7 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
         return new(
             contact.Person.Value,
             contact.Name,
-            Post: post is null ? place : $"{context.Role(post.Role)}, {place}",
+            Post: post is null ? place : $"{context.Role(post.Role, post.Organisation)}, {place}",
             contact.Email,
             ContactWords.InNationalFormat(contact.Phone),
             NeedsApproval: isRuleInForce

@@ -206,7 +206,7 @@ public sealed class PostQueries(
                         context.OrganisationWithParents(place),
                         committee,
                         role,
-                        context.Role(role),
+                        context.Role(role, place),
                         person?.Value,
                         name,
                         isOffer,
@@ -223,6 +223,9 @@ public sealed class PostQueries(
         // A sectional committee only appraises. The grassroots committee above it does its organisation work.
         bool IsNeeded(string role, OrganisationId place)
         {
+            // the posts of a province that is outside are listed only to somebody who asks for them
+            if (within is null && directory.IsOutside(place, today))
+                return false;
             if (role != Roles.OrganisationOfficer)
                 return RequiredRoles.Contains(role);
             var type = directory.TypeAt(place, today);

@@ -208,7 +208,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                     .Select(post => new UserPostView(
                         post.Id,
                         post.Role,
-                        context.Role(post.Role),
+                        context.Role(post.Role, post.Organisation),
                         context.Organisation(post.Organisation),
                         context.OrganisationWithParents(post.Organisation),
                         post.From,

@@ -78,7 +78,7 @@ internal sealed class CaseExport(
                                 line.Holders.Select(assignee => new AssigneeView(
                                     assignee.UserName,
                                     assignee.Name,
-                                    context.Role(assignee.Role),
+                                    context.Role(assignee.Role, assignee.Organisation),
                                     "",
                                     assignee.How,
                                     assignee.Person.Value

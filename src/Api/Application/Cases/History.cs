@@ -67,7 +67,7 @@ internal static class History
     /// </summary>
     private static string Post(string role, OrganisationId? organisation, ViewContext context) =>
         organisation is { } at && context.Organisations.Roles.IsOfOrganisation(role)
-            ? $"{context.Role(role)}, {context.OrganisationName(at)}"
+            ? $"{context.Role(role, at)}, {context.OrganisationName(at)}"
             : context.Role(role);
 
     /// <summary>Orders the lines of an entry: first what the person did, then its consequences.</summary>

@@ -199,6 +199,8 @@ internal sealed class HistorySentences(
                 amendment.Reason,
                 issued.Paper.Step
             ),
+            // the line of its step names the province's paper
+            PaperIssued { IsOutside: true } => null,
             PaperIssued issued => DescribeIssue(issued.Paper),
             PaperScanned scanned => Line(
                 "paper-scanned",

@@ -22,7 +22,7 @@ public sealed class StrandedWork(StrandedWorkStore store, ViewContexts views)
             return new StrandedHolderView(
                 assignee.Person.Value,
                 assignee.Name,
-                $"{context.Role(assignee.Role)}, {organisation}",
+                $"{context.Role(assignee.Role, assignee.Organisation)}, {organisation}",
                 assignee.Items
             );
         });

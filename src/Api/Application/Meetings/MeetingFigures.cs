@@ -155,6 +155,24 @@ public sealed class MeetingFigures(
         );
     }
 
+    /// <summary>Returns the outcomes of this month's regular meetings, by the unit directly below. An open meeting has none.</summary>
+    public async Task<ILookup<int, string?>> ThisMonthAsync(Viewer viewer, OrganisationId top)
+    {
+        var current = referenceData.Current;
+        var today = viewer.Today;
+        var meetings = await store.OfAsync(
+            viewer.ForReads(),
+            current.Directory.ReachAt(top, today),
+            current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
+            [StartedPeriods(today.Year, monthsEach: 1, today)[^1].Id],
+            CancellationToken.None
+        );
+        return meetings.ToLookup(meeting => UnitOf(meeting.Cell).Value, meeting => meeting.Outcome);
+
+        OrganisationId UnitOf(OrganisationId cell) =>
+            current.Directory.AncestorsAt(cell, today).TakeWhile(above => above != top).LastOrDefault(cell);
+    }
+
     private static Period[] StartedPeriods(int year, int monthsEach, DateOnly today) =>
         Enumerable
             .Range(0, 12 / monthsEach)

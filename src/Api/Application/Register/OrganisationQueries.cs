@@ -198,7 +198,7 @@ public sealed class OrganisationQueries(
     internal static PostView Post(Position post, ViewContext context) =>
         new(
             post.Role,
-            context.Role(post.Role),
+            context.Role(post.Role, post.Organisation),
             context.Organisation(post.Organisation),
             post.Person.Value,
             post.Name,
@@ -220,7 +220,7 @@ public sealed class OrganisationQueries(
             OrganisationTypes.LabelOf(type).In(context.Language),
             directory.ParentAt(id, context.Today)?.Value,
             organisation.Area,
-            [.. organisation.Flags.Where(flag => flag.Covers(context.Today)).Select(flag => flag.Value)],
+            [.. organisation.MarksAt(context.Today)],
             null,
             directory.ChildrenAt(id, context.Today).Count(),
             [.. directory.AncestorsAt(id, context.Today).Select(context.Organisation)],

@@ -24,6 +24,9 @@ internal static class RegisterAccess
         var mayGain = guard.By.Administrator || guard.OwnPosts.Any(post => guard.Posts.Oversees(post.Role));
         Position[] posts = mayGain && after is not null ? [.. guard.Posts.Gained(before, after, guard.Today)] : [];
         Text[] moves = mayGain && after is not null ? [.. Moves(before, after)] : [];
+        // this decides who approves for the whole installation, so nobody changes it alone
+        if (after is not null && after.OfficeAt(guard.Today) is var office && office != before.OfficeAt(guard.Today))
+            moves = [.. moves, HighestOffice(after.LabelOf(office))];
         if (posts.Length + moves.Length + addresses.Length == 0)
             return null;
 
@@ -136,6 +139,12 @@ internal static class RegisterAccess
                 );
         }
     }
+
+    private static Text HighestOffice(Text name) =>
+        new(
+            $"{name.Vi} là cấp cao nhất dùng hệ thống, và duyệt các đề nghị chung",
+            $"{name.En} becomes the highest office in the system, and approves the requests that concern everybody"
+        );
 
     private static bool Differ<T>(IEnumerable<Dated<T>> old, IEnumerable<Dated<T>> updated) =>
         !old.Select(period => period.Value).SequenceEqual(updated.Select(period => period.Value));

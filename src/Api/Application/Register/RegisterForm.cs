@@ -171,6 +171,8 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf, IEnumera
             Flags = Flags(current.Flags),
             Place = ReadText("place", current.Place),
             Symbol = ReadText("symbol", current.Symbol),
+            Board = ReadText("board", current.Board),
+            BoardSymbol = ReadText("boardSymbol", current.BoardSymbol),
             Term = ReadTerm(current),
         };
 

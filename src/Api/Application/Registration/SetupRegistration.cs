@@ -8,6 +8,7 @@ public static class SetupRegistration
     public static IServiceCollection AddSetup(this IServiceCollection services) =>
         services
             .AddSingleton<SetupWizard>()
+            .AddSingleton<OfficeCommands>()
             .AddSingleton<AccountSteps>()
             .AddSingleton<StaffingQueries>()
             .AddSingleton<StaffingCommands>()

@@ -7,9 +7,9 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>The cells that a list of members names and the register lacks. The import offers to create them.</summary>
 public sealed partial class MissingCells
 {
-    private const string QuestionId = "new-cells",
-        Create = "create",
-        DoNotCreate = "no";
+    public const string QuestionId = "new-cells",
+        Create = "create";
+    private const string DoNotCreate = "no";
     private const int MaxNamed = 30,
         MaxNameLength = 200;
 

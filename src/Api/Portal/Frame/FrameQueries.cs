@@ -22,7 +22,7 @@ internal sealed class FrameQueries(ViewContexts views)
             .Select(post => context.Organisation(post.Organisation).Name)
             .FirstOrDefault();
         var posts = viewer
-            .Posts.Select(post => $"{context.Role(post.Role)}, {context.OrganisationWithParents(post.Organisation)}")
+            .Posts.Select(post => $"{context.Role(post.Role, post.Organisation)}, {context.OrganisationWithParents(post.Organisation)}")
             .Distinct()
             .ToArray();
         return new FrameView(
@@ -32,7 +32,7 @@ internal sealed class FrameQueries(ViewContexts views)
             ViewerMenu.Of(context)
         )
         {
-            Role = viewer.Posts.Select(post => context.Role(post.Role)).FirstOrDefault(),
+            Role = viewer.Posts.Select(post => context.Role(post.Role, post.Organisation)).FirstOrDefault(),
             HasNoPassword = viewer.HasNoPassword,
         };
     }

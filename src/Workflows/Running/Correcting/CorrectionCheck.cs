@@ -248,8 +248,13 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             entry.At
         );
 
-    private HumanStep StepOf(WorkItemCompleted done) =>
-        done.PaperAuthor is null ? Definition.Step(done.Step) : PaperForms.Of(Definition.Step(done.Step), Definition);
+    private HumanStep StepOf(WorkItemCompleted done)
+    {
+        var step = Definition.Step(done.Step);
+        if (OutsideForm.Wrote(done.Data))
+            return OutsideForm.Of(step, Definition);
+        return done.PaperAuthor is null ? step : PaperForms.Of(step, Definition);
+    }
 
     private (JsonElement Data, Settled? Settled, Errors Errors) ReadAgain(WorkItemCompleted done, JsonElement typed)
     {

@@ -34,6 +34,7 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
     internal bool MayEnter(WorkItem item) =>
         By.Person is { } person
         && PaperRights.Allows(State, Definition, item)
+        && !Run.Outside.StepOf(item).IsOutside
         && (PaperRights.IsAssignee(item, person) || IsOfficerFor(item));
 
     internal bool IsOfficerFor(WorkItem item)

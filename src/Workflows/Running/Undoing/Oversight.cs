@@ -6,7 +6,7 @@ namespace Procedures.Running;
 internal sealed class Oversight(CaseState @case, OrganisationDirectory directory, DateOnly today)
 {
     /// <param name="fromAbove">
-    /// if true, an officer of one of these organisations does not qualify, except at the province, which has nobody above it
+    /// if true, an officer of one of these organisations does not qualify, except at the highest office in the system
     /// </param>
     public bool IsResponsible(PersonId person, IEnumerable<OrganisationId> organisations, bool fromAbove)
     {
@@ -18,7 +18,8 @@ internal sealed class Oversight(CaseState @case, OrganisationDirectory directory
 
         bool Reaches(Position post)
         {
-            if (post.Organisation == directory.Root || directory.Roles.May(post.Role, PostRight.KeepRegister))
+            var isAtTop = post.Organisation == directory.Root || post.Organisation == directory.OfficeAt(today);
+            if (isAtTop || directory.Roles.May(post.Role, PostRight.KeepRegister))
                 return true;
             var hasActedItself = handlers.Contains(post.Organisation);
             return !(fromAbove && hasActedItself)

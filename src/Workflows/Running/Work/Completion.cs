@@ -12,7 +12,7 @@ internal sealed class Completion(Run run) : RunPart(run)
     {
         var item = Run.WorkItems.Require(done.WorkItem);
         RefuseUnless(done.Version is null || done.Version == item.Version, Refusal.StaleVersion);
-        var step = Definition.Step(item.Step);
+        var step = Run.Outside.StepOf(item);
         if (done.Sitting is { } call)
             return Run.SittingVotes.VoteAtSitting(item, step, done, call);
         if (done.FromPaper is { } origin)

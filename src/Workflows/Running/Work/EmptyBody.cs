@@ -12,7 +12,7 @@ internal sealed record EmptyBody(Seat Seat, Text Sentence)
 
     private static EmptyBody? Find(StepContext context)
     {
-        if (context.Step.Seat(context) is not { Body: not Bodies.CellMeeting } seat)
+        if (context.Step.IsOutside || context.Step.Seat(context) is not { Body: not Bodies.CellMeeting } seat)
             return null;
         var directory = context.Facts.Organisations;
         if (!directory.Body(seat.Organisation, seat.Body, context.On).IsEmpty)

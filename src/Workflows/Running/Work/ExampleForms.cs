@@ -9,7 +9,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
     /// <summary>Fills the rest of a begun form with examples. The given answers and the outcome decide which other fields are asked.</summary>
     internal JsonElement FillByExample(WorkItem item, JsonElement typed, string? outcome)
     {
-        var step = Definition.Step(item.Step);
+        var step = Run.Outside.StepOf(item);
         var context = new StepContext(Run, step, item);
         context = context with { Typed = Run.Offers.WithReadOnly(context.Step, typed) };
         var currentStep = Run.Offers.Offer(item, typed, isLike: true).Step!;
@@ -52,7 +52,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
     internal JsonElement Example(StepContext context, HumanStep currentStep, string? outcome, RunDirectory directory)
     {
         var usual = FormReader.Example(currentStep, outcome, Values(currentStep, CaseJson.Empty), Today, directory);
-        var ofKind = Definition.Step(currentStep.Id).Example(context);
+        var ofKind = currentStep.IsOutside ? [] : Definition.Step(currentStep.Id).Example(context);
         if (ofKind.Count == 0 && currentStep.Fields.All(field => field.Scores is null))
             return usual;
         var data = JsonObject.Create(usual)!;

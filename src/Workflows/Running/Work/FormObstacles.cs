@@ -82,7 +82,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
     private IEnumerable<string> FieldsReadBy(IEnumerable<Reference> references, HumanStep step) =>
         PathsReadBy(references)
             .Select(path => path is [var head, var field, ..] && head == step.Id ? field : path[0])
-            .Where(id => Definition.Step(step.Id).Field(id) is { ReadOnly: false });
+            .Where(id => (step.IsOutside ? step : Definition.Step(step.Id)).Field(id) is { ReadOnly: false });
 
     /// <summary>
     /// Returns the paths that the references read, split into segments. A named term is expanded to everything that it reads.

@@ -8,7 +8,7 @@ namespace Procedures.Running;
 internal sealed class Offers(Run run) : RunPart(run)
 {
     internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false) =>
-        Offer(item, typed, Definition.Step(item.Step), isLike);
+        Offer(item, typed, Run.Outside.StepOf(item), isLike);
 
     /// <param name="step">the task's step, as its form is asked</param>
     internal Offer Offer(WorkItem item, JsonElement? typed, HumanStep step, bool isLike = false)
@@ -196,7 +196,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         if (item.Pending is { } pending)
             return JsonElement.Parse(pending.Data);
         var data = JsonObject.Create(context.Typed)!;
-        var wholeStep = Definition.Step(step.Id);
+        var wholeStep = step.IsOutside ? step : Definition.Step(step.Id);
         foreach (var (field, value) in row ? wholeStep.PrefillOfRow(context) : wholeStep.Prefill(context))
             data[field] = value?.DeepClone();
         if (meeting is not null)

@@ -15,6 +15,8 @@ internal sealed class Routing(Run run) : RunPart(run)
     {
         if (step.IsUnattended)
             return [];
+        if (Run.Outside.Includes(step, token))
+            return WithSomebodyWhoSignsIn(skipped => OnBehalfOfProvince(step, skipped));
         var acting = ActingBody(token);
         var before = HandlerBefore(token);
         var restricted = step.Class.IsNeedToKnow();
@@ -24,6 +26,8 @@ internal sealed class Routing(Run run) : RunPart(run)
             List<Assignee> found = [];
             foreach (var who in step.Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token)))
             {
+                if (Run.Outside.Includes(who, acting, before))
+                    continue;
                 var assignees = Assignees(who, acting, before, restricted, skipped);
                 // restricted work that somebody already has is not shown to more people because another post is vacant
                 var needsNoStandIn = isNeedToKnow && found.Count > 0 && who.Role is not null;
@@ -84,12 +88,23 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// <summary>Returns the fallback assignees for a step whose rules find nobody.</summary>
     private ImmutableArray<Assignee> FallbackAssignees(HumanStep step, IReadOnlySet<PersonId>? skipped = null) =>
         Holders(
-            State.Circle is null || Run.Access.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
+            FallbackPost,
             Facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
             own: false,
             step.Class.IsNeedToKnow(),
             skipped
         );
+
+    /// <summary>Returns who enters a step of a province that is outside the system.</summary>
+    private ImmutableArray<Assignee> OnBehalfOfProvince(HumanStep step, IReadOnlySet<PersonId>? skipped)
+    {
+        var office = Facts.Organisations.OfficeAt(Today);
+        var officers = Holders(FallbackPost, office, own: false, step.Class.IsNeedToKnow(), skipped);
+        return [.. officers.Select(officer => officer with { How = Holder.OnBehalf })];
+    }
+
+    private string FallbackPost =>
+        State.Circle is null || Run.Access.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead;
 
     /// <summary>The part of the token's open work, or the part that opens next.</summary>
     private string? PartDueAt(HumanStep step, Token token) =>
@@ -351,6 +366,8 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// </summary>
     internal OrganisationId? HandledAt(WorkItem item, HumanStep step, Seat? seat)
     {
+        if (step.IsOutside)
+            return Facts.Organisations.Root;
         var place = seat?.Organisation
             ?? (
                 item.Assignees.FirstOrDefault(assignee => assignee.Person == By.Person)

@@ -10,7 +10,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
     /// <param name="before">the previous row; if it was put off, it stays put off</param>
     internal SheetRow? RowOf(HumanStep step, Token token, SheetRow? before = null)
     {
-        if (step.Together is not { } sheet)
+        if (step.Together is not { } sheet || Run.Outside.Includes(step, token))
             return null;
         var values = Values();
         if (sheet.When?.Holds(values) == false)

@@ -29,7 +29,7 @@ public sealed class BeginTests
         asked.ShouldBe($"{Phone.Page}?to=%2Fadministration%2Fbegin");
         await Phone.SetUpAsync(session, TimeProvider.System.GetUtcNow());
         var page = await session.GetAsync("/administration/begin");
-        page.ShouldContain("Ghi tên, mã tỉnh");
+        page.ShouldContain("Ghi tên đơn vị");
         page.ShouldContain("Sổ văn bản");
 
         (await session.PostAsync("/administration/begin", page, "later")).StatusCode.ShouldBe(HttpStatusCode.Found);

@@ -38,7 +38,7 @@ internal sealed class OfficeSetup(ProgramFactory program, HttpClient administrat
         await setup.RollOutAsync();
     }
 
-    private static async Task<string> CreateAdministratorAsync(ProgramFactory program)
+    public static async Task<string> CreateAdministratorAsync(ProgramFactory program)
     {
         using var output = new StringWriter();
         string[] command = ["create-administrator", "--user-name", AdministratorName, "--name", "Quản Trị Mẫu"];
@@ -47,7 +47,7 @@ internal sealed class OfficeSetup(ProgramFactory program, HttpClient administrat
         return output.ToString().Split(' ')[^1].Trim();
     }
 
-    private static async Task<HttpClient> ChoosePasswordAsync(ProgramFactory program, string userName, string password)
+    public static async Task<HttpClient> ChoosePasswordAsync(ProgramFactory program, string userName, string password)
     {
         var client = program.NewClient();
         await TakeTokenAsync("/api/sign-in", new { userName, password });
@@ -89,7 +89,7 @@ internal sealed class OfficeSetup(ProgramFactory program, HttpClient administrat
             )
         ).Items();
 
-    private async Task SeatCommitteesAsync()
+    public async Task SeatCommitteesAsync()
     {
         var suggested = await GetAsync("/api/seats/suggestions");
         await EnterAsync(administrator, "/api/seats", new { seats = suggested.Items() });
@@ -120,7 +120,7 @@ internal sealed class OfficeSetup(ProgramFactory program, HttpClient administrat
     }
 
     /// <summary>Switches on discipline and cadre work.</summary>
-    private async Task EnterOrderAsync()
+    public async Task EnterOrderAsync()
     {
         var switches = await GetAsync("/api/begin/switches");
         var procedures = switches.EnumerateArray().Select(off => off.Text("procedure"));
@@ -135,7 +135,7 @@ internal sealed class OfficeSetup(ProgramFactory program, HttpClient administrat
         );
     }
 
-    private async Task RollOutAsync()
+    public async Task RollOutAsync()
     {
         var board = await GetAsync("/api/rollout");
         var cells = board.Items("groups").Select(group => new { group = group.Text("id") });

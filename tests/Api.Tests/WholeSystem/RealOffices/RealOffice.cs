@@ -15,7 +15,7 @@ internal static class RealOffice
     public static readonly DateOnly FirstDay = new(2027, 1, 5);
 
     private static readonly TemporaryFolder Folder = new();
-    private static readonly Lazy<Task<string>> Original = new(() => Task.Run(MakeAsync));
+    private static readonly Lazy<Task<string>> Original = new(() => Task.Run(() => MakeAsync("office.db", OfficeSetup.RunAsync)));
 
     static RealOffice() => AppDomain.CurrentDomain.ProcessExit += (_, _) => Folder.Dispose();
 
@@ -52,11 +52,12 @@ internal static class RealOffice
 
     public static async Task CopyToAsync(string file) => File.Copy(await Original.Value, file, overwrite: true);
 
-    private static async Task<string> MakeAsync()
+    /// <summary>Sets an empty installation up, and returns the file of its database.</summary>
+    public static async Task<string> MakeAsync(string name, Func<ProgramFactory, Task> setUp)
     {
-        var file = Folder.File("office.db");
+        var file = Folder.File(name);
         await using (var program = new ProgramFactory(Settings(file), UseMovableClock))
-            await OfficeSetup.RunAsync(program);
+            await setUp(program);
 
         // a copy takes the file alone: nothing may be left in its log
         await using var database = new SqliteConnection($"Data Source={file};Pooling=false");

@@ -164,7 +164,7 @@ internal sealed class AccessGuard(
     /// <summary>"Bí thư chi bộ, Chi bộ thôn 1"</summary>
     public Text NameOfPost(string role, OrganisationId place) =>
         new(
-            $"{Directory.Roles.NameOf(role)}, {Directory.NameOf(place)}",
+            $"{Directory.LabelOfPost(role, place, today).Vi}, {Directory.NameOf(place)}",
             $"{Directory.Roles.LabelOf(role).En}, {Directory.LabelOf(place).En}"
         );
 }

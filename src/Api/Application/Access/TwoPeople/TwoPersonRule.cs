@@ -24,7 +24,7 @@ public sealed class TwoPersonRule(
     CaseClock clock
 )
 {
-    /// <summary>With one approver at the province, nobody could answer a request about that approver.</summary>
+    /// <summary>With one approver at the top, nobody could answer a request about that approver.</summary>
     public const int ApproversNeeded = 2;
 
     public static readonly Refusal AwaitsApproval = new(
@@ -85,8 +85,8 @@ public sealed class TwoPersonRule(
     internal Task<Position[]> ConfirmersAsync(Account account, OrganisationId cell) =>
         NearestActiveAsync([.. Approvers.ConfirmersOf(account, cell)]);
 
-    /// <summary>The province's secretary and inspection head, each with whether they can approve.</summary>
-    public async Task<IReadOnlyList<(Position Post, bool IsAble)>> ProvinceApproversAsync()
+    /// <summary>The secretary and inspection head of the province or the standalone committee, each with whether they can approve.</summary>
+    public async Task<IReadOnlyList<(Position Post, bool IsAble)>> OfficeApproversAsync()
     {
         Position[] posts = [.. Approvers.At(referenceData.Current.Directory.Root)];
         var active = await ActiveAmongAsync(posts);

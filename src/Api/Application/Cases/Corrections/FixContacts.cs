@@ -169,7 +169,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries questions, Case
     }
 
     private static string NameOf(Position post, ViewContext context) =>
-        $"{post.Name} ({context.Role(post.Role)}, {context.OrganisationName(post.Organisation)})";
+        $"{post.Name} ({context.Role(post.Role, post.Organisation)}, {context.OrganisationName(post.Organisation)})";
 
     /// <summary>Uses only posts, nearest first, so it does not reveal who has access to a restricted case.</summary>
     private static IEnumerable<Position> OfficialsWho(Func<PersonId, bool> mayFix, FoundCase found, ViewContext context)

@@ -66,7 +66,7 @@ internal static class Colleagues
             .FirstOrDefault();
         var postWords = post is null
             ? null
-            : $"{context.Role(post.Role)}, {directory.LabelOf(post.Organisation).In(context.Language)}";
+            : $"{context.Role(post.Role, post.Organisation)}, {directory.LabelOf(post.Organisation).In(context.Language)}";
         var absence = directory.AbsenceOf(account.Person, context.Today);
         return new(account.Person.Value, account.Name, postWords, absence?.To);
     }

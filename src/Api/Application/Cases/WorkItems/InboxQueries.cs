@@ -204,7 +204,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         return new AssigneeView(
             assignee.UserName,
             context.Names().Of(assignee.Person, assignee.Name),
-            context.Role(assignee.Role),
+            context.Role(assignee.Role, assignee.Organisation),
             organisation,
             assignee.How,
             assignee.Person.Value

@@ -56,7 +56,7 @@ internal sealed class OpenWorkItem(
             Id = new WorkItemKey(@case.Id, item.Id).ToString(),
             Version = item.Version,
             Case = CaseViews.Reference(@case, definition, context),
-            Step = CaseLabels.Step(item.Step, definition, context),
+            Step = CaseLabels.Step(item.Step, definition, context) with { Kind = step.Kind },
             Why = entersOnBehalf
                 ? AssignmentReasons.Of(Roles.OrganisationOfficer, Holder.OnBehalf, context)
                 : AssignmentReasons.Of(item.Assignees, AwaitsConfirmation, context),
@@ -104,7 +104,7 @@ internal sealed class OpenWorkItem(
             Act = Translate(ButtonLabel),
             Together = SharedRow(),
             ToConfirm = EnteredByFirstPerson(sources),
-            Prints = definition.Papers.Any(paper => paper.Of.Contains(step.Id)),
+            Prints = !step.IsOutside && definition.Papers.Any(paper => paper.Of.Contains(step.Id)),
             Issues = step.Issues is not null,
             OwnPapers = [.. OwnPapers()],
             EventDate = step.EventDate,

@@ -46,18 +46,21 @@ internal sealed class OfficeChecks(
 
     private async Task<Check> CheckApproversAsync()
     {
-        var active = (await rule.ProvinceApproversAsync()).Count(approver => approver.IsAble);
+        var active = (await rule.OfficeApproversAsync()).Count(approver => approver.IsAble);
+        Text office = referenceData.Current.Directory.StandaloneAt(clock.Today) is null
+            ? new("Cấp tỉnh", "The province")
+            : new("Đảng ủy", "The committee");
         if (active >= TwoPersonRule.ApproversNeeded)
-            return Check.Fine(Approvers, "Cấp tỉnh có đủ người duyệt quyền", "The province has enough approvers");
+            return Check.Fine(Approvers, $"{office.Vi} có đủ người duyệt quyền", $"{office.En} has enough approvers");
         Text state =
             active == 0
-                ? new("Cấp tỉnh không có ai duyệt quyền được", "The province has no approvers")
-                : new("Cấp tỉnh chỉ có một người duyệt quyền", "The province has only one approver");
+                ? new($"{office.Vi} không có ai duyệt quyền được", $"{office.En} has no approvers")
+                : new($"{office.Vi} chỉ có một người duyệt quyền", $"{office.En} has only one approver");
         return new(Approvers, active == 0 ? Urgency.Now : Urgency.ThisWeek, state)
         {
             Remedy = new(
-                "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh đều cần có tài khoản, tự đặt mật khẩu và được xác nhận.",
-                "The provincial secretary and the head of inspection each need a confirmed account with a "
+                "Bí thư và chủ nhiệm ủy ban kiểm tra đều cần có tài khoản, tự đặt mật khẩu và được xác nhận.",
+                "The secretary and the head of inspection each need a confirmed account with a "
                     + "password they set themselves."
             ),
             Page = "/administration/approvers",

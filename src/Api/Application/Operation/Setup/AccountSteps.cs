@@ -16,10 +16,10 @@ public sealed class AccountSteps(
     GapQueries gaps
 )
 {
-    /// <summary>They come before all other accounts, because each later account needs one of them.</summary>
+    /// <summary>Each account that is created after they have chosen a password needs one of them.</summary>
     internal async Task<SetupStepView> ApproversAsync(ViewContext context)
     {
-        var approvers = await rule.ProvinceApproversAsync();
+        var approvers = await rule.OfficeApproversAsync();
         string[] activeNames = [.. approvers.Where(approver => approver.IsAble).Select(approver => approver.Post.Name)];
         var isDone = activeNames.Length >= TwoPersonRule.ApproversNeeded;
         if (
@@ -45,8 +45,8 @@ public sealed class AccountSteps(
             isDone
                 ? string.Join(", ", activeNames)
                 : context.Say(
-                    "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh: cấp tài khoản cho cả hai cùng lúc, rồi mỗi người đặt mật khẩu",
-                    "Create accounts for the provincial secretary and the head of inspection together, then "
+                    "Bí thư và chủ nhiệm ủy ban kiểm tra: cấp tài khoản cho cả hai cùng lúc, rồi mỗi người đặt mật khẩu",
+                    "Create accounts for the secretary and the head of inspection together, then "
                         + "ask each to set a password"
                 ),
             isDone,
@@ -86,12 +86,22 @@ public sealed class AccountSteps(
                     $"{ready}/{all} chức danh đã có người và tài khoản",
                     $"{ready} of {all} posts are filled by someone with an account"
                 ),
-            hasMembers && page.Open == 0,
-            "/administration/posts/unit",
+            hasMembers && HasCellSecretary(context),
+            context.Organisations.StandaloneAt(context.Today) is { } committee
+                ? $"/administration/posts/unit?organisation={committee}"
+                : "/administration/posts/unit",
             context.Say("Giao chức danh, tài khoản", "Assign posts and accounts"),
             "8–60"
         );
     }
+
+    /// <summary>An office may begin with one cell. The prerequisites list the posts that are still vacant.</summary>
+    private static bool HasCellSecretary(ViewContext context) =>
+        context.Organisations.AllPosts.Any(post =>
+            post.Role == Roles.CellSecretary
+            && post.Covers(context.Today)
+            && !context.Organisations.WithoutAccount.Contains(post.Person)
+        );
 
     internal async Task<SetupStepView> GapsAsync(ViewContext context, bool hasMembers)
     {

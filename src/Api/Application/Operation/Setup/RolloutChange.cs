@@ -40,6 +40,9 @@ public sealed record RolloutChange(
 {
     private const int MaxYearsAhead = 10;
 
+    /// <summary>The cases of the running period open now instead of the next morning, even if their planned day has passed.</summary>
+    public bool OpensAtOnce { get; init; }
+
     internal Refusal? Check(OrganisationDirectory directory, DateOnly today) =>
         CheckCells(directory, today) ?? CheckState(today);
 

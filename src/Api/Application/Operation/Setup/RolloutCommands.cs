@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Cases.Occasions;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared.Auditing;
 using Procedures.Api.Application.Shared.Viewing;
@@ -6,6 +7,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Cases.WorkItems;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Reminders.Timers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -108,6 +110,7 @@ public sealed class RolloutCommands(
         await transaction.CommitAsync([
             .. accepting,
             after.Board.Storing(),
+            .. change.OpensAtOnce ? [ScheduleStore.MakingDue(DailyOpenings.Schedule, now)] : Array.Empty<Call>(),
             .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.Setting(changed.Key, changed.Value)),
             .. SuggestionStore.Dropping(withdrawn),
             .. await AuditLog.AddingAsync(transaction, now, by.Person, by.Name, [.. entries]),

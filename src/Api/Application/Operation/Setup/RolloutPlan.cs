@@ -12,6 +12,7 @@ internal sealed class RolloutPlan
     private readonly ReferenceData before;
     private readonly DateOnly today;
     private readonly bool fromNextPeriod;
+    private readonly bool opensAtOnce;
     private readonly OrganisationId[] allUnits;
     private readonly List<GroupChange> moves = [];
     private readonly Dictionary<string, FirstDay?> changedFirstDays = [];
@@ -25,6 +26,7 @@ internal sealed class RolloutPlan
         this.before = before;
         this.today = today;
         fromNextPeriod = change.FromNextPeriod;
+        opensAtOnce = change.OpensAtOnce;
         board = before.Switchboard;
         firstDays = before.FirstDays;
         allUnits = Switchboard.UnitsOn(today, before.Directory);
@@ -111,7 +113,7 @@ internal sealed class RolloutPlan
 
     private FirstDay FirstDayOf(OrganisationId[] units, GroupChange move)
     {
-        var firstDay = new FirstDay(move.To.From ?? today) { FromNextPeriod = fromNextPeriod };
+        var firstDay = new FirstDay(move.To.From ?? today) { FromNextPeriod = fromNextPeriod, OpensEarlierPlans = opensAtOnce };
         // Pilots cannot name later units, and the province as a pilot would mean all units.
         return move.LaterUnits || units.Contains(before.Directory.Root)
             ? firstDay with

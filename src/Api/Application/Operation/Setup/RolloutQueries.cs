@@ -9,6 +9,9 @@ namespace Procedures.Api.Application.Operation.Setup;
 /// <summary>Reads the switchboard. Units whose cells are all alike share a column, so 135 communes need few columns.</summary>
 public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock clock)
 {
+    /// <summary>The committee that uses the system alone; null if the province uses it.</summary>
+    public OrganisationId? Standalone => referenceData.Current.Directory.StandaloneAt(clock.Today);
+
     /// <param name="apart">these units get columns of their own, so that they can be changed alone</param>
     public RolloutView Board(IReadOnlyCollection<int> apart, Language language)
     {
@@ -18,6 +21,9 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
             .. RolloutPlan.GroupsOf(current.Definitions).Select(group => GroupOf(group, current.Definitions, language)),
         ];
         var columns = new RolloutColumns(current, groups, clock.Today, language);
+        // no campaign comes from above, so a standalone committee needs the ratings to launch its own
+        if (Standalone is not null)
+            groups = Array.ConvertAll(groups, group => group.Id == Topic.Ratings.Id ? group with { IsInFirstSet = true } : group);
         return new(current.InUse.IsNewInstallation, groups, columns.Of(Units(language), apart));
     }
 

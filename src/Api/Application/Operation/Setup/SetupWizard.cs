@@ -1,11 +1,9 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Operation.Setup;
@@ -22,7 +20,11 @@ public sealed record SetupStepView(
     string? Address,
     string? Button,
     string? Minutes
-);
+)
+{
+    /// <summary>Setup finishes without it. The page that first needs it asks for it.</summary>
+    public bool CanWait { get; init; }
+}
 
 /// <summary>
 /// Guides the first administrator through the setup, until it is finished or postponed. The progress is read from the register, not ticked
@@ -30,12 +32,10 @@ public sealed record SetupStepView(
 /// </summary>
 public sealed class SetupWizard(
     SettingStore settings,
-    ReferenceDataCache referenceData,
     MemberStore members,
     AccountSteps accountSteps,
     PaperBookStore books,
     ScopeStore scopes,
-    CaseStore cases,
     ViewContexts views
 )
 {
@@ -47,86 +47,104 @@ public sealed class SetupWizard(
 
     public Task PostponeAsync() => settings.SetAsync(SetupState.Setting, SetupState.Later);
 
-    /// <summary>Lists the steps. If all are done, it marks a setup in progress as finished.</summary>
+    /// <summary>Lists the steps in their order. If only those that can wait are left, it marks a setup in progress as finished.</summary>
     public async Task<IReadOnlyList<SetupStepView>> StepsAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        var directory = referenceData.Current.Directory;
-        var today = viewer.Today;
-        var root = directory.Get(directory.Root);
-        var below = directory
-            .All.Where(organisation => organisation.Id != directory.Root && organisation.Exists(today))
-            .ToArray();
-        var directlyBelow = directory.ChildrenAt(directory.Root, today).Count();
-        var grassroots = below.Count(organisation =>
-            OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))
-        );
+        var directory = context.Organisations;
+        var kind = OfficeCommands.KindOf(directory, viewer.Today);
         var memberCount = await members.CountAsync(directory.Root);
+        var hasMembers = memberCount > 0;
+        var approvers = await accountSteps.ApproversAsync(context);
+        var posts = await accountSteps.PostsAsync(context, hasMembers);
+        var procedures = Rollout(context);
 
+        // a committee's list creates its cells, and its approvers get their slips with everybody else
+        SetupStepView[] needed =
+            kind == OfficeKind.Province
+                ? [Units(context), Members(memberCount, context), approvers, posts, procedures]
+                : [Members(memberCount, context), posts, procedures, approvers];
+        SetupStepView[] later =
+        [
+            await CellsAsync(context),
+            await PapersAsync(context),
+            await accountSteps.GapsAsync(context, hasMembers),
+            .. await accountSteps.RemainingStepsAsync(context),
+        ];
         SetupStepView[] steps =
         [
             Completed("server", context.Say("Máy chủ, người quản trị", "Server and administrator"), viewer.UserName),
             Completed("password", context.Say("Mật khẩu của đồng chí", "Your password"), context.Say("Đã đặt", "Set")),
-            new(
-                "province",
-                context.Say("Tỉnh của đồng chí", "Your province"),
-                root.Code == "000"
-                    ? context.Say(
-                        "Tên, mã, nơi ghi trên văn bản; gửi thư thử",
-                        "Name, code, place name for papers and a test email"
-                    )
-                    : $"{root.Code} {context.OrganisationName(root.Id)}",
-                root.Code != "000",
-                "/administration/province",
-                context.Say("Ghi tên, mã tỉnh", "Enter province details"),
-                "3"
-            ),
-            new(
-                "organisations",
-                context.Say("Tổ chức đảng", "Organisations"),
-                below.Length == 0
-                    ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
-                    : context.Say(
-                        $"{Numbers.Of(directlyBelow).Vi} đảng bộ trực thuộc, {Numbers.Of(grassroots).Vi} tổ chức cơ sở đảng",
-                        $"{Plural.Of(directlyBelow, "committee")} directly under the province, "
-                            + Plural.Of(grassroots, "grassroots organisation")
-                    ),
-                below.Length > 0,
-                "/members/import?kind=organisations",
-                context.Say("Nhập tổ chức đảng", "Import organisations"),
-                "5–15"
-            ),
-            new(
-                "members",
-                context.Say("Đảng viên", "Members"),
-                memberCount == 0
-                    ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From a member database export")
-                    : context.Say($"{Numbers.Of(memberCount).Vi} đảng viên", Plural.Of(memberCount, "member")),
-                memberCount > 0,
-                "/members/import",
-                context.Say("Nhập đảng viên", "Import members"),
-                "5–20"
-            ),
-            await CellsAsync(context),
-            await accountSteps.ApproversAsync(context),
-            await accountSteps.PostsAsync(context, hasMembers: memberCount > 0),
-            new(
-                "papers",
-                context.Say("Sổ văn bản", "Paper numbering"),
-                context.Say("Số cuối đã dùng của từng loại văn bản", "The last number used for each type of paper"),
-                await books.AnyAsync(),
-                "/administration/paper-books",
-                context.Say("Ghi số cuối đã dùng", "Enter the last numbers used"),
-                "3"
-            ),
-            await ProceduresAsync(viewer, context),
-            await accountSteps.GapsAsync(context, hasMembers: memberCount > 0),
-            .. await accountSteps.RemainingStepsAsync(context),
+            Office(kind, context),
+            .. needed,
+            .. later.Select(step => step with { CanWait = true }),
         ];
-        if (steps.All(step => step.Done) && await IsInProgressAsync())
+        if (steps.All(step => step.Done || step.CanWait) && await IsInProgressAsync())
             await settings.SetAsync(SetupState.Setting, SetupState.Finished);
         return steps;
     }
+
+    private static SetupStepView Office(OfficeKind kind, ViewContext context) =>
+        new(
+            "province",
+            context.Say("Đơn vị của đồng chí", "Your office"),
+            kind == OfficeKind.NotChosen
+                ? context.Say("Một xã, phường hay cả tỉnh", "One commune, or a whole province")
+                : context.OrganisationName(context.Organisations.OfficeAt(context.Today)),
+            kind != OfficeKind.NotChosen,
+            kind == OfficeKind.Province ? "/administration/province" : "/administration/office",
+            context.Say("Ghi tên đơn vị", "Enter your office"),
+            "1"
+        );
+
+    private static SetupStepView Units(ViewContext context)
+    {
+        var directory = context.Organisations;
+        var today = context.Today;
+        var directlyBelow = directory.ChildrenAt(directory.Root, today).Count();
+        var grassroots = directory.All.Count(organisation =>
+            organisation.Exists(today) && OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))
+        );
+        return new(
+            "organisations",
+            context.Say("Tổ chức đảng", "Organisations"),
+            directlyBelow == 0
+                ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
+                : context.Say(
+                    $"{Numbers.Of(directlyBelow).Vi} đảng bộ trực thuộc, {Numbers.Of(grassroots).Vi} tổ chức cơ sở đảng",
+                    $"{Plural.Of(directlyBelow, "committee")} directly under the province, "
+                        + Plural.Of(grassroots, "grassroots organisation")
+                ),
+            directlyBelow > 0,
+            "/members/import?kind=organisations",
+            context.Say("Nhập tổ chức đảng", "Import organisations"),
+            "5–15"
+        );
+    }
+
+    private static SetupStepView Members(int count, ViewContext context) =>
+        new(
+            "members",
+            context.Say("Đảng viên", "Members"),
+            count == 0
+                ? context.Say("Một tệp Excel có cột chi bộ và chức vụ", "One Excel list with each member's cell and post")
+                : context.Say($"{Numbers.Of(count).Vi} đảng viên", Plural.Of(count, "member")),
+            count > 0,
+            "/members/import",
+            context.Say("Nhập đảng viên", "Import members"),
+            "5–20"
+        );
+
+    private async Task<SetupStepView> PapersAsync(ViewContext context) =>
+        new(
+            "papers",
+            context.Say("Sổ văn bản", "Paper numbering"),
+            context.Say("Số cuối đã dùng của từng loại văn bản", "The last number used for each type of paper"),
+            await books.AnyAsync(),
+            "/administration/paper-books",
+            context.Say("Ghi số cuối đã dùng", "Enter the last numbers used"),
+            "3"
+        );
 
     private static SetupStepView Completed(string id, string name, string state) =>
         new(id, name, state, Done: true, Address: null, Button: null, Minutes: null);
@@ -154,30 +172,16 @@ public sealed class SetupWizard(
         );
     }
 
-    private async Task<SetupStepView> ProceduresAsync(Viewer viewer, ViewContext context)
-    {
-        var isNew = referenceData.Current.InUse.IsNewInstallation;
-        var hasCases = (await cases.ListAsync(viewer.ForReads(), new CaseFilter(Size: 1))).Items.Length > 0;
-        var state = (isNew, hasCases) switch
-        {
-            (true, _) => context.Say(
-                "Chưa chọn nơi nào dùng quy trình nào",
-                "No procedures have been chosen for any unit yet"
-            ),
-            (_, true) => context.Say("Đã có hồ sơ", "Cases have been started"),
-            _ => context.Say(
-                "Bí thư chi bộ đăng nhập, nhấn “Lập hồ sơ”",
-                "A cell secretary signs in and starts a case"
-            ),
-        };
-        return new(
+    private static SetupStepView Rollout(ViewContext context) =>
+        new(
             "procedures",
-            context.Say("Quy trình, hồ sơ đầu tiên", "Procedures and first case"),
-            state,
-            !isNew && hasCases,
+            context.Say("Quy trình dùng trước", "First procedures"),
+            context.InUse.IsNewInstallation
+                ? context.Say("Chưa chọn dùng quy trình nào", "No procedures have been chosen yet")
+                : context.Say("Đã bật", "Switched on"),
+            !context.InUse.IsNewInstallation,
             "/administration/rollout",
-            context.Say("Chọn quy trình, đơn vị", "Choose procedures and units"),
-            "5–10"
+            context.Say("Chọn quy trình", "Choose procedures"),
+            "2–10"
         );
-    }
 }

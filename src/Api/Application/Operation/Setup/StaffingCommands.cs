@@ -2,6 +2,8 @@ using System.Text;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases.Choosing;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
@@ -12,11 +14,16 @@ namespace Procedures.Api.Application.Operation.Setup;
 public sealed record StaffingEntry(string Key, PostHolder Post, string? Name);
 
 /// <summary>Finds the people whose names were typed, and gives them posts, accounts and addresses in one act.</summary>
-public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, AccountHandOuts handOuts)
+public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, AccountHandOuts handOuts, ReferenceDataCache referenceData)
 {
     private static readonly Text TwoAddresses = new(
         "Đồng chí này đã được ghi một địa chỉ thư khác ở trên. Mỗi người chỉ có một địa chỉ.",
         "A different address was entered for this person above. Each person can have only one."
+    );
+
+    private static readonly Text BothApprovers = new(
+        "Đề nghị ghi cả bí thư đảng ủy và chủ nhiệm ủy ban kiểm tra, là hai người khác nhau: hai đồng chí duyệt quyền cho nhau.",
+        "Enter both the committee secretary and the head of inspection, as two people. They approve requests about each other."
     );
 
     public IReadOnlyList<string> HandOutMethodIds => handOuts.AvailableMethods;
@@ -41,9 +48,30 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
                 faults.Add(($"email-{entry.Key}", TwoAddresses));
             rows.Add(post with { From = from });
         }
+        if (faults.Count == 0 && MissingApprover(rows, viewer.Today) is { } missing)
+            faults.Add(($"name-{missing.Place}-{missing.Role}", BothApprovers));
         return faults.ToRefusal() is { } refusal
             ? HandingOutResult.Refused(refusal)
             : await handOuts.HandOutAsync(ActingUser.Of(viewer), method, rows, keepsAnApprover: true);
+    }
+
+    /// <summary>Nobody is above a standalone committee. If its first approver began alone, nobody could confirm the second.</summary>
+    private (OrganisationId Place, string Role)? MissingApprover(List<PostHolder> rows, DateOnly today)
+    {
+        var directory = referenceData.Current.Directory;
+        if (directory.StandaloneAt(today) is not { } committee)
+            return null;
+        var isFirst =
+            !directory.PostAt(committee, Roles.CommitteeSecretary, today).Any()
+            && !directory.PostAt(committee, Roles.InspectionHead, today).Any();
+        var given = rows.Where(row => row.Organisation == committee).ToLookup(row => row.Role, row => row.Person);
+        var secretaries = given[Roles.CommitteeSecretary];
+        var heads = given[Roles.InspectionHead];
+        if (!isFirst || !secretaries.Concat(heads).Any())
+            return null;
+        if (!secretaries.Any())
+            return (committee, Roles.CommitteeSecretary);
+        return heads.Except(secretaries).Any() ? null : (committee, Roles.InspectionHead);
     }
 
     /// <summary>The members whom a name may mean: those of the organisation, or else those of the whole province.</summary>

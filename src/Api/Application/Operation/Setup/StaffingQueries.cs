@@ -56,9 +56,9 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
 
     public async Task<IReadOnlyList<StaffingGroup>> ApproversAsync(Viewer viewer, Language language)
     {
-        var root = views.Context(viewer, language).Organisations.Root;
-        var province = (await OfAsync(viewer, root, language))[0];
-        return [province with { Rows = [.. province.Rows.Where(row => GuardedPosts.Approves(row.Role))] }];
+        var office = views.Context(viewer, language).Organisations.OfficeAt(viewer.Today);
+        var top = (await OfAsync(viewer, office, language))[0];
+        return [top with { Rows = [.. top.Rows.Where(row => GuardedPosts.Approves(row.Role))] }];
     }
 
     /// <summary>
@@ -103,7 +103,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         IEnumerable<StaffingRow> RowsOf(string role, IGrouping<OrganisationId, PostRowView> place)
         {
             var isOptional = place.Key != unit && place.All(row => row.Role != role);
-            var vacant = new StaffingRow(place.Key, role, context.Role(role), Holder: null, Email: null, isOptional);
+            var vacant = new StaffingRow(place.Key, role, context.Role(role, place.Key), Holder: null, Email: null, isOptional);
             return place
                 .Where(row => row.Role == role && row.Person is not null)
                 .Select(row =>

@@ -360,6 +360,8 @@ public sealed class MergeFieldBuilder(
             ("congress", signer.IsOfCongress ? $"Đại hội {Name(paper.Issuer)}".ToUpperInvariant() : null),
             ("issuerName", $"{organ} {committee}".Trim()),
             ("committee", committee),
+            ("board", BoardOf(paper.Issuer)),
+            ("provinceBoard", $"{BoardOf(vietnamese.Organisations.Root) ?? BoardName.Usual} Tỉnh ủy"),
             ("bodyName", BodyName(signer)),
             ("automatic", entry.Person is null ? true : null),
             ("signer", Signature.Name)
@@ -369,6 +371,9 @@ public sealed class MergeFieldBuilder(
         mergeFields["post"] = Signature.Post;
         return mergeFields;
     }
+
+    private string? BoardOf(OrganisationId committee) =>
+        vietnamese.Organisations.Find(committee)?.BoardAt(paper.Date)?.Name;
 
     /// <summary>A draft of such a paper has room for the number that it will get.</summary>
     private bool IsAskedForNumber =>

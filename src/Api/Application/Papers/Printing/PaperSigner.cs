@@ -9,7 +9,6 @@ namespace Procedures.Api.Application.Papers.Printing;
 /// <param name="state">the case as it was when the paper was made</param>
 internal sealed class PaperSigner(CasePaper paper, CaseState state, OrganisationDirectory organisations)
 {
-    private const string Board = "Ban Tổ chức";
     private const string Commission = "Ủy ban Kiểm tra";
     private const string StandingCommittee = "Ban thường vụ";
     private const string PermanentMembers = "Thường trực";
@@ -64,8 +63,8 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             Roles.CellSecretary or Roles.CommitteeSecretary => "BÍ THƯ",
             Roles.CellDeputy or Roles.StandingDeputySecretary => "PHÓ BÍ THƯ",
             Roles.InspectionHead => Body == Commission ? "CHỦ NHIỆM" : "CHỦ NHIỆM ỦY BAN KIỂM TRA",
-            Roles.OrganisationHead or Roles.ProvincialOrganisationHead when Organ == Board => "TRƯỞNG BAN",
-            var other => organisations.Roles.NameOf(other).ToUpperInvariant(),
+            Roles.OrganisationHead or Roles.ProvincialOrganisationHead when IsOfBoard => "TRƯỞNG BAN",
+            var other => NameOf(other).ToUpperInvariant(),
         };
 
     /// <summary>
@@ -77,8 +76,8 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         {
             if (IsOfCell)
                 return null;
-            if (PaperSeries.IsOfBoard(paper.Definition.Series))
-                return Board;
+            if (IsOfBoard)
+                return organisations.Find(paper.Issuer)?.BoardAt(paper.Date)?.Name ?? BoardName.Usual;
             return PaperSeries.IsOfCommission(paper.Definition.Series) || IsByCommission ? Commission : null;
         }
     }
@@ -108,7 +107,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         {
             if (IsOfCell)
                 return "T/M CHI BỘ";
-            if (Organ == Board)
+            if (IsOfBoard)
                 return (Holder?.Role ?? Role) == HeadRole ? "" : "T/L TRƯỞNG BAN";
             var body = Body?.ToUpperInvariant() ?? (IsOfProvince ? "TỈNH ỦY" : "ĐẢNG ỦY");
             return $"{(Role == HeadRole ? "T/M" : "T/L")} {body}";
@@ -173,7 +172,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     private string HeadRole =>
         Body switch
         {
-            Board => IsOfProvince ? Roles.ProvincialOrganisationHead : Roles.OrganisationHead,
+            _ when IsOfBoard => IsOfProvince ? Roles.ProvincialOrganisationHead : Roles.OrganisationHead,
             Commission => Roles.InspectionHead,
             _ => IsOfCell ? Roles.CellSecretary : Roles.CommitteeSecretary,
         };
@@ -205,6 +204,14 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             return IsOfProvince ? $"{kind}/TU" : $"{kind}/ĐU";
         }
     }
+
+    private string NameOf(string role) =>
+        Roles.IsOfBoard(role)
+            ? organisations.LabelOfPost(role, paper.Issuer, paper.Date).Vi
+            : organisations.Roles.NameOf(role);
+
+    private bool IsOfBoard =>
+        !IsOfCell && PaperSeries.IsOfBoard(paper.Definition.Series, organisations.Find(paper.Issuer));
 
     private bool IsOfProvince => paper.Issuer == organisations.Root;
 

@@ -84,6 +84,11 @@ public sealed class ImportCommands(
     {
         if (ImportPermissions.ReachOf(viewer, kind, referenceData.Current.Directory) is not { } reach)
             return Refusal.NotAllowed;
+        var directory = referenceData.Current.Directory;
+        // the members of a standalone committee are its own, whoever imports them
+        var hasOneUnit = directory.ChildrenAt(directory.Root, clock.Today).Count() == 1;
+        if (kind == ListKind.Members && reach == directory.Root && hasOneUnit)
+            reach = directory.OfficeAt(clock.Today);
         switch (await files.SaveAsync(content, name, viewer.Person, ListFiles.MaxBytes, anyType: true, cancel))
         {
             case UploadResult.TooLarge:
@@ -94,6 +99,8 @@ public sealed class ImportCommands(
                 var answers = (await imports.LastAnswersAsync(kind, reach)).Where(IsRemembered).ToDictionary();
                 if (encoding is not null)
                     answers[EncodingQuestion.Id] = encoding;
+                if (reach == directory.StandaloneAt(clock.Today) && !directory.ChildrenAt(reach, clock.Today).Any())
+                    answers[MissingCells.QuestionId] = MissingCells.Create;
                 var number = await imports.AddAsync(
                     kind,
                     file,

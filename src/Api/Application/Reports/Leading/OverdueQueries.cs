@@ -138,7 +138,7 @@ public sealed class OverdueQueries(
                     Holder = assigned.Person,
                 };
             var post =
-                $"{context.Role(assigned.Assignee.Role)}, {context.Organisation(assigned.Assignee.Organisation).Label}";
+                $"{context.Role(assigned.Assignee.Role, assigned.Assignee.Organisation)}, {context.Organisation(assigned.Assignee.Organisation).Label}";
             var isLed = assigned.IsHead || context.Actionable(assigned.Items, personFilter).Any();
             return new(
                 assigned.Person.Value,

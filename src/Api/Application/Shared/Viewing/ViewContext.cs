@@ -138,7 +138,10 @@ public sealed record ViewContext(
     /// <summary>The working days that count for an organisation.</summary>
     public WorkingCalendar CalendarOf(OrganisationId id) => Calendars.Of(id, Organisations, Today);
 
-    public string Role(string role) => Organisations.Roles.LabelOfHolder(role).In(Language);
+    public string Role(string role) => Organisations.LabelOfPost(role, at: null, Today).In(Language);
+
+    /// <summary>The name of a post as the organisation calls it.</summary>
+    public string Role(string role, OrganisationId at) => Organisations.LabelOfPost(role, at, Today).In(Language);
 
     /// <summary>The role inside a sentence: "bí thư chi bộ".</summary>
     public string RoleInSentence(string role) => Role(role).LowerFirst();

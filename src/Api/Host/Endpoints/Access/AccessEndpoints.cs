@@ -112,7 +112,7 @@ internal static class AccessEndpoints
         var posts = caller
             .Viewer.Posts.Select(post => new MyPostView(
                 post.Role,
-                context.Role(post.Role),
+                context.Role(post.Role, post.Organisation),
                 context.Organisation(post.Organisation)
             ))
             .ToArray();

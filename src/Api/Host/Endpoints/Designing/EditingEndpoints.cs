@@ -166,7 +166,7 @@ internal static class EditingEndpoints
             return TypedResults.Ok(new PostsView(ViewOf(sampleUnit), null, [], cells.Length, vacancies));
         var holders = directory
             .Holders(role, postPlace, context.Today)
-            .Select(holder => new HolderView(holder.Name, context.Role(holder.Role), holder.How));
+            .Select(holder => new HolderView(holder.Name, context.Role(holder.Role, holder.Organisation), holder.How));
         return TypedResults.Ok(
             new PostsView(ViewOf(sampleUnit), ViewOf(postPlace), [.. holders], cells.Length, vacancies)
         );

@@ -1,6 +1,8 @@
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Register.Seats;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Shared.Lists;
 
 namespace Procedures.Api.Portal.Register.Seats;
 
@@ -32,7 +34,7 @@ public abstract class SeatPageBase : PortalPage
         else if (await Commands.SaveAsync(Viewer, change) is { } refusal)
             Refuse(FormErrors.Of(refusal, Language));
         else
-            Go($"{nextPage}?done=saved");
+            Go(Addresses.With(nextPage, ("task", BackToTask.KeyIn(Http)), ("done", "saved")));
     }
 
     private bool IsInvalidDate(string name) => PostedText(name) is { } typed && PostedForm.ParseDate(typed) is null;

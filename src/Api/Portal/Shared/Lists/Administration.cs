@@ -8,6 +8,11 @@ internal static class Administration
 {
     public const string Address = "/administration/begin";
 
+    /// <summary>Leads to the first open step while the setup is in progress, and else to the page itself.</summary>
+    public const string NextStep = $"{Address}?next=true";
+
+    public static readonly Text ContinueSetup = new("Tiếp tục thiết lập", "Continue the setup");
+
     public static readonly Text Title = new("Quản trị", "Administration");
 
     private static readonly AdministrationLink[] People =
@@ -58,9 +63,9 @@ internal static class Administration
             new("Bật, tắt theo đơn vị; quy trình còn thiếu gì", "Switch on by unit; missing prerequisites")
         ),
         new(
-            "/administration/province",
-            new("Tỉnh của đồng chí", "Your province"),
-            new("Tên, mã; gửi thư thử", "Name, code, test email")
+            "/administration/office",
+            new("Đơn vị của đồng chí", "Your office"),
+            new("Tên, mã của tỉnh; gửi thư thử", "Names, province, test email")
         ),
         new(
             "/administration/paper-books",

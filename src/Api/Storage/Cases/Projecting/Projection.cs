@@ -118,7 +118,7 @@ public static class Projection
             before is null ? [] : [.. before.Deadlines.Keys.Where(id => !after.Deadlines.ContainsKey(id))],
             [.. Mails(after, entry, definition)],
             entry.Events.Only<PaperIssued>() is { IsEmpty: false } papers
-                ? [.. papers.Where(issued => !issued.Again).Select(issued => RowOf(after.Id, issued))]
+                ? [.. papers.Where(issued => issued.TakesNumber).Select(issued => RowOf(after.Id, issued))]
                 : [],
             entry.Events.Only<Lapsed>() is { IsEmpty: false } lapses
                 ? [.. lapses.SelectMany(lapsed => lapsed.Codes)]

@@ -67,7 +67,7 @@ internal static class EngineCalls
 
     private static async Task<Refusal?> RefusalOfBooksAsync(Accepted accepted, FactLoader loader)
     {
-        foreach (var issued in accepted.Events.OfType<PaperIssued>().Where(issued => !issued.Again))
+        foreach (var issued in accepted.Events.OfType<PaperIssued>().Where(issued => issued.TakesNumber))
         {
             var book = new PaperBook(issued.Paper.Issuer, issued.Series, issued.Term > 0 ? issued.Term : issued.Year);
             if (await UnconfirmedBooks.RefusalOfAsync(loader.ReadAsync, book) is { } refusal)

@@ -13,6 +13,13 @@ public sealed class ScheduleStore(IDatabase database)
         "update schedules set next_due = $3:long where name = $1:text and next_due = $2:long"
     );
 
+    private static readonly Statement Advance = new(
+        "update schedules set next_due = $2:long where name = $1:text and next_due > $2"
+    );
+
+    /// <summary>Makes a job due now, as part of the commit that gives it work.</summary>
+    public static Call MakingDue(string name, Instant now) => Advance.With(name, now);
+
     public async Task<Instant?> NextDueAsync(string name, CancellationToken cancel = default) =>
         await database.OneAsync<Instant?>(Read.With(name), row => row.Instant(0), cancel);
 

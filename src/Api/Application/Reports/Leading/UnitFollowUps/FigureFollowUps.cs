@@ -98,7 +98,7 @@ public sealed class FigureFollowUps(
             var receivers =
                 from post in posts
                 join account in withAccount on post.Person.Value equals account.Id
-                let title = $"{context.Role(post.Role)}, {context.Organisation(place).Name}"
+                let title = $"{context.Role(post.Role, post.Organisation)}, {context.Organisation(place).Name}"
                 select new FigureReceiver(
                     account.Id,
                     post.Name,

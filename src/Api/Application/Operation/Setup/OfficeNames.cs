@@ -1,0 +1,35 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Procedures.Api.Application.Operation.Setup;
+
+/// <summary>Completes the names that an administrator types, so that papers can name the committee.</summary>
+internal static partial class OfficeNames
+{
+    /// <summary>"Xã An Bình" and "Đảng ủy xã An Bình" become "Đảng bộ xã An Bình".</summary>
+    public static string OfCommittee(string typed) => Completed(WithoutPrefix(typed));
+
+    /// <summary>"Mẫu" and "Tỉnh ủy Mẫu" become "Đảng bộ tỉnh Mẫu".</summary>
+    public static string OfProvince(string typed)
+    {
+        var name = CityCommittee().Replace(ProvinceCommittee().Replace(WithoutPrefix(typed), "tỉnh "), "thành phố ");
+        return Completed(KindOfPlace().IsMatch(name) ? name : $"tỉnh {name}");
+    }
+
+    private static string WithoutPrefix(string typed) => Prefix().Replace(typed.Trim().Normalize(NormalizationForm.FormC), "");
+
+    private static string Completed(string name) =>
+        $"Đảng bộ {KindOfPlace().Replace(name, kind => kind.Value.ToLowerInvariant())}";
+
+    [GeneratedRegex(@"^đảng (?:bộ|ủy|uỷ)\s+", RegexOptions.IgnoreCase)]
+    private static partial Regex Prefix();
+
+    [GeneratedRegex(@"^tỉnh (?:ủy|uỷ)\s+", RegexOptions.IgnoreCase)]
+    private static partial Regex ProvinceCommittee();
+
+    [GeneratedRegex(@"^(?:thành (?:ủy|uỷ)\s+|tp[.\s]+)", RegexOptions.IgnoreCase)]
+    private static partial Regex CityCommittee();
+
+    [GeneratedRegex(@"^(?:xã|phường|đặc khu|tỉnh|thành phố)\s", RegexOptions.IgnoreCase)]
+    private static partial Regex KindOfPlace();
+}

@@ -1,0 +1,55 @@
+using Procedures.Papers;
+
+namespace Procedures.Organisations;
+
+/// <summary>What a committee calls its organisation board: "Ban Xây dựng Đảng", with BXDĐ in the numbers of its papers.</summary>
+public sealed record BoardName(string Name, string Symbol)
+{
+    /// <summary>The name of a board whose committee has entered none.</summary>
+    public const string Usual = "Ban Tổ chức";
+
+    /// <summary>Board names are stored among an organisation's flags, with their dates.</summary>
+    private const string Prefix = "board:";
+    private const int MaxNameLength = 80;
+    private const int MaxSymbolLength = 12;
+
+    internal string AsFlag => $"{Prefix}{Symbol}:{Name}";
+
+    /// <summary>Null if the symbol is the initials of the name, and so follows it.</summary>
+    internal string? OwnSymbol => Symbol == InitialsOf(Name) ? null : Symbol;
+
+    /// <summary>Returns the board of a profile; null if it has the usual one. Without a symbol, the initials of the name are taken.</summary>
+    internal static BoardName? Of(OrganisationProfile profile)
+    {
+        var name = profile.Board ?? Usual;
+        var board = new BoardName(name, profile.BoardSymbol ?? InitialsOf(name));
+        return board is { Name: Usual, Symbol: PaperSeries.Board } ? null : board;
+    }
+
+    internal static BoardName? FromFlag(string flag) =>
+        flag.StartsWith(Prefix, StringComparison.Ordinal) && flag.Split(':', 3) is [_, var symbol, var name]
+            ? new(name, symbol)
+            : null;
+
+    /// <summary>Returns the field that is wrong, and why. Null if the board can be stored.</summary>
+    /// <param name="ofCommittee">the symbol of the committee's own papers, if it has entered one</param>
+    internal (string Field, Text Sentence)? FaultBeside(string? ofCommittee)
+    {
+        if (Name.Length > MaxNameLength)
+            return ("board", new("Tên ban quá dài.", "The name of the board is too long."));
+        if (Symbol.Length is 0 or > MaxSymbolLength || !Symbol.All(char.IsLetter))
+            return (
+                "boardSymbol",
+                new("Ký hiệu của ban chỉ gồm chữ cái, ví dụ BXDĐ.", "Use only letters for the code, such as BXDĐ.")
+            );
+        if (Symbol == ofCommittee || PaperSeries.IsOfAnotherBody(Symbol))
+            return (
+                "boardSymbol",
+                new($"{Symbol} là ký hiệu của cơ quan khác.", $"{Symbol} is the code of another body.")
+            );
+        return null;
+    }
+
+    private static string InitialsOf(string name) =>
+        string.Concat(name.Split(' ').Select(word => word.FirstOrDefault()).Where(char.IsLetter)).ToUpperInvariant();
+}
