@@ -17,16 +17,18 @@ internal sealed class FrameQueries(ViewContexts views)
     public FrameView Of(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
+        var office = context.Organisations.OfficeAt(context.Today);
         var highest = viewer
             .Posts.OrderBy(post => post.Path.Length)
-            .Select(post => context.Organisation(post.Organisation).Name)
+            .Select(post => context.Organisations.IsOutside(post.Organisation, context.Today) ? office : post.Organisation)
+            .Select(organisation => context.Organisation(organisation).Name)
             .FirstOrDefault();
         var posts = viewer
             .Posts.Select(post => $"{context.Role(post.Role, post.Organisation)}, {context.OrganisationWithParents(post.Organisation)}")
             .Distinct()
             .ToArray();
         return new FrameView(
-            highest ?? context.Organisations.LabelOf(context.Organisations.Root).In(language),
+            highest ?? context.Organisations.LabelOf(office).In(language),
             viewer.Name,
             posts,
             ViewerMenu.Of(context)

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Walkers;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.WholeSystem.RealOffices;
 

@@ -136,10 +136,12 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
 
         found.State.Outcome.ShouldBe(result);
         var vote = found.State.Visits["decision-vote"];
-        (vote.By, vote.Handler, vote.Vote).ShouldBe((office.Official(CommuneSetup.Officer), Tree.Root, null));
+        vote.By.ShouldBe(office.Official(CommuneSetup.Officer));
+        vote.Handler.ShouldBe(Tree.Root);
+        vote.Vote.ShouldBeNull();
         vote.Words!.Vi.ShouldContain("Theo văn bản của tỉnh số");
         found.State.Papers.Single(paper => paper.Step == "decision").Issuer.ShouldBe(Tree.Root);
-        (await office.PapersSinceAsync(found, 0)).ShouldNotContain(made => made.Paper.Step.StartsWith("decision"));
+        (await office.PapersSinceAsync(found, 0)).ShouldNotContain(made => made.Paper.Step.StartsWith("decision", StringComparison.Ordinal));
         found.Entries.SelectMany(entry => entry.Events).OfType<PaperIssued>().ShouldNotContain(issued => issued.Paper.Issuer == Tree.Root && issued.TakesNumber);
     }
 

@@ -86,7 +86,7 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
 
     private static FoundOrganisation Founding(string name, string? board, OrganisationDirectory directory)
     {
-        var profile = new OrganisationProfile(name, name, Code: "", OrganisationTypes.GrassrootsCommittee, Flags: OrganisationFlags.Standalone) { Board = board };
+        var profile = new OrganisationProfile(name, name, Code: "", OrganisationTypes.GrassrootsCommittee, Flags: OrganisationFlags.Standalone) { Kind = OfficeNames.KindOf(name), Board = board };
         return new(profile, directory.Root, ReferenceData.UnknownFounding) { HasProvisionalCode = true };
     }
 

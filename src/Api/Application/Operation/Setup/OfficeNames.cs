@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Operation.Setup;
 
@@ -15,6 +16,15 @@ internal static partial class OfficeNames
         var name = CityCommittee().Replace(ProvinceCommittee().Replace(WithoutPrefix(typed), "tỉnh "), "thành phố ");
         return Completed(KindOfPlace().IsMatch(name) ? name : $"tỉnh {name}");
     }
+
+    /// <summary>Returns the sector that a completed name states; null if it states none. Some powers depend on it.</summary>
+    public static string? KindOf(string name) =>
+        name.Split(' ') switch
+        {
+            [_, _, "xã", ..] => OrganisationKinds.Commune,
+            [_, _, "phường", ..] => OrganisationKinds.Ward,
+            _ => null,
+        };
 
     private static string WithoutPrefix(string typed) => Prefix().Replace(typed.Trim().Normalize(NormalizationForm.FormC), "");
 

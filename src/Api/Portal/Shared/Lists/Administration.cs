@@ -30,7 +30,7 @@ internal static class Administration
         new(
             "/administration/approvers",
             new("Hai người duyệt quyền", "The two approvers"),
-            new("Ở cấp tỉnh", "For the province")
+            new("Bí thư và chủ nhiệm ủy ban kiểm tra", "The secretary and the head of inspection")
         ),
         new(
             "/administration/protocol",

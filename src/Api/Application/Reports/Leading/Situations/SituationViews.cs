@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Reports.Leading;
 
@@ -27,7 +28,14 @@ public sealed record HeatTableView(
     IReadOnlyList<HeatColumnView> Columns,
     HeatRowView Whole,
     IReadOnlyList<HeatRowView> Rows
-);
+)
+{
+    /// <summary>No month of meetings can be counted yet, and nothing is behind. So the table has nothing to compare.</summary>
+    [JsonIgnore]
+    public bool IsOfNewOffice =>
+        Columns.Zip(Whole.Cells).Any(duty => duty is { First.Id: UnitFigure.Met, Second.Figure.N: null })
+        && Rows.Append(Whole).SelectMany(row => row.Cells).All(cell => cell.Signal < Signal.Watch);
+}
 
 /// <param name="ShortName">for a phone</param>
 /// <param name="Note">"tháng 8/2027", "so với kế hoạch đến nay"</param>
