@@ -52,7 +52,7 @@ public sealed record PostCoverage(int Units, int Without)
                 .Distinct(),
         ];
 
-    /// <summary>Returns the organisation that the place means for each cell. Cells without one are left out.</summary>
+    /// <summary>Returns the organisation that the place means for each cell. Cells without one in the system are left out.</summary>
     internal static IEnumerable<OrganisationId> PlacesOf(
         string place,
         string matter,
@@ -73,5 +73,6 @@ public sealed record PostCoverage(int Units, int Without)
                     _ => directory.Place(place, cell.Id, on),
                 }
             )
-            .OfType<OrganisationId>();
+            .OfType<OrganisationId>()
+            .Where(organisation => !directory.IsOutside(organisation, on));
 }

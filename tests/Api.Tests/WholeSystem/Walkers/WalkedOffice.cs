@@ -226,7 +226,7 @@ public class WalkedOffice : AHost
         ];
     }
 
-    protected T Get<T>()
+    protected internal T Get<T>()
         where T : notnull => Factory.Services.GetRequiredService<T>();
 
     private static Instant MorningOf(DateOnly day) => Instant.StartOf(day) + TimeSpan.FromHours(8);

@@ -5,7 +5,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Operation.Setup;
 
 /// <summary>Completes the names that an administrator types, so that papers can name the committee.</summary>
-internal static partial class OfficeNames
+public static partial class OfficeNames
 {
     /// <summary>"Xã An Bình" and "Đảng ủy xã An Bình" become "Đảng bộ xã An Bình".</summary>
     public static string OfCommittee(string typed) => Completed(WithoutPrefix(typed));
