@@ -49,7 +49,9 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
 
         var page = await office.OpenAsync(CommuneSetup.Secretary, "/");
 
-        Screen.Words(page.Main).ShouldContain($"{Village} 16 đảng viên · Bí thư {CommuneSetup.CellSecretary} Chưa ghi nhận họp");
+        var row = Screen.Words(page.All("#units + ul li").Single(unit => unit.TextContent.Contains(Village, StringComparison.Ordinal)));
+        row.ShouldContain($"16 đảng viên · Bí thư {CommuneSetup.CellSecretary}");
+        row.ShouldEndWith("Chưa ghi nhận họp");
         page.Find("table.heat").ShouldBeNull();
     }
 
@@ -59,6 +61,7 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
         await office.BeginAsync();
         var officer = office.Official(CommuneSetup.Officer);
         var request = await office.OpenAsync(Administrator, $"/administration/users/{officer}/password");
+        await request.SendAsync();
         await request.SendAsync();
 
         var approval = await ApproveAsync(CommuneSetup.Secretary);
