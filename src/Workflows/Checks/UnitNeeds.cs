@@ -163,7 +163,9 @@ public sealed class UnitNeeds
     }
 
     private bool HasSeats(Seat seat) =>
-        seat.Body != Bodies.CellMeeting && !directory.IsOutside(seat.Organisation, day) && directory.Bodies.IsAt(seat.Body, TypeOf(seat.Organisation));
+        seat.Body != Bodies.CellMeeting
+        && !directory.IsOutside(seat.Organisation, day)
+        && directory.Bodies.IsAt(seat.Body, TypeOf(seat.Organisation));
 
     private string TypeOf(OrganisationId organisation) => directory.TypeAt(organisation, day);
 }

@@ -95,7 +95,9 @@ public sealed record Organisation(
 
     /// <summary>Returns what its organisation board is called on a day; null if it has the usual name.</summary>
     public BoardName? BoardAt(DateOnly on) =>
-        Flags.FirstOrDefault(flag => flag.Covers(on) && IsBoard(flag)) is { } row ? BoardName.FromFlag(row.Value) : null;
+        Flags.FirstOrDefault(flag => flag.Covers(on) && IsBoard(flag)) is { } row
+            ? BoardName.FromFlag(row.Value)
+            : null;
 
     /// <summary>Returns the organisation with another board name from a day on. Earlier days keep theirs.</summary>
     internal Organisation WithBoard(BoardName? board, DateOnly from)

@@ -35,8 +35,9 @@ public static class PaperSeries
     /// <summary>Whether the series is that of this committee's board, under any symbol that the board has had.</summary>
     public static bool IsOfBoard(string series, Organisation? committee) =>
         IsOfBoard(series)
-        || committee?.Boards.Any(board => SymbolOf(series) == board.Symbol || SymbolOf(series) == board.Symbol + Province)
-            == true;
+        || committee?.Boards.Any(board =>
+            SymbolOf(series) == board.Symbol || SymbolOf(series) == board.Symbol + Province
+        ) == true;
 
     /// <summary>Whether a board that took this symbol would share its books with another body.</summary>
     internal static bool IsOfAnotherBody(string symbol) =>

@@ -61,7 +61,10 @@ internal static class ProgressViews
                     Name(item.Step),
                     "waiting",
                     On: null,
-                    By: string.Join(", ", item.Assignees.Select(assignee => context.Role(assignee.Role, assignee.Organisation)).Distinct()),
+                    By: string.Join(
+                        ", ",
+                        item.Assignees.Select(assignee => context.Role(assignee.Role, assignee.Organisation)).Distinct()
+                    ),
                     Outcome: null,
                     Times: @case.Visits.GetValueOrDefault(item.Step)?.Count ?? 0,
                     deadline?.DaysUsed,

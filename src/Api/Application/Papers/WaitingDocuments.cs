@@ -143,14 +143,8 @@ public sealed class WaitingDocuments(
         return await dryRuns.TryAsync(open.State, command) switch
         {
             Refused refused => refused.Refusal,
-            Accepted accepted when accepted.Events.OfType<PaperIssued>().Any(issued => !issued.IsOutside) => new ReadyDocument(
-                open.Case,
-                command,
-                accepted
-            )
-            {
-                Form = form,
-            },
+            Accepted accepted when accepted.Events.OfType<PaperIssued>().Any(issued => !issued.IsOutside) =>
+                new ReadyDocument(open.Case, command, accepted) { Form = form },
             _ => IssuesNothing,
         };
     }

@@ -20,11 +20,15 @@ internal sealed class FrameQueries(ViewContexts views)
         var office = context.Organisations.OfficeAt(context.Today);
         var highest = viewer
             .Posts.OrderBy(post => post.Path.Length)
-            .Select(post => context.Organisations.IsOutside(post.Organisation, context.Today) ? office : post.Organisation)
+            .Select(post =>
+                context.Organisations.IsOutside(post.Organisation, context.Today) ? office : post.Organisation
+            )
             .Select(organisation => context.Organisation(organisation).Name)
             .FirstOrDefault();
         var posts = viewer
-            .Posts.Select(post => $"{context.Role(post.Role, post.Organisation)}, {context.OrganisationWithParents(post.Organisation)}")
+            .Posts.Select(post =>
+                $"{context.Role(post.Role, post.Organisation)}, {context.OrganisationWithParents(post.Organisation)}"
+            )
             .Distinct()
             .ToArray();
         return new FrameView(

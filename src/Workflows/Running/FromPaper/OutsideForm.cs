@@ -31,7 +31,9 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
 
     public static OutsideForm Of(HumanStep step, Definition definition)
     {
-        var printed = definition.Papers.FirstOrDefault(paper => paper.Of.Contains(step.Id) && paper.NumberField is not null);
+        var printed = definition.Papers.FirstOrDefault(paper =>
+            paper.Of.Contains(step.Id) && paper.NumberField is not null
+        );
         var issued = step.Issues is { Rows: null } ? step.Issues : null;
         var number = issued?.NumberField ?? printed?.NumberField ?? Number;
         var date = issued?.DateField ?? printed?.DateField ?? Date;
@@ -141,7 +143,10 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
         var needsGrade = Original.RuleOfGrades is not null && chosen.Id != GradedVote.None;
         if (needsGrade && grade is null)
         {
-            errors.Add(GradedFields.Grade, new("Đề nghị chọn mức ghi trong văn bản.", "Choose the grade on the paper."));
+            errors.Add(
+                GradedFields.Grade,
+                new("Đề nghị chọn mức ghi trong văn bản.", "Choose the grade on the paper.")
+            );
             return null;
         }
 
@@ -155,12 +160,22 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
         if (!needsGrade || grade is null)
             return new(chosen.Id, source) { PrintsNothing = true, Brings = Received(context, chosen, number, day) };
 
-        var words = new Text($"{grade.Name.Vi.UpperFirst()}. {source.Vi}", $"{grade.Name.En.UpperFirst()}. {source.En}");
+        var words = new Text(
+            $"{grade.Name.Vi.UpperFirst()}. {source.Vi}",
+            $"{grade.Name.En.UpperFirst()}. {source.En}"
+        );
         var isNone = grade.Id == Grade.None && Outcome(GradedVote.None) is not null;
         return new(isNone ? GradedVote.None : chosen.Id, words)
         {
             PrintsNothing = true,
-            Record = Settled.Recorded(new { grade = grade.Id, gradeName = grade.Vi, words = words.Vi }),
+            Record = Settled.Recorded(
+                new
+                {
+                    grade = grade.Id,
+                    gradeName = grade.Vi,
+                    words = words.Vi,
+                }
+            ),
         };
     }
 
@@ -176,6 +191,12 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
             return [];
         var tree = context.Facts.Organisations;
         var paper = new IssuedPaper(document.Code, number, day, tree.Root, Id);
-        return [new PaperIssued(paper, PaperSeries.At(document.Series, tree.Root, tree, day), day.Year) { IsOutside = true }];
+        return
+        [
+            new PaperIssued(paper, PaperSeries.At(document.Series, tree.Root, tree, day), day.Year)
+            {
+                IsOutside = true,
+            },
+        ];
     }
 }

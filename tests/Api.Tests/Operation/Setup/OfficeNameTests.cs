@@ -18,5 +18,6 @@ public sealed class OfficeNameTests
     [InlineData("Mẫu", "Đảng bộ tỉnh Mẫu")]
     [InlineData("Tỉnh ủy Mẫu", "Đảng bộ tỉnh Mẫu")]
     [InlineData("TP. Mẫu", "Đảng bộ thành phố Mẫu")]
-    public void A_province_gets_its_full_name(string typed, string name) => OfficeNames.OfProvince(typed).ShouldBe(name);
+    public void A_province_gets_its_full_name(string typed, string name) =>
+        OfficeNames.OfProvince(typed).ShouldBe(name);
 }

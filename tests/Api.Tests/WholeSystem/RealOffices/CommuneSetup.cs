@@ -22,7 +22,10 @@ internal sealed class CommuneSetup(ProgramFactory program, Effort effort)
     /// <returns>the page that the cell's secretary has reached: the first task</returns>
     public async Task<Screen> RunAsync()
     {
-        var page = await SignInAsync(OfficeSetup.AdministratorName, await OfficeSetup.CreateAdministratorAsync(program));
+        var page = await SignInAsync(
+            OfficeSetup.AdministratorName,
+            await OfficeSetup.CreateAdministratorAsync(program)
+        );
         // the key is scanned, the recovery codes are kept, and the app's code is typed and sent
         foreach (var action in (string[])["scan the key", "keep the codes", "code", "send"])
             effort.Count(action);
@@ -49,7 +52,10 @@ internal sealed class CommuneSetup(ProgramFactory program, Effort effort)
     {
         using var administrator = program.NewClient();
         var signedIn = await administrator
-            .PostAsJsonAsync("/api/sign-in", new { userName = OfficeSetup.AdministratorName, password = RealOffice.Password })
+            .PostAsJsonAsync(
+                "/api/sign-in",
+                new { userName = OfficeSetup.AdministratorName, password = RealOffice.Password }
+            )
             .JsonAsync();
         administrator.DefaultRequestHeaders.Authorization = new("Bearer", signedIn.Text("accessToken"));
         await program.Services.ShowSecondFactorAsync(OfficeSetup.AdministratorName);

@@ -15,7 +15,9 @@ internal static class RealOffice
     public static readonly DateOnly FirstDay = new(2027, 1, 5);
 
     private static readonly TemporaryFolder Folder = new();
-    private static readonly Lazy<Task<string>> Original = new(() => Task.Run(() => MakeAsync("office.db", OfficeSetup.RunAsync)));
+    private static readonly Lazy<Task<string>> Original = new(() =>
+        Task.Run(() => MakeAsync("office.db", OfficeSetup.RunAsync))
+    );
 
     static RealOffice() => AppDomain.CurrentDomain.ProcessExit += (_, _) => Folder.Dispose();
 

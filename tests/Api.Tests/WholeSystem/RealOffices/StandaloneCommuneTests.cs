@@ -39,7 +39,9 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
 
         Screen.Words(page.Main).ShouldContain("Thiết lập ban đầu đã xong");
         (await office.Get<Doctor>().CheckAsync()).Single(check => check.Id == "approvers").IsBad.ShouldBeFalse();
-        (await office.Get<GapQueries>().ListAsync(Language.Vietnamese)).ShouldNotContain(gap => gap.Unit == Tree.Root.Value);
+        (await office.Get<GapQueries>().ListAsync(Language.Vietnamese)).ShouldNotContain(gap =>
+            gap.Unit == Tree.Root.Value
+        );
     }
 
     [Fact]
@@ -49,7 +51,9 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
 
         var page = await office.OpenAsync(CommuneSetup.Secretary, "/");
 
-        var row = Screen.Words(page.All("#units + ul li").Single(unit => unit.TextContent.Contains(Village, StringComparison.Ordinal)));
+        var row = Screen.Words(
+            page.All("#units + ul li").Single(unit => unit.TextContent.Contains(Village, StringComparison.Ordinal))
+        );
         row.ShouldContain($"16 đảng viên · Bí thư {CommuneSetup.CellSecretary}");
         row.ShouldEndWith("Chưa ghi nhận họp");
         page.Find("table.heat").ShouldBeNull();
@@ -121,7 +125,9 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
         await page.SendAsync();
 
         Tree.LabelOfPost(Roles.OrganisationHead, office.Commune, office.Today).Vi.ShouldBe("Trưởng Ban Tổ chức Nội vụ");
-        var (paper, html) = (await office.PapersSinceAsync(await office.ReadAsync(id), 0)).First(made => made.Paper.Number is not null);
+        var (paper, html) = (await office.PapersSinceAsync(await office.ReadAsync(id), 0)).First(made =>
+            made.Paper.Number is not null
+        );
         paper.Number.ShouldBe("01-QĐ/BXDĐ");
         html.ShouldContain("BAN XÂY DỰNG ĐẢNG");
         html.ShouldContain("TRƯỞNG BAN");
@@ -144,8 +150,13 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
         vote.Vote.ShouldBeNull();
         vote.Words!.Vi.ShouldContain("Theo văn bản của tỉnh số");
         found.State.Papers.Single(paper => paper.Step == "decision").Issuer.ShouldBe(Tree.Root);
-        (await office.PapersSinceAsync(found, 0)).ShouldNotContain(made => made.Paper.Step.StartsWith("decision", StringComparison.Ordinal));
-        found.Entries.SelectMany(entry => entry.Events).OfType<PaperIssued>().ShouldNotContain(issued => issued.Paper.Issuer == Tree.Root && issued.TakesNumber);
+        (await office.PapersSinceAsync(found, 0)).ShouldNotContain(made =>
+            made.Paper.Step.StartsWith("decision", StringComparison.Ordinal)
+        );
+        found
+            .Entries.SelectMany(entry => entry.Events)
+            .OfType<PaperIssued>()
+            .ShouldNotContain(issued => issued.Paper.Issuer == Tree.Root && issued.TakesNumber);
     }
 
     [Theory, Trait("group", "procedures")]
@@ -174,11 +185,16 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
     {
         var walker = new Walker(office, log) { HasExamples = false, Period = $"{RealOffice.FirstDay.Year - 1}" };
         var definition = office.Reference.Definitions.LatestEvenIfOff(procedure)!;
-        var id = (await walker.StartAsync(definition, organisation, member)).ShouldNotBeNull(string.Join('\n', log.Faults));
+        var id = (await walker.StartAsync(definition, organisation, member)).ShouldNotBeNull(
+            string.Join('\n', log.Faults)
+        );
         if (await walker.ProcessAsync(id))
             await walker.ReadCaseAsync(id);
         var steps = (await office.ReadAsync(id)).Entries.SelectMany(entry => entry.Events).OfType<WorkItemCompleted>();
-        log.Report("commune-ways", $"{procedure}\t{string.Join(' ', steps.Select(done => $"{done.Step}:{done.Outcome}@{done.Handler}"))}");
+        log.Report(
+            "commune-ways",
+            $"{procedure}\t{string.Join(' ', steps.Select(done => $"{done.Step}:{done.Outcome}@{done.Handler}"))}"
+        );
         return id;
     }
 

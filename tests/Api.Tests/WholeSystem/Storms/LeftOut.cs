@@ -27,7 +27,10 @@ internal static class LeftOut
             "It writes rules by the same command as the change of one rule, which is an act.",
             "/api/rules/import /api/rules/template /api/rules/*/*/preview /api/rules/*/*/keep /api/rules/*$"
         ),
-        ("It sets an office up, before there are cases.", "/api/begin /api/posts/accounts /administration/province /administration/office"),
+        (
+            "It sets an office up, before there are cases.",
+            "/api/begin /api/posts/accounts /administration/province /administration/office"
+        ),
         (
             "It needs a workbook, a regulation or a signed file, which their own tests make.",
             "/regulations /api/imports /imports /work-items/*/rows /api/cases/*/papers/*/signed"

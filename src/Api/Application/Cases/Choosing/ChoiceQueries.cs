@@ -158,7 +158,9 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
         if (member.State != MemberStates.Official)
             notes.Add(MemberStates.LabelOf(member.State).In(context.Language));
         notes.AddRange(
-            context.Organisations.PostsOf(member.Person, context.Today).Select(post => context.Role(post.Role, post.Organisation))
+            context
+                .Organisations.PostsOf(member.Person, context.Today)
+                .Select(post => context.Role(post.Role, post.Organisation))
         );
         return new Choice(
             member.Person.Value,

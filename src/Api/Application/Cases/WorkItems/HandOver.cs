@@ -71,7 +71,9 @@ public sealed class HandOver(
             {
                 var posts = context
                     .Organisations.PostsOf(person, viewer.Today)
-                    .Select(post => $"{context.Role(post.Role, post.Organisation)}, {context.OrganisationName(post.Organisation)}");
+                    .Select(post =>
+                        $"{context.Role(post.Role, post.Organisation)}, {context.OrganisationName(post.Organisation)}"
+                    );
                 var load = loads.GetValueOrDefault(person);
                 return new ReceiverView(
                     person.Value,

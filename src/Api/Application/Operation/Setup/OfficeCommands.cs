@@ -79,14 +79,26 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
             return ProvinceNotReady;
 
         var seen = OrganisationProfile.Of(directory.Get(committee), by.Today);
-        var flags = OrganisationProfile.Joined(OrganisationProfile.Split(seen.Flags).Remove(OrganisationFlags.Standalone));
+        var flags = OrganisationProfile.Joined(
+            OrganisationProfile.Split(seen.Flags).Remove(OrganisationFlags.Standalone)
+        );
         var act = new EditOrganisation(committee, seen, seen with { Flags = flags }, by.Today);
         return (await register.DoAsync(by, act)).Refusal;
     }
 
     private static FoundOrganisation Founding(string name, string? board, OrganisationDirectory directory)
     {
-        var profile = new OrganisationProfile(name, name, Code: "", OrganisationTypes.GrassrootsCommittee, Flags: OrganisationFlags.Standalone) { Kind = OfficeNames.KindOf(name), Board = board };
+        var profile = new OrganisationProfile(
+            name,
+            name,
+            Code: "",
+            OrganisationTypes.GrassrootsCommittee,
+            Flags: OrganisationFlags.Standalone
+        )
+        {
+            Kind = OfficeNames.KindOf(name),
+            Board = board,
+        };
         return new(profile, directory.Root, ReferenceData.UnknownFounding) { HasProvisionalCode = true };
     }
 

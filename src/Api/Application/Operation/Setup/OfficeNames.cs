@@ -26,7 +26,8 @@ public static partial class OfficeNames
             _ => null,
         };
 
-    private static string WithoutPrefix(string typed) => Prefix().Replace(typed.Trim().Normalize(NormalizationForm.FormC), "");
+    private static string WithoutPrefix(string typed) =>
+        Prefix().Replace(typed.Trim().Normalize(NormalizationForm.FormC), "");
 
     private static string Completed(string name) =>
         $"Đảng bộ {KindOfPlace().Replace(name, kind => kind.Value.ToLowerInvariant())}";

@@ -113,7 +113,11 @@ internal sealed class RolloutPlan
 
     private FirstDay FirstDayOf(OrganisationId[] units, GroupChange move)
     {
-        var firstDay = new FirstDay(move.To.From ?? today) { FromNextPeriod = fromNextPeriod, OpensEarlierPlans = opensAtOnce };
+        var firstDay = new FirstDay(move.To.From ?? today)
+        {
+            FromNextPeriod = fromNextPeriod,
+            OpensEarlierPlans = opensAtOnce,
+        };
         // Pilots cannot name later units, and the province as a pilot would mean all units.
         return move.LaterUnits || units.Contains(before.Directory.Root)
             ? firstDay with

@@ -23,7 +23,9 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
         var columns = new RolloutColumns(current, groups, clock.Today, language);
         // no campaign comes from above, so a standalone committee needs the ratings to launch its own
         if (Standalone is not null)
-            groups = Array.ConvertAll(groups, group => group.Id == Topic.Ratings.Id ? group with { IsInFirstSet = true } : group);
+            groups = Array.ConvertAll(groups, group =>
+                group.Id == Topic.Ratings.Id ? group with { IsInFirstSet = true } : group
+            );
         return new(current.InUse.IsNewInstallation, groups, columns.Of(Units(language), apart));
     }
 

@@ -127,7 +127,10 @@ public sealed class SetupWizard(
             "members",
             context.Say("Đảng viên", "Members"),
             count == 0
-                ? context.Say("Một tệp Excel có cột chi bộ và chức vụ", "One Excel list with each member's cell and post")
+                ? context.Say(
+                    "Một tệp Excel có cột chi bộ và chức vụ",
+                    "One Excel list with each member's cell and post"
+                )
                 : context.Say($"{Numbers.Of(count).Vi} đảng viên", Plural.Of(count, "member")),
             count > 0,
             "/members/import",

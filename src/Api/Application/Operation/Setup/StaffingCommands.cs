@@ -14,7 +14,12 @@ namespace Procedures.Api.Application.Operation.Setup;
 public sealed record StaffingEntry(string Key, PostHolder Post, string? Name);
 
 /// <summary>Finds the people whose names were typed, and gives them posts, accounts and addresses in one act.</summary>
-public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, AccountHandOuts handOuts, ReferenceDataCache referenceData)
+public sealed class StaffingCommands(
+    ChoiceQueries search,
+    UserCommands users,
+    AccountHandOuts handOuts,
+    ReferenceDataCache referenceData
+)
 {
     private static readonly Text TwoAddresses = new(
         "Đồng chí này đã được ghi một địa chỉ thư khác ở trên. Mỗi người chỉ có một địa chỉ.",

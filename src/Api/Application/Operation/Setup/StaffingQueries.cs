@@ -103,7 +103,14 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         IEnumerable<StaffingRow> RowsOf(string role, IGrouping<OrganisationId, PostRowView> place)
         {
             var isOptional = place.Key != unit && place.All(row => row.Role != role);
-            var vacant = new StaffingRow(place.Key, role, context.Role(role, place.Key), Holder: null, Email: null, isOptional);
+            var vacant = new StaffingRow(
+                place.Key,
+                role,
+                context.Role(role, place.Key),
+                Holder: null,
+                Email: null,
+                isOptional
+            );
             return place
                 .Where(row => row.Role == role && row.Person is not null)
                 .Select(row =>

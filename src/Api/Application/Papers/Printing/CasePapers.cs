@@ -142,7 +142,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                         if (items.Read(corrected) is { } stated && MinutesOf(stated) is { } minutes)
                             AddSheet(entry, minutes, stated);
                         break;
-                    case PaperIssued { IsOutside: false, Paper: var paper } issued when DefinitionOf(paper) is { } defined:
+                    case PaperIssued { IsOutside: false, Paper: var paper } issued
+                        when DefinitionOf(paper) is { } defined:
                         var row = defined.Rows is { } rows ? FieldViews.RowAt(formData, rows, rowIndex++) : null;
                         var inSeries = defined with { Series = issued.Series };
                         Add(entry, inSeries, paper.Number, paper.Date, paper.Issuer, paper.Step, row);

@@ -232,7 +232,9 @@ public sealed class SearchQueries(
 
         SearchHit HitOf(NamedMember member)
         {
-            var notes = context.Organisations.PostsOf(member.Id, context.Today).Select(post => context.Role(post.Role, post.Organisation));
+            var notes = context
+                .Organisations.PostsOf(member.Id, context.Today)
+                .Select(post => context.Role(post.Role, post.Organisation));
             if (member.BirthDate is { Year: var year })
                 notes = notes.Prepend(context.Say($"Sinh năm {year}", $"Born {year}"));
             return new(
