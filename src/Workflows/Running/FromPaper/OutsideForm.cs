@@ -23,6 +23,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
     public override string Kind => "task";
     public override bool IsOutside => true;
     public override bool StandsAlone => true;
+    public override bool NeedsFacts => Original.NeedsFacts;
     public override string? CompetentAs => Original.CompetentAs;
     public override ImmutableArray<RecordPath> Paths => Original.Paths;
 

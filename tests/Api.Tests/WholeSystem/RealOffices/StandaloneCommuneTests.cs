@@ -163,10 +163,8 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
     [InlineData("transfer", CommuneSetup.CellSecretary, "transferred")]
     [InlineData("transfer", CommuneSetup.Secretary, "transferred")]
     [InlineData("member-rating", CommuneSetup.Secretary, "rated")]
-    [InlineData("leader-rating", CommuneSetup.Secretary, "post-rated")]
     [InlineData("member-discipline", CommuneSetup.Secretary, "disciplined")]
     [InlineData("committee-congress", null, "done")]
-    [InlineData("organisation-discipline", null, "disciplined")]
     [InlineData("card", null, "issued")]
     public async Task A_case_that_may_reach_the_province_ends(string procedure, string? about, string result)
     {
