@@ -34,8 +34,11 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Tạo khóa truy cập trên máy này" }));
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/administration/begin$"));
         await page.ShouldSuitAllWidthsAsync();
-        await ImportAsync("Tổ chức đảng", "organisations.xlsx", "Ghi 12 dòng vào sổ");
-        await ImportAsync("Đảng viên", "members.xlsx", "Ghi 40 dòng vào sổ");
+        // the list of organisations names the province
+        await page.GotoAsync("/members/import?kind=organisations");
+        await ImportAsync("organisations.xlsx", "Ghi 12 dòng vào sổ");
+        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Tiếp tục thiết lập" }));
+        await ImportAsync("members.xlsx", "Ghi 40 dòng vào sổ");
 
         await page.GotoAsync("/administration/begin");
         await ClickAsync(
@@ -115,10 +118,8 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             await Assertions.Expect(page).Not.ToHaveURLAsync(new Regex("/account/password"));
         }
 
-        async Task ImportAsync(string line, string file, string confirmLabel)
+        async Task ImportAsync(string file, string confirmLabel)
         {
-            await page.GotoAsync("/administration/begin");
-            await ClickAsync(page.Locator("main").GetByRole(AriaRole.Link, new() { Name = line, Exact = true }));
             await page.ShouldSuitAllWidthsAsync();
             await page.SetInputFilesAsync("#f-file", Path.Combine(Repository.Root, "tests", "Samples", file));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Xem trước" }));
@@ -134,13 +135,14 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 
         async Task ChooseAdmissionInOneCommuneAsync()
         {
-            await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Quy trình, hồ sơ đầu tiên" }));
+            await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Quy trình dùng trước" }));
             await ClickAsync(page.Locator("#group-meetings"));
             await ClickAsync(page.Locator("#group-transfers"));
             await ClickAsync(page.GetByLabel("Đảng bộ xã Mẫu 201"));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Xem trước" }));
             await page.ShouldSuitAllWidthsAsync();
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Bật ngay cho 1 đơn vị" }));
+            await page.GotoAsync("/administration/rollout");
             await Assertions
                 .Expect(page.Locator(".switch.on"))
                 .ToHaveTextAsync(new Regex(@"Phát triển đảng viên, Đảng bộ xã Mẫu 201:\s+Đang bật\s*$"));
