@@ -53,6 +53,11 @@ public static class CampaignRefusals
     public static Text InScope(string name) =>
         new($"{name} đã có trong phạm vi của đợt.", $"{name} is already included in the campaign.");
 
+    public static readonly Text OutsideUnit = new(
+        "Chỉ thêm được đảng viên, tổ chức thuộc đơn vị phát động đợt này.",
+        "You can add only members and organisations of the unit that launched this campaign."
+    );
+
     public static Text NotInScope(string name) =>
         new($"{name} không có trong phạm vi của đợt.", $"{name} is not included in the campaign.");
 }

@@ -52,8 +52,12 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Emit(new ProgressChanged(progress) { Adopter = AdopterOf(counting) });
     }
 
+    /// <summary>A new case is counted as it was planned, so it leaves at its next step at the earliest.</summary>
     private bool HasMovedOutOf(ParentCase counting) =>
-        counting.Unit is { } unit && !State.IsClosed && !Facts.Organisations.IsWithin(State.Organisation, unit, Today);
+        counting.Unit is { } unit
+        && !State.IsClosed
+        && Run.Events.FirstOrDefault() is not CaseOpened
+        && !Facts.Organisations.IsWithin(State.Organisation, unit, Today);
 
     /// <summary>Returns the launching case if it has only adopted this one; null if it opened it.</summary>
     private CaseId? AdopterOf(ParentCase counting) => counting.Case == State.Parent?.Case ? null : counting.Case;

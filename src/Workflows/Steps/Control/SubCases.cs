@@ -194,7 +194,9 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 (int)number
             ).Row;
             var added = Value.At(row.Json, Change).Print() == Add;
-            if (ScopeError(context.Facts.InScope(context.Case.Id, Id, key), name, added) is { } sentence)
+            if (added && IsBeyondUnit(organisation, context))
+                errors.Add($"{Rows}[{index}].{field}", CampaignRefusals.OutsideUnit);
+            else if (ScopeError(context.Facts.InScope(context.Case.Id, Id, key), name, added) is { } sentence)
                 errors.Add($"{Rows}[{index}].{field}", sentence);
             else
                 changes.Add(
@@ -225,6 +227,12 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             Brings = [new ScopeAdjusted(Id, changes.ToImmutable())],
         };
     }
+
+    /// <summary>A unit's own campaign opens no cases in other units.</summary>
+    private bool IsBeyondUnit(OrganisationId organisation, StepContext context) =>
+        Opened.Adopts
+        && Opened.Opens.All(opens => opens.Under is null)
+        && !context.Facts.Organisations.IsWithin(organisation, context.Case.Organisation, context.Today);
 
     private static Text? ScopeError(ScopeStanding? status, string name, bool added) =>
         (status, added) switch

@@ -170,6 +170,23 @@ public abstract class AdoptionTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_unit_cannot_add_a_member_of_another_unit_to_its_campaign()
+    {
+        var ofCell = await LaunchAsync(Cell);
+        var row = new
+        {
+            member = MemberOf(OtherCell, 4).Value,
+            change = "add",
+            ground = "other",
+            on = "2027-01-11",
+        };
+
+        var result = await Forms.TryAsync(ofCell, RatingProcedures.Step, new { rows = new[] { row } });
+
+        ByExample.Errors(result).ShouldBe([CampaignRefusals.OutsideUnit.Vi]);
+    }
+
+    [Fact]
     public async Task A_transferred_member_counts_in_the_campaign_of_the_new_cell_and_no_longer_in_the_old()
     {
         var ofOld = await LaunchAsync(Cell);
