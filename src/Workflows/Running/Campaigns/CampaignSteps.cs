@@ -56,7 +56,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     private bool HasMovedOutOf(ParentCase counting) =>
         counting.Unit is { } unit
         && !State.IsClosed
-        && Run.Events.FirstOrDefault() is not CaseOpened
+        && Run.Before is not null
         && !Facts.Organisations.IsWithin(State.Organisation, unit, Today);
 
     /// <summary>Returns the launching case if it has only adopted this one; null if it opened it.</summary>
