@@ -16,7 +16,9 @@ public sealed class PostedRequest(IFormCollection form)
     private const int UsualRows = 3;
 
     public int RowCount =>
-        int.TryParse(form[Rows], CultureInfo.InvariantCulture, out var count) ? Math.Clamp(count, 1, MaxRows) : UsualRows;
+        int.TryParse(form[Rows], CultureInfo.InvariantCulture, out var count)
+            ? Math.Clamp(count, 1, MaxRows)
+            : UsualRows;
 
     private static readonly object?[] InOrderOfPage =
     [
