@@ -15,9 +15,9 @@ namespace Procedures.Api.Tests.Reports.Figures;
 [Collection<WithLivedInDemo>]
 public sealed class KnownFigureTests(LivedInHost host)
 {
-    private KnownFigureQueries Known => host.Get<KnownFigureQueries>();
-    private OrganisationDirectory Tree => host.Get<ReferenceDataCache>().Current.Directory;
-    private DateOnly Today => host.Get<CaseClock>().Today;
+    private KnownFigureQueries Known => host.Factory.Services.GetRequiredService<KnownFigureQueries>();
+    private OrganisationDirectory Tree => host.Factory.Services.GetRequiredService<ReferenceDataCache>().Current.Directory;
+    private DateOnly Today => host.Factory.Services.GetRequiredService<CaseClock>().Today;
     private FigurePeriod Year => FigurePeriod.Year(Today.Year);
 
     private Viewer ViewerWith(string role) =>
