@@ -16,11 +16,15 @@ internal sealed class YearScope(OrganisationId unit, int year, ViewContext conte
     /// <summary>The current year also looks this far back and ahead, so that nothing is lost at its turn.</summary>
     private const int MonthsAround = 3;
 
+    // a province asks these for thousands of cells in every month
+    private readonly Dictionary<OrganisationId, string> types = [];
+    private readonly Dictionary<(string Procedure, OrganisationId Place), bool> inUse = [];
+
     public OrganisationId Unit => unit;
     public int Year => year;
     public ViewContext Context => context;
     public Facts Facts => facts;
-    public DateOnly Today => context.Today;
+    public DateOnly Today { get; } = context.Today;
     public OrganisationDirectory Tree => context.Organisations;
     public bool IsCurrent => year == Today.Year;
 
@@ -55,7 +59,19 @@ internal sealed class YearScope(OrganisationId unit, int year, ViewContext conte
 
     public Outlook OutlookOf(Definition definition, OrganisationId place) => new(definition, facts, place, context.Now);
 
-    public string TypeOf(OrganisationId place) => Tree.TypeAt(place, Today);
+    public string TypeOf(OrganisationId place)
+    {
+        if (!types.TryGetValue(place, out var type))
+            types[place] = type = Tree.TypeAt(place, Today);
+        return type;
+    }
+
+    private bool IsInUse(string procedure, OrganisationId place)
+    {
+        if (!inUse.TryGetValue((procedure, place), out var isInUse))
+            inUse[(procedure, place)] = isInUse = context.InUse.At(procedure, place, Today);
+        return isInUse;
+    }
 
     /// <summary>Whether a day is shown. The current year also shows what has stayed undone from any earlier day.</summary>
     public bool Shows(DateOnly day, bool isPending) => day <= To && (day >= From || IsCurrent && isPending);
@@ -75,7 +91,7 @@ internal sealed class YearScope(OrganisationId unit, int year, ViewContext conte
     public YearState StateOf(Definition definition, OrganisationId place, IReadOnlyList<YearCase> cases) =>
         cases switch
         {
-            [] => context.InUse.At(definition.Id, place, Today) ? YearState.Ahead : YearState.NotInUse,
+            [] => IsInUse(definition.Id, place) ? YearState.Ahead : YearState.NotInUse,
             _ when cases.Any(row => row.IsOpen) => YearState.Open,
             [{ Outcome: PeriodEnds.NotHeld }] => YearState.NotHeld,
             [{ Outcome: PeriodEnds.NoEntry }] => YearState.NoEntry,
