@@ -21,8 +21,8 @@ internal static class SubCaseMeter
         var before = @case.Parent?.Progress;
         var closing = ClosingReasons.Of(@case);
         var answer = campaign.CollectsAnswers ? RequestAnswer.Of(@case) : null;
-        var meetsGoal =
-            answer?.IsSent ?? (campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished);
+        var meetsGoal = answer?.IsSent
+            ?? (campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished);
         // Bulk closing does not make a case done, but a case that was already done stays done.
         var done = closing is null ? meetsGoal : before?.Done is not null;
         ImmutableArray<MilestoneDay> days =

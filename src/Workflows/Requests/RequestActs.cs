@@ -28,7 +28,12 @@ internal sealed class RequestActs(Run run) : RunPart(run)
         var how = By.Person is null ? Deadline.ByItself : Holder.Colleague;
         try
         {
-            Run.Completion.Enter(item, Definition.Step(item.Step), CompleteWorkItem.Of(item.Id, outcome, form, By), how);
+            Run.Completion.Enter(
+                item,
+                Definition.Step(item.Step),
+                CompleteWorkItem.Of(item.Id, outcome, form, By),
+                how
+            );
         }
         catch (RefusedException) when (By.Person is null)
         {

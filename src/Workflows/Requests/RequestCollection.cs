@@ -30,7 +30,9 @@ internal sealed record RequestCollection : SubCases
                     {
                         Procedure = procedure,
                         Drawn = answer,
-                        For = new OrganisationsIn(opens.For is OrganisationsIn may ? new All([IsAsked, may.Condition]) : IsAsked),
+                        For = new OrganisationsIn(
+                            opens.For is OrganisationsIn may ? new All([IsAsked, may.Condition]) : IsAsked
+                        ),
                     }
                 ),
             ],

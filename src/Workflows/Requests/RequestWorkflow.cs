@@ -25,7 +25,10 @@ public static class RequestWorkflow
         var asked = step.With(AskedValues.QuestionsOf(@case));
         return definition with
         {
-            Nodes = definition.Nodes.ToFrozenDictionary(node => node.Key, node => node.Key == step.Id ? asked : node.Value),
+            Nodes = definition.Nodes.ToFrozenDictionary(
+                node => node.Key,
+                node => node.Key == step.Id ? asked : node.Value
+            ),
         };
     }
 
@@ -55,7 +58,10 @@ public static class RequestWorkflow
         (role, step) switch
         {
             (RequestRole.Asks, Intake { Id: RequestSteps.Ask } form) => new RequestIntake(form),
-            (RequestRole.Asks, Consultation { Id: RequestSteps.Collect } asking) => Collecting(asking, head.Of(step.Id)),
+            (RequestRole.Asks, Consultation { Id: RequestSteps.Collect } asking) => Collecting(
+                asking,
+                head.Of(step.Id)
+            ),
             (RequestRole.Answers, TaskStep { Id: RequestSteps.Answer } form) => new AnswerStep(form),
             (RequestRole.Answers, Consultation passing) => new RequestCollection(passing, head.Id, answer: null),
             _ => step.Within(head),
@@ -74,7 +80,9 @@ public static class RequestWorkflow
         workflow["version"] = head.Version;
         workflow["customProperties"]!["procedure"]!["prefix"] = head.Prefix;
         workflow["customProperties"]!["procedure"]!["class"] = head.Class;
-        var steps = workflow["root"]!["activities"]!.AsArray().ToDictionary(step => (string)step!["id"]!, step => step!);
+        var steps = workflow["root"]!["activities"]!
+            .AsArray()
+            .ToDictionary(step => (string)step!["id"]!, step => step!);
         foreach (var form in new[] { steps[RequestSteps.Answer], steps[RequestSteps.SumUp] })
         {
             form["who"] = AnswerWorkflow.Who(asking.Asked);

@@ -72,7 +72,10 @@ public static class Engine
             _ when command.By.Person is { } person
                     && person == @case.Subject.Person
                     && !run.Rights.IsOwnStep(command) => Decision.Refuse(Refusal.PersonConcerned),
-            CorrectStep or AnswerCorrection or ReopenFrom or CompleteWorkItem
+            CorrectStep
+            or AnswerCorrection
+            or ReopenFrom
+            or CompleteWorkItem
                 when run.Definition.RequestRole is RequestRole.Answers && @case.Parent?.AnswersClosed is { } closed =>
                 Decision.Refuse(Campaigns.CampaignRefusals.RequestClosed(closed)),
             CancelPaper cancel => run.PaperCancellation.CancelPaper(cancel),

@@ -91,7 +91,10 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         var isBusy = !State.WorkItems.IsEmpty;
         Emit(new AnswersClosed(Today));
         if (Definition.RequestRole is RequestRole.Answers)
-            Run.Finish(RequestAnswer.Of(State).IsSent ? RequestSteps.Answered : AnswerWorkflow.Silent, withdrawn: false);
+            Run.Finish(
+                RequestAnswer.Of(State).IsSent ? RequestSteps.Answered : AnswerWorkflow.Silent,
+                withdrawn: false
+            );
         else if (State.Visits.GetValueOrDefault(AnswerWorkflow.Answer) is { } answer && !(end.Withdrawn && isBusy))
             Run.Finish(answer.Outcome, withdrawn: false);
         else if (end.Withdrawn)

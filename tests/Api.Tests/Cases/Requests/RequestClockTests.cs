@@ -22,15 +22,19 @@ public sealed class RequestClockTests
         (await request.AnswerOfAsync(Cell)).IsSent.ShouldBeTrue();
         await host.CompleteAsync(await request.StateAsync(), RequestSteps.Review, "done", new { }, by: CommuneOfficer);
         await request.CatchUpAsync();
-        (await request.AnswersAsync()).Select(answer => answer.Outcome).ShouldBe(["answered", "silent"], ignoreOrder: true);
+        (await request.AnswersAsync())
+            .Select(answer => answer.Outcome)
+            .ShouldBe(["answered", "silent"], ignoreOrder: true);
     }
 
     [Fact]
     public async Task A_repetition_asks_the_successor_of_two_merged_cells_once()
     {
-        await using var host = await TimersHost.StartAsync(
-            Monday,
-            register: seed => seed with { Organisations = [.. seed.Organisations.Select(Merged)] }
+        await using var host = await TimersHost.StartAsync(Monday, register: seed =>
+            seed with
+            {
+                Organisations = [.. seed.Organisations.Select(Merged)],
+            }
         );
         var first = await SentAsync(host, Usual with { Due = "2027-01-18", Repeats = RequestRhythm.Monthly });
 

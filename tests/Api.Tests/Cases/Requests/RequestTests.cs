@@ -46,7 +46,9 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
     {
         var request = await SentAsync(Host);
 
-        (await request.AnswersAsync()).Select(answer => answer.Organisation).ShouldBe([Cell, OtherCell], ignoreOrder: true);
+        (await request.AnswersAsync())
+            .Select(answer => answer.Organisation)
+            .ShouldBe([Cell, OtherCell], ignoreOrder: true);
         var answer = await request.CaseOfAsync(Cell);
         answer.Name.ShouldBe("Số liệu đầu năm");
         answer.WorkItems.Values.Single().Assignees.Single().Person.ShouldBe(TimersHost.Secretary.Person!.Value);
@@ -147,7 +149,12 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
     public async Task A_committee_passes_a_request_on_and_stores_no_numbers_of_its_own()
     {
         var request = await SentAsync(Host, ToCommune, ProvincialOfficer);
-        var form = new { q1 = 99, passTo = "cells", passDue = "2027-01-07" };
+        var form = new
+        {
+            q1 = 99,
+            passTo = "cells",
+            passDue = "2027-01-07",
+        };
 
         await request.AnswerAsync(DemoProvince.Commune, form, RequestSteps.PassOn);
         await request.AnswerAsync(Cell, new { q1 = 5 });
@@ -180,7 +187,11 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
     public async Task Returning_a_committees_totals_leaves_its_cells_asked()
     {
         var request = await SentAsync(Host, ToCommune, ProvincialOfficer);
-        await request.AnswerAsync(DemoProvince.Commune, new { passTo = "cells", passDue = "2027-01-07" }, RequestSteps.PassOn);
+        await request.AnswerAsync(
+            DemoProvince.Commune,
+            new { passTo = "cells", passDue = "2027-01-07" },
+            RequestSteps.PassOn
+        );
         await request.AnswerAsync(DemoProvince.Commune, new { });
 
         (await request.ReturnAsync(DemoProvince.Commune, ProvincialOfficer)).ShouldBeNull();
@@ -218,7 +229,10 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
         new()
         {
             { """{ "questions": [] }""", "questions" },
-            { """{ "questions": [{ "text": "Có họp không?", "kind": "choice", "items": ["Có"] }] }""", "questions[0].items" },
+            {
+                """{ "questions": [{ "text": "Có họp không?", "kind": "choice", "items": ["Có"] }] }""",
+                "questions[0].items"
+            },
             { """{ "questions": [{ "text": "Danh sách", "kind": "table" }] }""", "questions[0].items" },
             { """{ "due": "2027-01-03" }""", "due" },
             { """{ "units": [] }""", "units" },
@@ -229,7 +243,10 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
     [Theory, MemberData(nameof(Mistakes))]
     public async Task A_request_with_a_mistake_is_refused_at_its_field(string mistake, string path)
     {
-        var body = FormFields.Over(JsonSerializer.SerializeToElement(Usual, CaseJson.Options), JsonElement.Parse(mistake));
+        var body = FormFields.Over(
+            JsonSerializer.SerializeToElement(Usual, CaseJson.Options),
+            JsonElement.Parse(mistake)
+        );
 
         var result = await TrySendAsync(Host, body.Deserialize<NewRequest>(CaseJson.Options)!);
 

@@ -16,7 +16,8 @@ namespace Procedures.Api.Tests.Reports.Figures;
 public sealed class KnownFigureTests(LivedInHost host)
 {
     private KnownFigureQueries Known => host.Factory.Services.GetRequiredService<KnownFigureQueries>();
-    private OrganisationDirectory Tree => host.Factory.Services.GetRequiredService<ReferenceDataCache>().Current.Directory;
+    private OrganisationDirectory Tree =>
+        host.Factory.Services.GetRequiredService<ReferenceDataCache>().Current.Directory;
     private DateOnly Today => host.Factory.Services.GetRequiredService<CaseClock>().Today;
     private FigurePeriod Year => FigurePeriod.Year(Today.Year);
 

@@ -55,7 +55,8 @@ public sealed class ViewContexts(
 
     public DefinitionCatalogue Definitions => referenceData.Current.Definitions;
 
-    public Definition Definition(CaseState @case) => definitions.Get(@case.Procedure, @case.DefinitionVersion).For(@case);
+    public Definition Definition(CaseState @case) =>
+        definitions.Get(@case.Procedure, @case.DefinitionVersion).For(@case);
 
     private ViewContext Context(Viewer viewer, Language language, IReadOnlyDictionary<PersonId, string> userNames)
     {

@@ -63,6 +63,11 @@ public sealed class PostedRequest(IFormCollection form)
         return new FormCollection(inputs);
     }
 
+    public IFormCollection WithoutFigure(string key) =>
+        new FormCollection(
+            new Dictionary<string, StringValues>(form) { [Figures] = FigureKeys.Where(kept => kept != key).ToArray() }
+        );
+
     public bool IsTicked(int unit) => Units.Contains(unit);
 
     private int[] Units =>

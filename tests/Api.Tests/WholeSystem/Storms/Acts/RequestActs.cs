@@ -10,9 +10,20 @@ internal static class RequestActs
     private static readonly object[] Questions =
     [
         new { text = "Số hộ nghèo" },
-        new { text = "Đã họp chưa?", kind = "choice", items = new[] { "Rồi", "Chưa" } },
+        new
+        {
+            text = "Đã họp chưa?",
+            kind = "choice",
+            items = new[] { "Rồi", "Chưa" },
+        },
         new { text = "Khó khăn", kind = "text" },
-        new { text = "Hộ cần giúp", kind = "table", items = new[] { "Chủ hộ" }, numberColumns = new[] { "Số khẩu" } },
+        new
+        {
+            text = "Hộ cần giúp",
+            kind = "table",
+            items = new[] { "Chủ hộ" },
+            numberColumns = new[] { "Số khẩu" },
+        },
     ];
 
     public static readonly Act[] All =
@@ -20,7 +31,9 @@ internal static class RequestActs
         new("ask-units", 3, AskAsync),
         new("answer-request", 8, turn => CompleteAsync(turn, RequestSteps.Send), IsToAnswer),
         new("pass-request-on", 2, turn => CompleteAsync(turn, RequestSteps.PassOn), IsToAnswer),
-        new("return-answer", 3, ReturnAsync, @case => !@case.IsClosed && IsAnswer(@case) && RequestAnswer.Of(@case).IsSent),
+        new("return-answer", 3, ReturnAsync, @case =>
+            !@case.IsClosed && IsAnswer(@case) && RequestAnswer.Of(@case).IsSent
+        ),
         new("close-request", 1, turn => RaiseAsync(turn, RequestSteps.Close), WaitsAt(RequestSteps.Collect)),
         new("stop-repeating", 1, turn => RaiseAsync(turn, RequestSteps.StopRepeating), WaitsAt(RequestSteps.Repeat)),
         new("pry-into-answer", 2, PryAsync, IsAnswer),
@@ -82,7 +95,9 @@ internal static class RequestActs
     {
         if (!IsAnswer(turn.Case))
             return;
-        var events = (await turn.Desk.Cases.ReadAsync(turn.Case.Id)).Entries.SelectMany(entry => entry.Events).ToArray();
+        var events = (await turn.Desk.Cases.ReadAsync(turn.Case.Id))
+            .Entries.SelectMany(entry => entry.Events)
+            .ToArray();
         var hadTask = events
             .OfType<WorkItemOpened>()
             .SelectMany(opened => opened.Item.Assignees)
@@ -93,7 +108,10 @@ internal static class RequestActs
             .Staff.Posts.Select(post => post.Person)
             .Except(hadTask)
             .Where(person => !turn.Staff.ViewerOf(person).Sees(path));
-        if (turn.Dice.Shuffle(strangers) is not [var stranger, ..] || !turn.Tree.Get(turn.Case.Organisation).Exists(turn.Today))
+        if (
+            turn.Dice.Shuffle(strangers) is not [var stranger, ..]
+            || !turn.Tree.Get(turn.Case.Organisation).Exists(turn.Today)
+        )
             return;
         var reply = await turn.GetAsync(stranger, turn.CasePath);
         turn.Office.Findings.AddUnless(!reply.IsDone, "a unit sees another's answer", () => turn.Case.Number);
