@@ -95,7 +95,7 @@ internal static class RequestBenchmark
         await using var host = await Host.StartAsync(database, settings: WithKey);
         await host.SeedAsync(allMembers: true);
         var workflow = await File.ReadAllTextAsync(
-            Path.Combine(Repository.Root, "workflows", "request", "workflow.json")
+            Path.Combine(Repository.Root, "workflows", "unit-request", "workflow.json")
         );
         await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
         var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
