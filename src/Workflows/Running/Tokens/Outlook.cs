@@ -68,7 +68,7 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
             .SelectMany(change => change.Effects)
             .Concat(definition.HumanSteps.SelectMany(step => step.Effects))
             .Any(effect =>
-                effect.Values.ContainsKey(value)
+                effect.Values.ContainsKey($"values.{value}")
                 && effect.Values.GetValueOrDefault("record") is LiteralTerm { Value: var record }
                 && record.Print() == kind
             );

@@ -98,6 +98,7 @@ internal sealed class TimersHost : IAsyncDisposable
             .AddCampaigns()
             .AddLeading()
             .AddOrganisations()
+            .AddFigures()
             .AddOverrides()
             .AddLists()
             .AddTestServices(settings);

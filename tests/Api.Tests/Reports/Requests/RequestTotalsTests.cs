@@ -10,6 +10,7 @@ using Procedures.Api.Tests.Reminders.Timers;
 using Procedures.Figures;
 using Procedures.Requests;
 using Procedures.Running;
+using Procedures.Tests;
 using static Procedures.Api.Tests.Cases.Requests.ARequest;
 
 namespace Procedures.Api.Tests.Reports.Requests;
@@ -178,7 +179,10 @@ public sealed class RequestTotalsTests(RequestTests.Office office) : IClassFixtu
     public async Task With_a_key_no_table_shows_an_answer_and_the_totals_still_add_up()
     {
         var settings = new Dictionary<string, string?> { ["Database:Key"] = "the key of this test's database" };
-        await using var host = await TimersHost.StartAsync(Monday, settings);
+        // a prepared database was written without a key
+        using var folder = new TemporaryFolder();
+        File.WriteAllBytes(folder.File("new.db"), []);
+        await using var host = await TimersHost.StartAsync(Monday, settings, sqlite: folder.File("new.db"));
         var request = await SentAsync(host);
 
         await request.AnswerAsync(Cell, new { q1 = 5, q2 = new[] { new { c1 = "Khuc Mau" } } });
