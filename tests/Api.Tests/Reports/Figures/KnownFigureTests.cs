@@ -56,12 +56,9 @@ public sealed class KnownFigureTests(LivedInHost host)
         );
 
         var totals = found.Figures.Select(figure => figure.Total.N).ToArray();
-        totals[..3]
-            .ShouldBe([
-                Line("members"),
-                Line("cells"),
-                meetings.GetProperty("attendance").GetProperty("part").GetInt64(),
-            ]);
+        totals[..2].ShouldBe([Line("members"), Line("cells")]);
+        // no meeting has been held this year, so the attendance is not known
+        (meetings.GetProperty("attendance").GetProperty("part").GetInt64(), totals[2]).ShouldBe((0, null));
         (totals[3] + totals[4]).ShouldBe(totals[0]);
     }
 
