@@ -51,13 +51,16 @@ public static class TreeCounts
     {
         var counts = new Dictionary<string, long>();
         var villages = new List<Village>();
+        var hasSeats = false;
         foreach (var organisation in Within(unit, tree, day))
         {
             foreach (var figure in CountedIn(organisation, unit, tree, day, profiles))
                 counts[figure] = counts.GetValueOrDefault(figure) + 1;
             villages.AddRange(profiles.GetValueOrDefault(organisation.Id)?.Villages ?? []);
+            hasSeats = hasSeats || !tree.Body(organisation.Id, Bodies.CellCommittee, day).IsEmpty;
         }
         var cells = counts.GetValueOrDefault(Figure.Cells);
+        var villageCells = counts.GetValueOrDefault(Figure.VillageCells);
         // without any village data the figure is unknown, not zero
         FigureNumber OfVillages(string figure) =>
             villages.Count == 0
@@ -68,10 +71,11 @@ public static class TreeCounts
             [Figure.Committees] = new(counts.GetValueOrDefault(Figure.Committees)),
             [Figure.Grassroots] = new(counts.GetValueOrDefault(Figure.Grassroots)),
             [Figure.Cells] = new(cells),
-            [Figure.VillageCommittees] = new(
-                counts.GetValueOrDefault(Figure.VillageCommittees),
-                counts.GetValueOrDefault(Figure.VillageCells)
-            ),
+            // an office may begin without entering the seats of any cell
+            [Figure.VillageCommittees] =
+                hasSeats || villageCells == 0
+                    ? new(counts.GetValueOrDefault(Figure.VillageCommittees), villageCells)
+                    : FigureNumber.Unknown,
             [Figure.VillageHeads] = OfVillages(Figure.VillageHeads),
             [Figure.VillageSecretaries] = OfVillages(Figure.VillageSecretaries),
         };

@@ -105,6 +105,25 @@ public sealed class TreeCountsTests
     }
 
     [Fact]
+    public void Village_committees_are_unknown_until_a_cell_has_a_seat()
+    {
+        var tree = new OrganisationDirectory(
+            1,
+            [
+                Unit(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever)),
+                Unit(Village, Province, "Chi bộ thôn 1", null, new Dated<string>(OrganisationTypes.Cell, Ever)),
+            ],
+            [],
+            [],
+            []
+        );
+
+        var counted = TreeCounts.Of(Province, tree, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>());
+
+        counted[Figure.VillageCommittees].IsKnown.ShouldBeFalse();
+    }
+
+    [Fact]
     public void A_province_without_cells_shows_a_dash_for_the_share()
     {
         var empty = new OrganisationDirectory(

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases.Forms;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Requests;
 
 namespace Procedures.Api.Application.Cases;
 
@@ -58,6 +59,9 @@ public sealed record CaseView
     /// <summary>Null unless the case is a request to the units below, or an answer to one.</summary>
     [JsonIgnore]
     public CaseRequestView? Request { get; init; }
+
+    /// <summary>Of a request and its answers, only an answer can be corrected.</summary>
+    public bool TakesCorrections(string step) => Request is null || step == RequestSteps.Answer;
 
     /// <summary>A step has sent something to another system.</summary>
     [JsonIgnore]

@@ -130,7 +130,8 @@ public sealed class MyCellQueries(
         )
             return null;
         var invitation = MeetingDays.InvitationOf(meeting, step);
-        var day = MeetingDays.Announced(meeting, definition) ?? meeting.Occasion?.Planned;
+        var announced = MeetingDays.Announced(meeting, definition);
+        var day = announced ?? meeting.Occasion?.Planned;
         if (day is null)
             return null;
         return new ComingMeeting(
@@ -138,7 +139,10 @@ public sealed class MyCellQueries(
             day.Value,
             Value.At(invitation, MeetingFields.Time).Print(),
             Value.At(invitation, MeetingFields.Place).Print()
-        );
+        )
+        {
+            IsAnnounced = announced is not null,
+        };
     }
 
     private static CellMember Row(

@@ -19,7 +19,11 @@ public sealed record MyCellView(
 }
 
 /// <param name="Address">the meeting's form if the viewer is assigned its task, otherwise its case</param>
-public sealed record ComingMeeting(string Address, DateOnly On, string Time, string Place);
+public sealed record ComingMeeting(string Address, DateOnly On, string Time, string Place)
+{
+    /// <summary>False: the day is only the usual one, and no invitation has named it.</summary>
+    public bool IsAnnounced { get; init; }
+}
 
 /// <param name="Roll">each member's state, an id of <see cref="RollStates"/></param>
 public sealed record HeldMeeting(CaseId Case, DateOnly On, IReadOnlyDictionary<PersonId, string> Roll)

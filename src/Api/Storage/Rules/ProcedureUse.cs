@@ -33,7 +33,7 @@ public sealed class ProcedureUse(
         if (definition.RequestRole is not null)
             return true;
         // The province must be able to launch a campaign for the units that use its group.
-        if (definition.Start.For is [OrganisationTypes.Province])
+        if (definition.Start.For is [OrganisationTypes.Province] || definition.AdoptsCases)
             return Within(definition.Topic, organisation, day);
         return board.Of(definition.Topic).Of(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
     }

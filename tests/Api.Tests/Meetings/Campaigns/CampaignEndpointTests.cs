@@ -57,7 +57,8 @@ public sealed class CampaignEndpointTests(AHost host) : IClassFixture<AHost>
         var total = board.GetProperty("total");
         var scope = total.GetProperty("scope").GetInt32();
         scope.ShouldBeGreaterThan(10);
-        board.Text("headline").ShouldBe($"Đến 8 giờ ngày 05/01/2026: 0/{scope} chi bộ hoàn thành đại hội, đạt 0 %");
+        // the host's clock runs on
+        board.Text("headline").ShouldEndWith($" ngày 05/01/2026: 0/{scope} chi bộ hoàn thành đại hội, đạt 0 %");
         board.Items("milestones").Select(column => column.Text("id")).ShouldBe(["scheduled", "held", "planned"]);
         await StaleFormTests.ShouldShowAChangeInBetweenAsync(
             await host.ScreenAsync(host.UserWith("provincial-organisation-officer"), $"/campaigns/{id}")

@@ -55,16 +55,18 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
     {
         string[] entries = ["/cases/start", "/campaigns"];
         var officer = host.UserWith(Roles.OrganisationOfficer, DemoProvince.MainCommittee.Value);
-        var before = await PageAsync(officer, "/cases");
+        // a committee's officer keeps both entries, because requests need no rollout
+        var secretary = host.UserWith(Roles.CellSecretary, DemoProvince.MainCell.Value);
+        var before = await PageAsync(secretary, "/cases");
         entries.ShouldAllBe(entry => before.Html.Contains($"href=\"{entry}\"", StringComparison.Ordinal));
 
         await SwitchAsync("off", Commune, AllGroups);
 
-        var after = await PageAsync(officer, "/cases");
+        var after = await PageAsync(secretary, "/cases");
         entries.Where(entry => after.Html.Contains($"href=\"{entry}\"", StringComparison.Ordinal)).ShouldBeEmpty();
         (await (await host.AsAsync(officer)).GetAsync("/api/suggestions").JsonAsync()).Items().ShouldBeEmpty();
-        await after.OpenAsync("/figures?tab=meetings");
-        after.TextOf(".empty").ShouldNotBeNull().ShouldContain("chưa áp dụng");
+        var figures = await PageAsync(officer, "/figures?tab=meetings");
+        figures.TextOf(".empty").ShouldNotBeNull().ShouldContain("chưa áp dụng");
     }
 
     [Fact]

@@ -36,6 +36,9 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         Figure.TasksInTime,
     ];
 
+    /// <summary>The tree has no first day of its own, so these say nothing about the time before the register.</summary>
+    private static readonly string[] OfTree = [Figure.Committees, Figure.Grassroots, Figure.VillageCommittees];
+
     /// <summary>Returns the first day on which the register knows the unit's members; null if it knows none.</summary>
     internal async Task<DateOnly?> BeginsAsync(OrganisationId unit, DateOnly today, CancellationToken cancel)
     {
@@ -72,8 +75,12 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             where Usual.Contains(figure.Id) || figure.Total.N > 0 || earlier.N > 0
             select RowOf(figure, earlier, isComparable: !(isRunning && growing.Contains(figure.Id)));
 
+        var knowsYearBefore = begins <= period.Days.Last.AddYears(-1);
         var lines = (await board.LinesAsync(unit, period.Days, cancel))
             .Where(line => MayShow(line, unit, context))
+            .Select(line =>
+                knowsYearBefore || !OfTree.Contains(line.Figure.Id) ? line : line with { Before = FigureNumber.Unknown }
+            )
             .ToArray();
         var others = lines.Where(line =>
             ids.Contains(line.Figure.Id)
@@ -96,7 +103,6 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         async Task<IEnumerable<KnownFigureView>> ValuesAsync(UpwardPeriod of)
         {
             var found = await known.OfAsync(context.Viewer, unit, of.Days, ids, context.Language, units: [], cancel);
-            // the tree has no first day of its own, so it says nothing about the time before the register
             return from figure in found?.Figures ?? []
                 select figure.Id == KnownFigure.Cells && !(begins <= of.Days.Last)
                     ? figure with
