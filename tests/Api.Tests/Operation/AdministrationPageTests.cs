@@ -15,7 +15,13 @@ public sealed class AdministrationPageTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task Every_page_of_the_administration_is_listed_and_leads_back()
     {
-        string[] openedFromAnother = [Home, "/administration/posts/unit", "/administration/calendar/year"];
+        string[] openedFromAnother =
+        [
+            Home,
+            "/administration/posts/unit",
+            "/administration/calendar/year",
+            "/administration/province",
+        ];
         var pages = ServedRoute
             .Of(host.Factory.Services)
             .Where(route => route.IsPage && !route.Pattern.Contains('{'))

@@ -104,7 +104,7 @@ public sealed class AwardScenarioTests
             [
                 .. (
                     await SuggestionTests.SuggestedBy(host).WaitingAsync(Officer(), null, Language.Vietnamese)
-                ).Items.Select(item => item.Words),
+                ).Items.Where(item => item.Procedure == "Khen thưởng đảng viên").Select(item => item.Words),
             ];
         async Task<(string, string)[]> DueAsync()
         {
