@@ -261,6 +261,14 @@ public sealed class RequestTests(RequestTests.Office office) : IClassFixture<Req
         (await TrySendAsync(Host, both, ProvincialOfficer)).Refusal.ShouldNotBeNull().Errors.Keys.ShouldBe(["units"]);
     }
 
+    [Theory, InlineData(Roles.CommitteeSecretary), InlineData(Roles.Clerk)]
+    public async Task The_provinces_leader_or_clerk_sends_a_request_without_its_officer(string role)
+    {
+        var request = await SentAsync(Host, Usual, TimersHost.As(role, DemoProvince.Province));
+
+        (await request.AnswersAsync()).Length.ShouldBe(2);
+    }
+
     [Fact]
     public async Task A_cells_secretary_cannot_send_a_request() =>
         (await TrySendAsync(Host, Usual, TimersHost.Secretary)).Refusal.ShouldBe(Refusal.NotAllowed);

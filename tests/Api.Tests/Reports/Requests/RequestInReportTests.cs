@@ -22,7 +22,7 @@ public sealed class RequestInReportTests(RequestTests.Office office) : IClassFix
 
         report.ShouldNotBeNull().Html.ShouldContain("&lt;");
         var text = UpwardReportTests.TextOf(report.Html);
-        text.ShouldContain($"1/2 đơn vị đã trả lời; còn thiếu: {ofCell!.Unit.Name}");
+        text.ShouldContain($"1/2 đơn vị đã trả lời. Còn thiếu: {ofCell!.Unit.Name}");
         text.ShouldContain("Số hộ nghèo|12|Hộ cần giúp|1 dòng");
         ofCell.Html.ShouldNotContain("Số hộ nghèo");
     }
