@@ -102,9 +102,9 @@ public sealed class AwardScenarioTests
         Viewer Officer() => new ARatingYear(host, default).As(Roles.OrganisationOfficer, DemoProvince.Commune);
         async Task<string[]> SuggestedAsync() =>
             [
-                .. (
-                    await SuggestionTests.SuggestedBy(host).WaitingAsync(Officer(), null, Language.Vietnamese)
-                ).Items.Where(item => item.Procedure == "Khen thưởng đảng viên").Select(item => item.Words),
+                .. (await SuggestionTests.SuggestedBy(host).WaitingAsync(Officer(), null, Language.Vietnamese))
+                    .Items.Where(item => item.Procedure == "Khen thưởng đảng viên")
+                    .Select(item => item.Words),
             ];
         async Task<(string, string)[]> DueAsync()
         {
