@@ -79,6 +79,9 @@ internal sealed class AnOffice : IAsyncDisposable
 
     /// <summary>A campaign over all cells.</summary>
     public string Campaign { get; private set; } = "";
+
+    /// <summary>A commune's request to the cell, which has not answered.</summary>
+    public string UnitRequest { get; private set; } = "";
     public string SecretFile { get; private set; } = Guid.CreateVersion7().ToString("N");
 
     /// <summary>The number of a request that a second person has approved.</summary>
@@ -300,6 +303,7 @@ internal sealed class AnOffice : IAsyncDisposable
         }
         Outsiders = found;
         Campaign = await LaunchAsync();
+        UnitRequest = await AskCellAsync();
         SharedView = await ShareViewAsync();
         Regulation = await SampleRegulation.UploadAsync(
             await Host.AdministratorAsync(),
@@ -369,6 +373,22 @@ internal sealed class AnOffice : IAsyncDisposable
         }
         await services.GetRequiredService<CampaignLauncher>().RunAsync();
         return @case.Text("id");
+    }
+
+    private async Task<string> AskCellAsync()
+    {
+        var officer = await Host.AsAsync(Host.UserWith(Roles.OrganisationOfficer, DemoProvince.Commune.Value));
+        var request = new
+        {
+            name = "Số liệu đầu năm",
+            questions = new[] { new { text = "Số hộ nghèo" } },
+            scope = "chosen",
+            units = new[] { Host.Cell },
+            due = "2026-06-30",
+        };
+        var sent = await officer.PostAsJsonAsync("/api/requests", request).JsonAsync();
+        await SettleAsync();
+        return sent.Text("id");
     }
 
     /// <summary>The head suspends a case for a restricted reason.</summary>

@@ -86,6 +86,8 @@ internal sealed partial class RouteCatalogue
         "/api/work-items/{id}/preview",
         "/administration/users/{person}/{act}/{of}",
         "/administration/outbox/{id}",
+        // in a province, it leads on to the province's page
+        "/administration/office",
         // nobody holds late work
         "/api/late/hand-over",
         // nobody has closed cases in bulk
@@ -206,7 +208,7 @@ internal sealed partial class RouteCatalogue
         ["/lists/cases/excel"] = ["?procedure=circle", "?procedure=restricted", "?state=running"],
         ["/lists/campaign/excel"] = ["?campaign={campaign}"],
         ["/lists/campaign-cases/excel"] = ["?campaign={campaign}"],
-        ["/lists/request/excel"] = ["?request={campaign}", "?request={case}"],
+        ["/lists/request/excel"] = ["?request={request}", "?request={case}"],
         ["/elsa/api/activity-executions/list"] = ["?workflowInstanceId={case}"],
         ["/elsa/api/activity-execution-summaries/list"] = ["?workflowInstanceId={case}"],
     };
@@ -338,7 +340,8 @@ internal sealed partial class RouteCatalogue
                     ("cases" or "workflow-instances" or "instances" or "q", "id") => scene.CaseOf(names).ToString(),
                     ("work-items", "id") or ("reassign", "item") or ("take-back", "of") => item,
                     ("sessions" or "drafts", "id") or ("signed", "file") or ("talk", "question") => "unknown",
-                    ("campaigns" or "requests", "id") => office.Campaign,
+                    ("campaigns", "id") => office.Campaign,
+                    ("requests", "id") => office.UnitRequest,
                     ("views", "id") => office.SharedView,
                     ("regulations", "id") => office.Regulation,
                     ("approvals", _) => office.Request,
@@ -407,6 +410,7 @@ internal sealed partial class RouteCatalogue
         return string.Join('/', parts)
             + step.Query.Replace("{case}", scene.CaseOf(names).ToString(), StringComparison.Ordinal)
                 .Replace("{member}", Number(office.Somebody), StringComparison.Ordinal)
+                .Replace("{request}", office.UnitRequest, StringComparison.Ordinal)
                 .Replace("{campaign}", office.Campaign, StringComparison.Ordinal);
     }
 
