@@ -22,7 +22,7 @@ public sealed class OwnRatingTests(WalkedRealOffice office) : IClassFixture<Walk
         var cellCases = await office.BusySubCasesAsync(ofCell);
         var (cell, _) = await office.FindAsync(OfficeTasks.Cell);
         var members = File.ReadLines(RealOffice.PathOf("members.csv")).Count(line => line.Contains("99.001.001"));
-        cellCases.Count().ShouldBe(members + 1);
+        cellCases.Length.ShouldBe(members + 1);
         foreach (var id in cellCases)
         {
             var rating = (await office.ReadAsync(id)).State;
