@@ -43,6 +43,12 @@ public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
     private async Task<bool> FollowAsync(Visitor visitor, string offer)
     {
         await visitor.OpenAsync(offer);
+        // A request has its own page, and its case opens when it is sent.
+        if (visitor.Address.StartsWith("/requests/new", StringComparison.Ordinal))
+        {
+            usedSubjects.Add((offer.Split('?')[0], null));
+            return visitor.Page.QuerySelector("form .question") is not null;
+        }
         if (visitor.Page.QuerySelectorAll(".chooser input") is not { Length: > 0 } choices)
             return visitor.Page.QuerySelector(".chooser a[href^='/cases/']") is not null;
         // No page says who has a restricted case already, so each visit takes another row.
