@@ -44,8 +44,6 @@ public static class ApplicationRegistration
             .AddSingleton<DemoBarQueries>()
             .AddSingleton<DemoClock>()
             .AddSingleton<DemoEscalations>()
-            .AddSingleton<WarmUp>()
-            .AddHostedService(provider => provider.GetRequiredService<WarmUp>())
             .AddSingleton<SearchQueries>()
             .AddSingleton<CaseHits>()
             .AddSingleton<TextHits>()

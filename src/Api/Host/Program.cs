@@ -1,5 +1,4 @@
 using Procedures.Api.Application;
-using Procedures.Api.Application.Reminders.Timers;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Elsa;
@@ -84,7 +83,6 @@ try
         await app.Services.PrepareStorageAsync();
         app.Services.GetRequiredService<DatabaseEncryption>().ThrowIfPending();
         await app.Services.SeedDemoAsync();
-        await app.Services.GetRequiredService<WarmUp>().PrepareAsync();
     }
 
     app.UsePortalStates();

@@ -11,14 +11,16 @@ public sealed class Drawing
 {
     private readonly ILookup<string, string> next;
     private readonly Reach reach;
+    private readonly Lazy<WorkflowDocument> document;
 
     public Drawing(WorkflowDocument document, CheckFacts facts)
-        : this(document, document.ToDefinition(), facts) { }
+        : this(document.ToDefinition(), new(document), facts) { }
 
-    private Drawing(WorkflowDocument document, Definition definition, CheckFacts facts)
+    /// <summary>For a workflow that was read before. Its file is parsed again only if a check needs it.</summary>
+    public Drawing(Definition definition, Lazy<WorkflowDocument> document, CheckFacts facts)
     {
         Definition = definition;
-        Document = document;
+        this.document = document;
         Facts = facts;
         next = Edges()
             .Where(edge => Definition.Nodes.ContainsKey(edge.To))
@@ -49,11 +51,11 @@ public sealed class Drawing
     }
 
     public Definition Definition { get; }
-    public WorkflowDocument Document { get; }
+    public WorkflowDocument Document => document.Value;
     public CheckFacts Facts { get; }
 
     /// <summary>Returns the same workflow under other rules and templates, without reading its file again.</summary>
-    public Drawing With(CheckFacts facts) => new(Document, Definition, facts);
+    public Drawing With(CheckFacts facts) => new(Definition, document, facts);
 
     /// <summary>Every rule that the workflow names, and where.</summary>
     internal IReadOnlyList<(string? Node, string Path, string Rule)> NamedRules =>

@@ -10,10 +10,15 @@ namespace Procedures.Simulation;
 /// <summary>Supplies the facts that the engine asks for.</summary>
 public sealed partial class SimulatedProvince
 {
+    private Calendars? lastCalendars;
+
     /// <summary>Asks the engine, loading the facts it needs until it answers.</summary>
     internal T WithFacts<T>(SimulatedCase? @case, Func<Facts, T> query, WorkingCalendar? calendar = null)
     {
-        var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province)
+        calendar ??= Calendar;
+        if (lastCalendars?.Files != calendar)
+            lastCalendars = Calendars.Of(calendar);
+        var facts = new Facts(Organisations, Competence, Rules, lastCalendars, scene.Province)
         {
             AreSimulated = true,
             Drawings = version => cases.Find(other => other.State.DefinitionVersion == version)?.Definition,

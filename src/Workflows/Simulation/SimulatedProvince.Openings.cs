@@ -41,8 +41,11 @@ public sealed partial class SimulatedProvince
         }
 
         foreach (var definition in definitions.Values.Where(definition => definition.Start.Daily is not null))
-        foreach (var member in SimulatedMembers())
-            OpenOnceIfDue(definition, member);
+        {
+            var state = DailyOpening.StateRequiredBy(definition.Start.Daily!.Members);
+            foreach (var member in SimulatedMembers().Where(member => state is null || member.State == state))
+                OpenOnceIfDue(definition, member);
+        }
     }
 
     /// <summary>A scenario of one recurring procedure leaves the openings of the others out.</summary>

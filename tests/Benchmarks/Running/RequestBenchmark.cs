@@ -5,6 +5,7 @@ using System.Text.Json;
 using Procedures.Api.Application.Cases.Requests;
 using Procedures.Api.Application.Meetings.Campaigns;
 using Procedures.Api.Application.Shared.Viewing;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
@@ -33,22 +34,35 @@ internal static class RequestBenchmark
         ["Database:Key"] = "the key of this benchmark",
     };
 
+    private static readonly Statement ReadRequest = new("select case_id from campaigns where organisation = $1:int");
+
+    /// <summary>The dashboard keeps the province's totals for a minute, and the board keeps nothing.</summary>
+    private static readonly TimeSpan UntilCountedAgain = TimeSpan.FromSeconds(61);
+
     public static async Task RunAsync(Databases databases)
     {
-        var database = await databases.NewAsync();
-        var (request, cells, sum) = await AskAsync(database);
-        await databases.SettleAsync(database);
+        var database = await databases.CopyAsync(await databases.PreparedAsync("request", () => AskAsync(databases)));
+        CaseId request;
+        await using (var store = database.Open())
+            request = await store.SingleAsync(ReadRequest.With(DemoProvince.Province), row => row.Case(0));
+        OrganisationId[] cells =
+        [
+            .. from organisation in Host.Province.Organisations
+            where OrganisationTypes.IsCell(organisation.TypeAt(DateOnly.MaxValue))
+            select organisation.Id,
+        ];
 
         var dashboard = await MeasureAsync(database, "/");
         var board = await MeasureAsync(database, $"/requests/{request}", program =>
-            CheckTotalAsync(program, request, sum)
+            CheckTotalAsync(program, request, cells.Sum(AmountOf))
         );
         Row("first visit", board.First, dashboard.First);
-        Row("later visits", board.Later, dashboard.Later);
+        Row("a minute later", board.MinuteLater, dashboard.MinuteLater);
+        Row("within that minute", board.Later, dashboard.Later);
 
         void Row(string when, double ofBoard, double ofDashboard) =>
             Limits.Row(
-                $"The board of {Table.Count(cells)} answers against the dashboard, {when}",
+                $"The board of {Table.Count(cells.Length)} answers against the dashboard, {when}",
                 databases,
                 ofBoard / ofDashboard,
                 MaxRatio,
@@ -57,8 +71,10 @@ internal static class RequestBenchmark
             );
     }
 
-    /// <summary>Returns the time of the first visit after a start, and the median of the visits after it.</summary>
-    private static async Task<(double First, double Later)> MeasureAsync(
+    private static decimal AmountOf(OrganisationId cell) => cell.Value * 1_000.01m;
+
+    /// <summary>Times the first visit after a start, the median of the next ones, and one after a pause.</summary>
+    private static async Task<(double First, double Later, double MinuteLater)> MeasureAsync(
         Database database,
         string address,
         Func<PublishedProgram, Task>? checkAsync = null
@@ -68,14 +84,19 @@ internal static class RequestBenchmark
         using var browser = await program.BrowserAsync(Reader, opensFirstPage: false);
         var times = new List<double>();
         for (var visit = 0; visit <= Visits; visit++)
+            times.Add(await VisitAsync());
+        await Task.Delay(UntilCountedAgain);
+        var minuteLater = await VisitAsync();
+        if (checkAsync is not null)
+            await checkAsync(program);
+        return (times[0], Sample.Median(times.Skip(1)), minuteLater);
+
+        async Task<double> VisitAsync()
         {
             var started = Stopwatch.GetTimestamp();
             await browser.GetStringAsync(new Uri(address, UriKind.Relative));
-            times.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
+            return Stopwatch.GetElapsedTime(started).TotalMilliseconds;
         }
-        if (checkAsync is not null)
-            await checkAsync(program);
-        return (times[0], Sample.Median(times.Skip(1)));
     }
 
     private static async Task CheckTotalAsync(PublishedProgram program, CaseId request, decimal sum)
@@ -89,9 +110,9 @@ internal static class RequestBenchmark
             throw new InvalidOperationException($"The board says {total}, but the cells have entered {sum}.");
     }
 
-    /// <summary>Returns the request, the number of cells that answered, and the sum of their first numbers.</summary>
-    private static async Task<(CaseId Request, int Cells, decimal Sum)> AskAsync(Database database)
+    private static async Task<Database> AskAsync(Databases databases)
     {
+        var database = await databases.NewAsync();
         await using var host = await Host.StartAsync(database, settings: WithKey);
         await host.SeedAsync(allMembers: true);
         var workflow = await File.ReadAllTextAsync(
@@ -117,10 +138,9 @@ internal static class RequestBenchmark
         };
         var request = (await host.Get<UnitRequestCommands>().SendAsync(officer, asked)).Case!.Value;
         var cells = 0;
-        var sum = 0m;
         await AnswerBelowAsync(request);
         await host.Get<CampaignMonitor>().RunAsync();
-        return (request, cells, sum);
+        return database;
 
         async Task AnswerBelowAsync(CaseId asking)
         {
@@ -133,7 +153,6 @@ internal static class RequestBenchmark
                     await SendAsync(host, row.Case.Value, RequestSteps.SumUp, new { });
                     continue;
                 }
-                var amount = row.Unit.Value * 1_000.01m;
                 var households = Enumerable
                     .Range(1, cells % 4)
                     .Select(size => new { c1 = $"Hộ ông Mẫu {size}", c2 = size });
@@ -143,13 +162,12 @@ internal static class RequestBenchmark
                     RequestSteps.Answer,
                     new
                     {
-                        q1 = amount,
+                        q1 = AmountOf(row.Unit),
                         q2 = cells % 9,
                         q3 = households,
                     }
                 );
                 cells++;
-                sum += amount;
             }
         }
     }

@@ -24,6 +24,7 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
     public const string MissingPage = $"/administration/contacts?state={Missing}";
 
     private const int PageSize = 100;
+    private const int BlockSize = 500;
 
     public async Task<ContactView?> OfAsync(Viewer viewer, PersonId person, Language language)
     {
@@ -50,22 +51,24 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
         var directory = context.Organisations;
         var unit = directory.Find(new(organisation ?? 0))?.Id ?? directory.Root;
         var places = directory.WithinAt(unit, viewer.Today).ToHashSet();
-        var officials = places
-            .SelectMany(directory.AllPostsAt)
-            .Where(post => post.Covers(viewer.Today) && !post.OnPaper)
+        var officials = directory
+            .AllPosts.Where(post => places.Contains(post.Organisation) && post.Covers(viewer.Today) && !post.OnPaper)
             .Select(post => post.Person)
             .ToHashSet();
-        var contacts = await store.OfAsync(officials.Union(await store.UsersWithoutEmailAsync()));
-        var following = contacts
-            .Values.Where(contact => officials.Contains(contact.Person) || places.Contains(contact.Cell))
-            .Where(contact => !onlyMissing || contact.Email is null)
-            .Where(contact => contact.Person.Value > (after ?? 0))
-            .OrderBy(contact => contact.Person)
-            .ToArray();
+        var users = await store.UsersWithoutEmailAsync();
+        var following = new List<Contact>();
+        var people = officials.Union(users).Where(person => person.Value > (after ?? 0)).Order();
+        foreach (var block in people.Chunk(BlockSize).TakeWhile(_ => following.Count <= PageSize))
+            following.AddRange(
+                (await store.OfAsync(block))
+                    .Values.Where(contact => officials.Contains(contact.Person) || places.Contains(contact.Cell))
+                    .Where(contact => !onlyMissing || contact.Email is null)
+                    .OrderBy(contact => contact.Person)
+            );
         var isRuleInForce = await rule.IsInForceAsync();
         return new(
             [.. following.Take(PageSize).Select(contact => View(contact, isRuleInForce, context))],
-            following.Length > PageSize ? $"{following[PageSize - 1].Person}" : null
+            following.Count > PageSize ? $"{following[PageSize - 1].Person}" : null
         );
     }
 

@@ -32,15 +32,8 @@ internal sealed class PostExport(PostQueries posts) : IListExport
                     new(language.Say("Tên đăng nhập", "Username"), 18),
                     new(language.Say("Tài khoản", "Account"), 24),
                 ],
-                Paged
-                    .AllAsync(
-                        async cursor =>
-                        {
-                            var page = await posts.ListAsync(viewer, query with { Cursor = cursor }, language);
-                            return new Page<PostRowView>(page.Items, page.Next);
-                        },
-                        cancel
-                    )
+                posts
+                    .AllAsync(viewer, query, language)
                     .Select<PostRowView, SheetValue[]>(row =>
                         [
                             row.RoleName,

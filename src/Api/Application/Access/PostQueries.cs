@@ -1,10 +1,10 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Register.Imports;
-using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Access;
@@ -28,7 +28,11 @@ public sealed record PostRowView(
     string Account,
     string AccountWords,
     bool Unconfirmed
-);
+)
+{
+    [JsonIgnore]
+    public bool CanGetAccount { get; init; }
+}
 
 /// <param name="State">open (no holder, or no account), one-time (not signed in yet) or unconfirmed; null: all</param>
 public sealed record PostQuery(int? Organisation = null, string? State = null, string? Cursor = null);
@@ -57,7 +61,6 @@ public sealed class PostQueries(
     AccountStore accounts,
     AccountHandOuts handOuts,
     ImportStore imports,
-    ProvinceSums sums,
     ViewContexts views,
     CaseClock clock
 )
@@ -76,14 +79,14 @@ public sealed class PostQueries(
         Roles.ProvincialOrganisationOfficer,
     ];
 
+    private static readonly Comparer<PostRow> ByPerson = Comparer<PostRow>.Create(
+        (a, b) => Nullable.Compare(a.Person, b.Person)
+    );
+
     public async Task<PostPageView> ListAsync(Viewer viewer, PostQuery query, Language language)
     {
         var context = views.Context(viewer, language);
-        var all = await sums.GetAsync(
-            (query.Organisation, language, context.SeesSeveralCommunes),
-            () => RowsAsync(query.Organisation, context),
-            (await accounts.VersionAsync(), (await accounts.ShutOutAsync(clock.Real)).Count)
-        );
+        var all = await RowsAsync(query.Organisation, context);
         var rows = FilterByState(all, query.State).ToArray();
         var following = (
             TreePosition.Read(query.Cursor) is { } last
@@ -93,132 +96,99 @@ public sealed class PostQueries(
             .Take(PageSize + 1)
             .ToArray();
         return new PostPageView(
-            [.. following.Take(PageSize)],
+            [.. following.Take(PageSize).Select(row => ViewOf(row, context))],
             following.Length > PageSize ? TreePosition.Write(PositionOf(following[PageSize - 1], context)) : null,
             rows.Length,
-            rows.Where(CanGetAccount).Select(row => row.Person).Distinct().Count(),
-            FilterByState(all, Open).Count(),
-            FilterByState(all, Waiting).Select(row => row.Person).Distinct().Count(),
+            PeopleIn(rows.Where(row => row.CanGetAccount)),
+            all.Count(row => row.IsOpen),
+            PeopleIn(FilterByState(all, Waiting)),
             all.Count,
             all.Count(row => row is { Role: Roles.CellSecretary, Person: null }),
             handOuts.AvailableMethods,
-            FilterByState(all, Unconfirmed).Select(row => row.Person).Distinct().Count()
+            PeopleIn(FilterByState(all, Unconfirmed))
         );
+
+        static int PeopleIn(IEnumerable<PostRow> posts) => posts.DistinctBy(row => row.Person).Count();
+    }
+
+    /// <summary>All that <see cref="ListAsync"/> has on its pages.</summary>
+    internal async IAsyncEnumerable<PostRowView> AllAsync(Viewer viewer, PostQuery query, Language language)
+    {
+        var context = views.Context(viewer, language);
+        foreach (var row in FilterByState(await RowsAsync(query.Organisation, context), query.State))
+            yield return ViewOf(row, context);
     }
 
     /// <summary>
     /// Returns the row's position for paging. The post's number is negative, so that posts sort before the lower organisations. A post that
     /// was filled meanwhile keeps the position of its empty row.
     /// </summary>
-    private static int[] PositionOf(PostRowView row, ViewContext context)
+    private static int[] PositionOf(PostRow row, ViewContext context)
     {
         var directory = context.Organisations;
-        var at = new OrganisationId(row.Organisation.Id);
-        var posts = directory.Roles.At(directory.TypeAt(at, context.Today), retired: true);
+        var posts = directory.Roles.At(directory.TypeAt(row.Place, context.Today), retired: true);
         return
         [
-            .. TreePosition.Of(at, directory, context.Today),
+            .. TreePosition.Of(row.Place, directory, context.Today),
             posts.IndexOf(row.Role) - posts.Length,
-            row.Person ?? int.MaxValue,
+            row.Person?.Value ?? int.MaxValue,
         ];
     }
 
     /// <summary>Returns everybody who matches the filter and can be given an account.</summary>
-    public async Task<IReadOnlyList<PostHolder>> HoldersAsync(Viewer viewer, PostQuery query) =>
+    public async Task<IReadOnlyList<PostHolder>> HoldersAsync(Viewer viewer, PostQuery query)
+    {
+        var rows = await RowsAsync(query.Organisation, views.Context(viewer, Language.Vietnamese));
+        return
         [
-            .. FilterByState(
-                    await RowsAsync(query.Organisation, views.Context(viewer, Language.Vietnamese)),
-                    query.State
-                )
-                .Where(CanGetAccount)
-                .Select(row => new PostHolder(new(row.Person!.Value), row.Role, new(row.Organisation.Id))),
+            .. FilterByState(rows, query.State)
+                .Where(row => row.CanGetAccount)
+                .Select(row => new PostHolder(row.Person!.Value, row.Role, row.Place)),
         ];
+    }
 
-    public static bool CanGetAccount(PostRowView row) =>
-        row.Person is not null && (row.Offered || row.Account is "none" or "one-time" or "paper");
-
-    internal static bool LacksHolderOrAccount(PostRowView row) =>
-        row.Person is null || row.Offered || row.Account == "none";
-
-    private static IEnumerable<PostRowView> FilterByState(IEnumerable<PostRowView> rows, string? state) =>
+    private static IEnumerable<PostRow> FilterByState(IEnumerable<PostRow> rows, string? state) =>
         QueryValues.OneOf("state", state, Open, Unconfirmed, Waiting) switch
         {
-            Open => rows.Where(LacksHolderOrAccount),
-            Unconfirmed => rows.Where(row => row.Unconfirmed),
-            Waiting => rows.Where(row => row is { Account: "one-time", Offered: false }),
+            Open => rows.Where(row => row.IsOpen),
+            Unconfirmed => rows.Where(row => row.IsUnconfirmed),
+            Waiting => rows.Where(row => row.IsWaiting),
             _ => rows,
         };
 
-    internal async Task<List<PostRowView>> RowsAsync(int? within, ViewContext context)
+    /// <param name="withLower">false: only the posts of that organisation itself</param>
+    internal async Task<List<PostRow>> RowsAsync(int? within, ViewContext context, bool withLower = true)
     {
         var directory = context.Organisations;
         var today = context.Today;
-        var byPerson = (await accounts.AllAsync())
-            .DistinctBy(account => account.Person)
-            .ToDictionary(account => account.Person);
-        var shutOut = await accounts.ShutOutAsync(clock.Real);
         var offered = await OfferedPostsAsync(directory);
         var start = QueryValues.Organisation("organisation", within, directory) ?? directory.Root;
-        var rows = new List<PostRowView>();
-        foreach (
-            var place in directory
-                .WithinAt(start, today)
-                .Where(organisation => directory.Get(organisation).Exists(today))
-        )
+        var places = withLower ? directory.WithinAt(start, today) : [start];
+        var rows = new List<PostRow>();
+        foreach (var place in places.Where(organisation => directory.Get(organisation).Exists(today)))
         {
-            var committee = context.Organisation(
-                directory.AncestorsAt(place, today) is { Count: > 1 } above ? above[^2] : place
-            );
-            foreach (
-                var role in directory
-                    .Roles.At(directory.TypeAt(place, today), retired: true)
-                    .Where(role => role != Roles.Administrator)
-            )
-            {
-                var held = directory.PostAt(place, role, today).ToArray();
-                var offers = offered[place]
-                    .Where(offer => offer.Role == role && held.All(post => post.Person != offer.Person))
-                    .ToArray();
-                rows.AddRange(
-                    held.Select(post => Row(post.Person, post.Name, post.OnPaper, isOffer: false))
-                        .Concat(offers.Select(offer => Row(offer.Person, offer.Name, onPaper: false, isOffer: true)))
-                        .OrderBy(row => row.Person)
-                );
-                if (held.Length + offers.Length == 0 && IsNeeded(role, place))
-                    rows.Add(Row(person: null, name: null, onPaper: false, isOffer: false));
-
-                PostRowView Row(PersonId? person, string? name, bool onPaper, bool isOffer)
-                {
-                    var account = person is { } known ? byPerson.GetValueOrDefault(known) : null;
-                    var state = account switch
-                    {
-                        _ when onPaper => "paper",
-                        null => "none",
-                        { Enabled: false } => "disabled",
-                        { OneTime: true } => "one-time",
-                        _ when shutOut.Contains(account.Person) => "one-time",
-                        _ => "enabled",
-                    };
-                    var isUnconfirmed = state == "enabled" && account!.Unconfirmed is not null;
-                    var words = AccountWords(isUnconfirmed ? Unconfirmed : state, context);
-                    return new(
-                        context.Organisation(place),
-                        context.OrganisationWithParents(place),
-                        committee,
-                        role,
-                        context.Role(role, place),
-                        person?.Value,
-                        name,
-                        isOffer,
-                        account?.UserName,
-                        state,
-                        person is null ? "" : words,
-                        isUnconfirmed
-                    );
-                }
-            }
+            var committee = directory.AncestorsAt(place, today) is { Count: > 1 } above ? above[^2] : place;
+            foreach (var role in directory.Roles.At(directory.TypeAt(place, today), retired: true))
+                if (role != Roles.Administrator)
+                    AddRows(place, committee, role);
         }
+        var states = await accounts.StatesAsync(rows.Select(row => row.Person).OfType<PersonId>(), clock.Real);
+        foreach (var row in rows)
+            row.Account = row.Person is { } person ? states.GetValueOrDefault(person) : null;
         return rows;
+
+        void AddRows(OrganisationId place, OrganisationId committee, string role)
+        {
+            var first = rows.Count;
+            foreach (var post in directory.PostAt(place, role, today))
+                rows.Add(new(place, committee, role, post.Person, post.Name) { IsOnPaper = post.OnPaper });
+            foreach (var offer in offered[place])
+                if (offer.Role == role)
+                    rows.Add(new(place, committee, role, offer.Person, offer.Name) { IsOffered = true });
+            if (rows.Count == first && IsNeeded(role, place))
+                rows.Add(new(place, committee, role, Person: null, Name: null));
+            rows.Sort(first, rows.Count - first, ByPerson);
+        }
 
         // A sectional committee only appraises. The grassroots committee above it does its organisation work.
         bool IsNeeded(string role, OrganisationId place)
@@ -233,6 +203,25 @@ public sealed class PostQueries(
             return isGrassrootsCommittee || type == OrganisationTypes.DirectSuperior;
         }
     }
+
+    internal static PostRowView ViewOf(PostRow row, ViewContext context) =>
+        new(
+            context.Organisation(row.Place),
+            context.OrganisationWithParents(row.Place),
+            context.Organisation(row.Committee),
+            row.Role,
+            context.Role(row.Role, row.Place),
+            row.Person?.Value,
+            row.Name,
+            row.IsOffered,
+            row.Account?.UserName,
+            row.State,
+            row.Person is null ? "" : AccountWords(row.IsUnconfirmed ? Unconfirmed : row.State, context),
+            row.IsUnconfirmed
+        )
+        {
+            CanGetAccount = row.CanGetAccount,
+        };
 
     /// <summary>If several lists name a person, the latest one counts. A post is not offered again to somebody who held it and gave it up.</summary>
     private async Task<ILookup<OrganisationId, OfferedPost>> OfferedPostsAsync(OrganisationDirectory directory) =>

@@ -64,7 +64,11 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
         );
         var unread = definitions.Select(definition => definition.VersionId).Except(drawings.Keys);
         foreach (var (versionId, json) in await versions.JsonAsync(unread, cancel))
-            drawings[versionId] = new(WorkflowDocument.Parse(json), facts);
+            drawings[versionId] = new(
+                current.Definitions.Find(versionId)!,
+                new(() => WorkflowDocument.Parse(json)),
+                facts
+            );
         return cache = new(
             version,
             [

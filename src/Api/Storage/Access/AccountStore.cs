@@ -86,6 +86,10 @@ public sealed record Account(
             };
 }
 
+/// <summary>What lists show of an account.</summary>
+/// <param name="NeedsPassword">the owner has only a one-time password, or has none and is signed in nowhere</param>
+public sealed record AccountState(string UserName, bool IsEnabled, bool NeedsPassword, bool IsUnconfirmed);
+
 public sealed record AccountAddress(PersonId Person, string Name, OrganisationId Cell, string Email)
 {
     /// <summary>The address that an act replaces.</summary>
@@ -96,6 +100,13 @@ public sealed class AccountStore(IDatabase database)
 {
     private const string Columns =
         "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until, a.totp_secret, a.totp_step, a.recovery_hashes, a.recovery_address, a.unconfirmed from accounts a left join persons p on p.id = a.person";
+
+    // The owner has no password and is signed in nowhere, and so needs a new slip.
+    private const string IsShutOut = """
+        password_hash is null and not one_time and sub is null
+        and (user_name, stamp) not in (select user_name, stamp from sessions where ends_at > $1:long)
+        and (user_name, stamp) not in (select user_name, stamp from passkeys where not lost)
+        """;
 
     private static readonly Statement ByName = new($"select {Columns} where a.user_name = $1:text");
     private static readonly Statement BySubject = new($"select {Columns} where a.issuer = $1:text and a.sub = $2:text");
@@ -112,11 +123,11 @@ public sealed class AccountStore(IDatabase database)
     private static readonly Statement AllUnconfirmed = new(
         $"select {Columns} where a.enabled and a.unconfirmed is not null order by p.sorted"
     );
-    private static readonly Statement ReadShutOut = new(
-        """
-        select person from accounts where enabled and password_hash is null and not one_time and sub is null
-        and (user_name, stamp) not in (select user_name, stamp from sessions where ends_at > $1:long)
-        and (user_name, stamp) not in (select user_name, stamp from passkeys where not lost)
+    private static readonly Statement ReadShutOut = new($"select person from accounts where enabled and {IsShutOut}");
+    private static readonly ManyStatement ReadStates = new(
+        $"""
+        select person, user_name, enabled, one_time or {IsShutOut}, unconfirmed is not null
+        from accounts where person in ($keys:int) order by person, user_name
         """
     );
     private static readonly Statement ReadVersion = new(
@@ -174,10 +185,22 @@ public sealed class AccountStore(IDatabase database)
         return found;
     }
 
-    /// <summary>The people who have no password and are signed in nowhere, so that they need a new slip.</summary>
+    /// <summary>As <see cref="OfAsync(IReadOnlyCollection{PersonId})"/>, but quick enough for all officials of a province.</summary>
     /// <param name="now">in real time</param>
-    public async Task<HashSet<PersonId>> ShutOutAsync(Instant now) =>
-        [.. await database.ListAsync(ReadShutOut.With(now), row => row.Person(0))];
+    public async Task<Dictionary<PersonId, AccountState>> StatesAsync(IEnumerable<PersonId> persons, Instant now)
+    {
+        var found = new Dictionary<PersonId, AccountState>();
+        await database.ReadAllAsync(ReadStates.Of(persons, Add, now));
+        return found;
+
+        void Add(Row row)
+        {
+            var person = row.Person(0);
+            var state = new AccountState(row.Text(1), row.Flag(2), row.Flag(3), row.Flag(4));
+            if (!found.TryAdd(person, state) && state.IsEnabled && !found[person].IsEnabled)
+                found[person] = state;
+        }
+    }
 
     /// <summary>Changes when an account is given, changed or first used.</summary>
     public Task<(int LastAct, long Unused)> VersionAsync() =>

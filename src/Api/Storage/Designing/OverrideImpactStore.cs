@@ -38,7 +38,9 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         await using var db = database.Open();
         if (!scope.SeesEverywhere || scope.IsSystem)
             return await CountAsync(db.CasesVisibleTo(scope));
-        var forAll = await sums.GetAsync("running cases", CountOrdinaryAsync);
+        var forAll = await sums.GetAsync("running cases", () =>
+            CountAsync(db.CasesVisibleTo(scope).Where(row => row.Class < NeedToKnow.From))
+        );
         var circle = Access.Secrecy.Gate.CasesWithAccess(db, scope);
         var restricted = await CountAsync(
             db.CasesVisibleTo(scope).Where(row => circle.Contains(row.Id) && row.Class >= NeedToKnow.From)
@@ -47,13 +49,6 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
             .Concat(restricted)
             .AggregateBy(count => count.Key, 0, (sum, count) => sum + count.Value)
             .ToDictionary();
-
-        // ProvinceSums may call this in the background, so it cannot share the request's context.
-        async Task<Dictionary<string, int>> CountOrdinaryAsync()
-        {
-            await using var own = database.Open();
-            return await CountAsync(own.CasesVisibleTo(scope).Where(row => row.Class < NeedToKnow.From));
-        }
 
         Task<Dictionary<string, int>> CountAsync(IQueryable<CaseRow> rows) =>
             rows.Where(row => Open.Contains(row.Status))

@@ -48,8 +48,7 @@ public readonly record struct FoundPerson(
 /// exactly one person decides: personal number, card number, member number, then name with date of birth and cell. A name alone is never
 /// enough.
 /// </summary>
-/// <param name="expected">the expected number of people, used to size the tables</param>
-public sealed class KnownPeople(int expected = 0)
+public sealed class KnownPeople
 {
     private const int Personal = 1,
         Card = 2,
@@ -57,21 +56,14 @@ public sealed class KnownPeople(int expected = 0)
         Plain = 4;
     private const int MaxSlipInYears = 10;
 
-    private readonly Dictionary<long, int> heads = new(expected * 3);
-    private readonly List<ChainLink> links = new(expected * 3);
-    private readonly List<Entry> entries = new(expected);
+    private readonly Dictionary<long, int> heads = [];
+    private readonly List<ChainLink> links = [];
+    private readonly List<Entry> entries = [];
     private readonly HashSet<long> claimedNumbers = [];
 
-    /// <summary>The number of members that were added from the register.</summary>
-    public int Members { get; private set; }
-
     /// <param name="member">whether a list of members should contain this person</param>
-    public void Add(PersonId person, PersonKeys keys, OrganisationId cell, bool member)
-    {
-        if (member)
-            Members++;
+    public void Add(PersonId person, PersonKeys keys, OrganisationId cell, bool member) =>
         Add(new Entry { Person = person.Value, Member = member }, keys, cell);
-    }
 
     /// <summary>Adds a new person from a line, so that a later line about the same person is detected.</summary>
     public void AddLine(int line, PersonKeys keys, OrganisationId cell) => Add(new Entry { Line = line }, keys, cell);

@@ -38,12 +38,17 @@ public sealed class Roles
 
     private readonly FrozenDictionary<string, PostKind> known;
     private readonly FrozenDictionary<string, Text> labels;
+    private readonly ILookup<string, PostKind> ofType;
 
     internal Roles(ImmutableArray<PostKind> kinds)
     {
         Kinds = kinds;
         known = kinds.ToFrozenDictionary(kind => kind.Id);
         labels = kinds.ToFrozenDictionary(kind => kind.Id, kind => new Text(kind.Vi, kind.Name.En));
+        ofType = kinds
+            .OrderBy(kind => kind.Order)
+            .SelectMany(kind => kind.At.Distinct(), (kind, type) => (kind, type))
+            .ToLookup(pair => pair.type, pair => pair.kind);
         All = [.. kinds.Select(kind => kind.Id)];
         Leading = [.. kinds.Where(kind => kind.May.Contains(PostRight.Lead)).Select(kind => kind.Id)];
     }
@@ -65,12 +70,7 @@ public sealed class Roles
     /// <summary>Returns the posts that an organisation of this type has, highest first.</summary>
     /// <param name="retired">also returns retired posts, which somebody may still hold</param>
     public ImmutableArray<string> At(string type, bool retired = false) =>
-        [
-            .. Kinds
-                .Where(kind => (retired || !kind.Retired) && kind.At.Contains(type))
-                .OrderBy(kind => kind.Order)
-                .Select(kind => kind.Id),
-        ];
+        [.. ofType[type].Where(kind => retired || !kind.Retired).Select(kind => kind.Id)];
 
     public PostKind? Find(string role) => known.GetValueOrDefault(role);
 

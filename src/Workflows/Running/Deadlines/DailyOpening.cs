@@ -30,6 +30,22 @@ public static class DailyOpening
         return string.Join('|', [definition.Id, member.Id.ToString(), .. once.Select(path => values.At(path).Print())]);
     }
 
+    /// <summary>
+    /// Returns the member state that the condition requires, or null if there is none. With it, only part of the register has to be read.
+    /// </summary>
+    public static string? StateRequiredBy(Condition condition) =>
+        condition switch
+        {
+            Compare
+            {
+                Field: PathTerm { Path: "subject.state" },
+                Operator: Operator.Is,
+                Value: LiteralTerm { Value: var state }
+            } => state.Print() is { Length: > 0 } name ? name : null,
+            All all => all.Conditions.Select(StateRequiredBy).FirstOrDefault(state => state is not null),
+            _ => null,
+        };
+
     private static IValues ValuesOf(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
         var subject = new Subject(Subject.Member, member.Id, null, member.Name) { Facts = SubjectFacts.Of(member) };

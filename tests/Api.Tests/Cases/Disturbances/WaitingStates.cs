@@ -34,14 +34,17 @@ internal sealed class WaitingStates(Carrier carrier)
             .SelectMany(candidate => candidate.Nodes.Values)
             .DistinctBy(node => node.GetType())
             .ToArray();
-        kinds.Length.ShouldBe(StepKinds.All.Length, "a kind of step is in no drawing, so the table has no row for it");
+        // the steps of a request are internal variants of other kinds
+        kinds
+            .Count(node => node.GetType().IsPublic)
+            .ShouldBe(StepKinds.All.Length, "a kind of step is in no drawing, so the table has no row for it");
 
         // Some kinds come only after days. They go first, so that no time passes for the others.
         var rows = new List<WaitingCaseRow>();
         foreach (var kind in kinds.Where(node => node.Holds).OrderBy(node => !ComesAfterDays(node)))
             rows.Add(
                 new(
-                    $"step: {kind.Kind}",
+                    $"step: {kind.GetType().Name}",
                     await AtStepAsync(node => node.GetType() == kind.GetType(), ComesAfterDays(kind))
                 )
             );
@@ -51,7 +54,8 @@ internal sealed class WaitingStates(Carrier carrier)
         rows.Add(await InWritingAsync());
         rows.Add(await OnAgendaAsync());
         rows.Add(await SupplementAsync());
-        rows.Add(await SubCaseAsync());
+        rows.Add(await SubCaseAsync("a sub-case", isAnswer: false));
+        rows.Add(await SubCaseAsync("an answer to a request", isAnswer: true));
         rows.Add(await ApprovalAsync());
         rows.Add(await ProposedCorrectionAsync());
         return [.. rows];
@@ -173,13 +177,13 @@ internal sealed class WaitingStates(Carrier carrier)
             )
         );
 
-    private async Task<WaitingCaseRow> SubCaseAsync()
+    private async Task<WaitingCaseRow> SubCaseAsync(string name, bool isAnswer)
     {
         var parent = await AtStepAsync(
-            node => node is SubCases,
+            node => node is SubCases && node.Campaign?.CollectsAnswers == isAnswer,
             isSuitable: turn => Task.FromResult(ChildOf(turn.Case.Id) is not null)
         );
-        return new("a sub-case", ChildOf(parent)!.Id, parent);
+        return new(name, ChildOf(parent)!.Id, parent);
 
         CaseState? ChildOf(CaseId id) => desk.Cases.Open.FirstOrDefault(open => open.Parent?.Case == id);
     }

@@ -183,6 +183,20 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         (refused.Outcome!.Written, refused.Counts.Conflict).ShouldBe((0, 1));
     }
 
+    [Theory]
+    [InlineData("Số lý lịch", "1-X")]
+    [InlineData("Số thẻ đảng viên", "12345678")]
+    [InlineData("Số định danh cá nhân", "001090000001")]
+    public async Task A_member_with_another_name_is_found_by_their_number(string column, string number)
+    {
+        await using var office = await installations.WithMembersAsync();
+        await office.ConfirmAsync(await ListAsync(office, column, $"Vũ Văn Một,01/02/1990,01/12/2025,{number}"));
+
+        var list = await ListAsync(office, column, $"Lò Văn Một,01/02/1990,01/12/2025,{number}");
+
+        (list.Counts.New, list.Counts.Conflict).ShouldBe((0, 1));
+    }
+
     [Fact]
     public async Task A_row_with_an_invalid_member_is_an_error()
     {

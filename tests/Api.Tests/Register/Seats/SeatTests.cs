@@ -54,7 +54,7 @@ public abstract class SeatTests(AHost host)
         var ofTeller = await host.ScreenAsync(vote.Items("assignees")[0].Text("userName"), page.Address);
         Screen.Words(ofTeller.Main).ShouldMatch("Sổ chưa ghi ủy viên nào .* Chưa có ai được tính");
 
-        await page.FollowAsync($"a[href='{fix}']");
+        await page.FollowAsync($"a[href^='{fix}']");
         string[] people = [.. page.All("[name='in.full-committee']").Take(9).Select(box => box.GetAttribute("value")!)];
         page.Type("in.full-committee", people);
         page.Type("q", "không ai tên này");

@@ -1,11 +1,7 @@
-using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Application.Meetings.Campaigns;
-using Procedures.Api.Application.Reminders.Timers;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Reports.Search;
 using Procedures.Api.Tests.Meetings.Campaigns;
-using Procedures.Api.Tests.Operation;
 using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.Shared.Portal;
 
@@ -37,27 +33,6 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
         var members = officer.Texts(".best li").Except(["Xem thêm"]).ToArray();
         members.ShouldNotBeEmpty();
         members.ShouldAllBe(hit => hit.Contains("Huỳnh Thị") && hit.Contains("thôn Tân Lập"));
-    }
-
-    [Fact]
-    public async Task The_warm_up_logs_no_message_and_records_no_read()
-    {
-        var log = new RecordingLogger();
-        using var loggers = new LoggerFactory([log]);
-        using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(
-            host.Factory.Services,
-            loggers.CreateLogger<WarmUp>()
-        );
-        var database = host.Factory.Services.GetRequiredService<IDatabase>();
-        var countReads = new Statement(
-            "select (select count(*) from administration_acts) + count(*) from looks"
-        ).With();
-        var before = await database.SingleAsync(countReads, row => row.Long(0));
-
-        await warmUp.PrepareAsync();
-
-        log.Entries.ShouldBeEmpty();
-        (await database.SingleAsync(countReads, row => row.Long(0))).ShouldBe(before);
     }
 
     [Fact]
@@ -103,25 +78,6 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
             .JsonAsync();
 
         (await SumAsync()).ShouldBe(2);
-    }
-
-    [Fact]
-    public async Task An_ageing_sum_is_counted_again_while_its_readers_get_the_old_one()
-    {
-        var time = new FakeTimeProvider();
-        var sums = ActivatorUtilities.CreateInstance<ProvinceSums>(host.Factory.Services, time);
-        var recount = new TaskCompletionSource<int>();
-        Task<int> ReadAsync() => sums.ForLeadersAsync("ageing", () => Task.FromResult(3));
-        await sums.ForLeadersAsync("ageing", () => Task.FromResult(1));
-        time.Advance(TimeSpan.FromSeconds(50));
-
-        (await sums.ForLeadersAsync("ageing", () => recount.Task)).ShouldBe(1);
-        (await ReadAsync()).ShouldBe(1);
-        recount.SetResult(2);
-
-        while (await ReadAsync() == 1)
-            await Task.Delay(10);
-        (await ReadAsync()).ShouldBe(2);
     }
 
     [Fact]

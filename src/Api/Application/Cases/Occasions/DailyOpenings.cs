@@ -151,7 +151,7 @@ public sealed class DailyOpenings(
         await foreach (
             var record in reads.MembersWithoutOpenCaseAsync(
                 definition.Id,
-                StateRequiredBy(daily.Members),
+                DailyOpening.StateRequiredBy(daily.Members),
                 today,
                 cancel
             )
@@ -223,22 +223,6 @@ public sealed class DailyOpenings(
         }
         return opened;
     }
-
-    /// <summary>
-    /// Returns the member state that the condition requires, or null if there is none. With it, only part of the register has to be read.
-    /// </summary>
-    internal static string? StateRequiredBy(Condition condition) =>
-        condition switch
-        {
-            Compare
-            {
-                Field: PathTerm { Path: "subject.state" },
-                Operator: Operator.Is,
-                Value: LiteralTerm { Value: var state }
-            } => state.Print() is { Length: > 0 } name ? name : null,
-            All all => all.Conditions.Select(StateRequiredBy).FirstOrDefault(state => state is not null),
-            _ => null,
-        };
 
     private static bool AreEqual(Value a, Value b) => a.Print() == b.Print();
 }

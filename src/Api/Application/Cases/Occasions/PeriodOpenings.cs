@@ -235,7 +235,7 @@ public sealed class PeriodOpenings(
         [
             .. openings
                 .Where(opening => !opening.OfOrganisations)
-                .Select(opening => DailyOpenings.StateRequiredBy(opening.Scope))
+                .Select(opening => DailyOpening.StateRequiredBy(opening.Scope))
                 .Distinct(),
         ];
         return states.Contains(null) ? [null] : states;

@@ -49,11 +49,16 @@ public sealed class GapQueries(
         return ViewsOf(await FindAsync(NeedsOf(isChosen, current, day), current, day), language);
     }
 
+    /// <summary>Requests are in use everywhere, also in units that have not begun, so they cause no gap.</summary>
     private static UnitNeeds NeedsOf(
         Func<Definition, OrganisationId, bool> isChosen,
         ReferenceData current,
         DateOnly day
-    ) => new(current.Definitions.Published, isChosen, current.Directory, current.Competence, day);
+    )
+    {
+        var procedures = current.Definitions.Published.Where(definition => definition.RequestRole is null);
+        return new(procedures, isChosen, current.Directory, current.Competence, day);
+    }
 
     private async Task<Gap[]> FindAsync(UnitNeeds needs, ReferenceData current, DateOnly day)
     {

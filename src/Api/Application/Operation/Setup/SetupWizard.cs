@@ -156,7 +156,7 @@ public sealed class SetupWizard(
     private async Task<SetupStepView> CellsAsync(ViewContext context)
     {
         var tree = context.Organisations;
-        var recorded = await scopes.OrganisationsAsync(context.Today, default);
+        var recorded = await scopes.RecordsAsync(context.Today);
         var cells = tree.WithinAt(tree.Root, context.Today)
             .Where(id => OrganisationTypes.IsCell(tree.TypeAt(id, context.Today)))
             .ToArray();

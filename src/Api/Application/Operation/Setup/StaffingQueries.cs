@@ -42,14 +42,14 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
     /// <summary>The province's own offices, and each organisation directly below it.</summary>
     public async Task<IReadOnlyList<StaffedUnit>> UnitsAsync(Viewer viewer, Language language)
     {
-        var rows = await posts.RowsAsync(within: null, views.Context(viewer, language));
-        var units = rows.GroupBy(row => row.Committee.Id);
+        var context = views.Context(viewer, language);
+        var units = (await posts.RowsAsync(within: null, context)).GroupBy(row => row.Committee);
         return
         [
             .. units.Select(unit => new StaffedUnit(
-                unit.Key,
-                unit.First().Committee.Name,
-                unit.Count(PostQueries.LacksHolderOrAccount)
+                unit.Key.Value,
+                context.OrganisationName(unit.Key),
+                unit.Count(row => row.IsOpen)
             )),
         ];
     }
@@ -84,9 +84,8 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         var directory = context.Organisations;
         if (directory.Find(unit)?.Exists(viewer.Today) != true)
             return [];
-        var listed = await posts.RowsAsync(unit.Value, context);
-        if (unit == directory.Root)
-            listed.RemoveAll(row => row.Organisation.Id != unit.Value);
+        var found = await posts.RowsAsync(unit.Value, context, withLower: unit != directory.Root);
+        var listed = found.ConvertAll(row => PostQueries.ViewOf(row, context));
         var contactOf = await contacts.OfAsync(listed.Select(row => new PersonId(row.Person ?? 0)));
 
         var groups = new List<StaffingGroup>();

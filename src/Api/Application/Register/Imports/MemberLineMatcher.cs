@@ -92,8 +92,18 @@ internal sealed class MemberLineMatcher(
         return below.Contains;
     }
 
+    /// <summary>Returns the prefix of the paths of an organisation and all below it.</summary>
+    public string ReachOf(OrganisationId above) => directory.ReachAt(above, today);
+
+    public SoughtPerson SoughtBy(MemberLine line)
+    {
+        var (personal, card) = (numbers.Personal(line.PersonalId), numbers.Card(line.CardNumber));
+        var keys = PersonNumbers.Keys(line.Name, line.BirthDate, line.MemberNumber, personal, card);
+        return new(line.Name, line.MemberNumber, keys);
+    }
+
     /// <summary>Takes a line from the reader and looks up the person to whom it refers.</summary>
-    public IdentifiedLine Identify(int number, MemberLine line, KnownPeople known)
+    public IdentifiedLine Identify(int number, MemberLine line, PersonKeys keys, KnownPeople known)
     {
         var listed = new ListedMember(
             line.Name,
@@ -111,9 +121,6 @@ internal sealed class MemberLineMatcher(
             line.Email,
             DetailValues.Of(line.Details)
         );
-        var personal = numbers.Personal(line.PersonalId);
-        var card = numbers.Card(line.CardNumber);
-        var keys = PersonNumbers.Keys(line.Name, line.BirthDate, line.MemberNumber, personal, card);
         // A duplicate row is not looked up again.
         var found = line.Skipped is SkipReasons.Twice or SkipReasons.Example
             ? FoundPerson.Nobody
@@ -128,7 +135,7 @@ internal sealed class MemberLineMatcher(
         }
         if (counts && found.By == FoundBy.Nobody)
             known.AddLine(number, keys, line.Cells.Length == 1 ? line.Cells[0] : default);
-        return new(number, line.At, listed, personal, card, line.CellWords, found)
+        return new(number, line.At, listed, keys.Personal, keys.Card, line.CellWords, found)
         {
             Post = line.Post,
             PostAt = line.PostAt,

@@ -39,7 +39,9 @@ internal sealed class MemberPreview(
     )
     {
         await numbers.LoadAsync(cancel);
-        var (known, seen, first) = await people.AllAsync(matcher.AsOf, cancel);
+        var candidates = new CandidatePeople(queries => database.ReadAsync(cancel, queries), matcher.AsOf);
+        var known = candidates.Known;
+        var (seen, first) = await candidates.BeginAsync();
         matcher.RegisterStart = first ?? matcher.AsOf;
         var counts = new Dictionary<string, int>();
         var number = 0;
@@ -54,7 +56,9 @@ internal sealed class MemberPreview(
             if (!await progress(number))
                 return null;
         }
-        await StageMissingAsync(file.Head.Scope ?? import.Reach, known, number, counts, cancel);
+        var scope = file.Head.Scope ?? import.Reach;
+        if (await candidates.TryAddMembersAsync(matcher.ReachOf(scope)))
+            await StageMissingAsync(scope, known, number, counts, cancel);
         foreach (var (earlier, later) in duplicates)
             await MarkConflictAsync(earlier, later, cancel);
         if (duplicates.Count > 0)
@@ -76,8 +80,13 @@ internal sealed class MemberPreview(
         };
         return (ImportCounts.From(counts), head, seen);
 
-        async Task StageAsync(MemberLine[] block) =>
-            await WriteAsync([.. block.Select(line => matcher.Identify(++number, line, known))], counts, cancel);
+        async Task StageAsync(MemberLine[] block)
+        {
+            var sought = Array.ConvertAll(block, matcher.SoughtBy);
+            await candidates.AddMatchingAsync(sought);
+            var lines = block.Zip(sought, (line, person) => matcher.Identify(++number, line, person.Keys, known));
+            await WriteAsync([.. lines], counts, cancel);
+        }
     }
 
     private async Task WriteAsync(IdentifiedLine[] lines, Dictionary<string, int> counts, CancellationToken cancel)

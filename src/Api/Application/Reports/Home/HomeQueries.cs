@@ -82,9 +82,6 @@ public sealed class HomeQueries(
         MaxUnits = 10,
         MaxScanned = 100;
 
-    /// <summary>When a leader last opened this page on this host.</summary>
-    internal Instant LastOpened { get; private set; }
-
     /// <summary>Whether the viewer gets this dashboard, as the leader of an organisation that has others below it.</summary>
     public static bool IsFor(Viewer viewer, OrganisationDirectory tree) =>
         Leadership.CommitteeOf(viewer, tree) is not null;
@@ -107,7 +104,6 @@ public sealed class HomeQueries(
             : FigureQueries.UnitOf(viewer, query.Unit, context);
         if (wanted is not { } unit)
             return null;
-        LastOpened = context.Now;
         var readingWork = inbox.InboxAsync(
             viewer,
             new InboxQuery(InboxQueries.Mine, Size: MaxScanned) { WithQueue = true, Sheets = query.GroupsSheets },

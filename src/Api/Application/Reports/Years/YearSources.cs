@@ -185,7 +185,7 @@ public sealed class YearSources(
     {
         if (!scope.IsWide)
             return await scope.AskAsync(() => Outlook.MembersOf(scope.Facts, scope.Within, scope.Today));
-        if (DailyOpenings.StateRequiredBy(daily.Members) is not { } state)
+        if (DailyOpening.StateRequiredBy(daily.Members) is not { } state)
             return [];
         return await members
             .MembersAsync(state, scope.Today, cancel)

@@ -26,7 +26,7 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
 
     public async Task RecordAsync(Viewer reader, params IEnumerable<int> members)
     {
-        var people = reader.IsWarmUp ? 0 : CountNew(reader.Person, members);
+        var people = CountNew(reader.Person, members);
         if (people == 0)
             return;
         var entry = new AuditLogEntry(Detail: $"{people}", People: people);

@@ -138,9 +138,6 @@ public sealed record Viewer(
         };
     }
 
-    /// <summary>The host builds a page for this person and shows it to nobody. It opens nothing restricted, and no read is logged.</summary>
-    internal bool IsWarmUp { get; init; }
-
     /// <summary>The paths of the organisations whose work the viewer sees, without those that are inside another.</summary>
     public ImmutableArray<string> Paths
     {
@@ -190,7 +187,7 @@ public static class ViewerForReads
     public static ReadScope ForReads(this Viewer viewer) =>
         new(viewer.Person, viewer.Paths, viewer.Administrator)
         {
-            HidesRestricted = viewer.HidesRestricted || viewer.IsWarmUp,
+            HidesRestricted = viewer.HidesRestricted,
             IsUnconfirmed = viewer.IsUnconfirmed,
             Visit = viewer.Visit,
             LostPosts = viewer.FormerPosts,

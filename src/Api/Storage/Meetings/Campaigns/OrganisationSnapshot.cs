@@ -28,23 +28,39 @@ public sealed class OrganisationSnapshot
         string path = OrganisationDirectory.Everywhere
     )
     {
-        var snapshot = new OrganisationSnapshot();
-        await database.ReadAsync(cancel, new Query(ReadRecords.With(on, path, UnitPaths.EndOf(path)), row =>
-            {
-                using var data = JsonDocument.Parse(row.Text(1));
-                // the latest one counts
-                foreach (var property in data.RootElement.EnumerateObject())
-                    snapshot.recordValues[(row.Organisation(0), property.Name)] = Value.From(property.Value.Clone());
-            }), new Query(ReadMembers.With(path, UnitPaths.EndOf(path)), row =>
-            {
-                var (officials, members) = snapshot.counts.GetValueOrDefault(row.Organisation(0));
-                var count = (int)row.Long(2);
-                snapshot.counts[row.Organisation(0)] = (
-                    officials + (row.Text(1) == MemberStates.Official ? count : 0),
-                    members + count
-                );
-            }));
+        var snapshot = await OfRecordsAsync(database, on, cancel, path);
+        await database.ReadAsync(cancel, new Query(ReadMembers.With(path, UnitPaths.EndOf(path)), snapshot.AddCount));
         return snapshot;
+    }
+
+    /// <summary>As <see cref="ReadAsync"/>, but no member is counted.</summary>
+    internal static async Task<OrganisationSnapshot> OfRecordsAsync(
+        IDatabase database,
+        DateOnly on,
+        CancellationToken cancel,
+        string path = OrganisationDirectory.Everywhere
+    )
+    {
+        var snapshot = new OrganisationSnapshot();
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadRecords.With(on, path, UnitPaths.EndOf(path)), snapshot.AddRecord)
+        );
+        return snapshot;
+    }
+
+    /// <summary>The latest record counts.</summary>
+    private void AddRecord(Row row)
+    {
+        foreach (var property in JsonElement.Parse(row.Text(1)).EnumerateObject())
+            recordValues[(row.Organisation(0), property.Name)] = Value.From(property.Value);
+    }
+
+    private void AddCount(Row row)
+    {
+        var (officials, members) = counts.GetValueOrDefault(row.Organisation(0));
+        var count = (int)row.Long(2);
+        counts[row.Organisation(0)] = (officials + (row.Text(1) == MemberStates.Official ? count : 0), members + count);
     }
 
     public Value RecordedValue(OrganisationId organisation, string name) =>

@@ -51,6 +51,10 @@ public sealed class ScopeStore(IDatabase database)
         string path = OrganisationDirectory.Everywhere
     ) => OrganisationSnapshot.ReadAsync(database, on, cancel, path);
 
+    /// <summary>The organisations' congresses and profiles, without their members.</summary>
+    public Task<OrganisationSnapshot> RecordsAsync(DateOnly on) =>
+        OrganisationSnapshot.OfRecordsAsync(database, on, default);
+
     /// <summary>The people of a unit, page by page. A page is valid until the next one is asked for.</summary>
     /// <param name="plain">read only name, state and cell, not the whole record</param>
     public async IAsyncEnumerable<List<MemberRecord>> MembersAsync(

@@ -260,7 +260,8 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                     conflicts[row.Int(0)] = ChangedSincePreview
                 )
             );
-            var (newcomers, _, _) = await RegisterPeople.SinceAsync(import.Seen, import.AsOf, transaction.ReadAsync);
+            var newcomers = new CandidatePeople(transaction.ReadAsync, import.AsOf);
+            await newcomers.AddWrittenAfterAsync(import.Seen);
             await transaction.ReadAsync(new Query(ImportStatements.NewPeople.With(import.Number), row =>
                 {
                     KnownDay? born = row.DayOrNull(2) is { } day ? new KnownDay(day, (KnownPart)row.Int(3)) : null;
@@ -271,7 +272,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
                         row.LongOrNull(4) ?? 0,
                         row.LongOrNull(5) ?? 0
                     );
-                    if (newcomers.Find(row.Int(0), keys, [row.Organisation(6)]).By != FoundBy.Nobody)
+                    if (newcomers.Known.Find(row.Int(0), keys, [row.Organisation(6)]).By != FoundBy.Nobody)
                         conflicts[row.Int(0)] = ChangedSincePreview;
                 }));
         }

@@ -20,7 +20,7 @@ public sealed record FoundInRegister(
     string? OpenCase
 );
 
-/// <summary>Reads people for matching: the keys of everybody once, then the details of the matched people in blocks.</summary>
+/// <summary>Reads the details of the people whom the lines of a list have matched, in blocks.</summary>
 public sealed class RegisterPeople(IDatabase database, Func<string, string> procedureName)
 {
     private const int BlockSize = StepStatements.PeopleAtOnce;
@@ -31,29 +31,6 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     );
     private static readonly Column[] Ints = [.. Enumerable.Repeat(Int, BlockSize)];
 
-    private static readonly Statement Count = new("select count(*) from persons");
-    private static readonly Statement Cards = new(
-        """
-        select person, personal_key, card_key from records
-        where kind = 'card' and state is null
-        and id not in (select replaces from records where replaces is not null)
-        order by id
-        """
-    );
-    private static readonly Statement Everybody = new(
-        "select person, id, record, valid_from, valid_to from member_rows order by person, id"
-    );
-    private static readonly Statement Since = new(
-        "select person, id, record, valid_from, valid_to from member_rows where person in (select person from member_rows where id > $1:long) order by person, id"
-    );
-    private static readonly Statement CardsSince = new(
-        """
-        select person, personal_key, card_key from records
-        where kind = 'card' and state is null
-        and id not in (select replaces from records where replaces is not null)
-        and person in (select person from member_rows where id > $1:long) order by id
-        """
-    );
     private static readonly Statement Histories = new(
         $"select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in ({IdParameters}) order by id",
         Ints
@@ -77,73 +54,6 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({IdParameters}) and status in ('running', 'suspended') order by number",
         Ints
     );
-
-    /// <summary>Returns the keys of everybody in the register, the last row of all histories, and the register's first day.</summary>
-    public async Task<(KnownPeople People, long Seen, DateOnly? First)> AllAsync(DateOnly on, CancellationToken cancel)
-    {
-        var count = await database.OneAsync(Count.With(), row => (int)row.Long(0), cancel);
-        return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, database.Reader(cancel));
-    }
-
-    /// <summary>Reads only the people who have a history row after the given one.</summary>
-    public static Task<(KnownPeople People, long Seen, DateOnly? First)> SinceAsync(
-        long lastRowId,
-        DateOnly on,
-        Func<Query[], Task> read
-    ) => ReadAsync(new KnownPeople(), Since.With(lastRowId), CardsSince.With(lastRowId), on, read);
-
-    private static async Task<(KnownPeople, long, DateOnly?)> ReadAsync(
-        KnownPeople people,
-        Call histories,
-        Call cards,
-        DateOnly on,
-        Func<Query[], Task> read
-    )
-    {
-        var numbers = new Dictionary<PersonId, (long Personal, long Card)>();
-        await read([
-            new Query(cards, row => numbers[row.Person(0)] = (row.LongOrNull(1) ?? 0, row.LongOrNull(2) ?? 0)),
-        ]);
-        var lastRowId = 0L;
-        var first = (DateOnly?)null;
-        var person = default(PersonId);
-        var latest = (string?)null;
-        var isCovered = false;
-        await read([new Query(histories, row =>
-            {
-                if (row.Person(0) != person)
-                    Add();
-                person = row.Person(0);
-                lastRowId = Math.Max(lastRowId, row.Long(1));
-                var from = row.Day(3);
-                if (first is null || from < first)
-                    first = from;
-                // the last row that covers the day counts; if none covers it, the last row of all
-                var coversDate = from <= on && !(row.DayOrNull(4) < on);
-                if (coversDate || !isCovered)
-                    latest = row.DecryptedText(2);
-                isCovered |= coversDate;
-            })]);
-        Add();
-        return (people, lastRowId, first);
-
-        void Add()
-        {
-            if (latest is not null)
-            {
-                var record = MemberJson.Read(latest);
-                var (personal, card) = numbers.GetValueOrDefault(person);
-                people.Add(
-                    person,
-                    PersonNumbers.Keys(record.Name, record.Born, record.MemberNumber, personal, card),
-                    record.Cell,
-                    record.IsMember
-                );
-            }
-            latest = null;
-            isCovered = false;
-        }
-    }
 
     /// <summary>Reads the register's data about the people that a block of lines refers to.</summary>
     public async Task<Dictionary<PersonId, FoundInRegister>> FindAsync(

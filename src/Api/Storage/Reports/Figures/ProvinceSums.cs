@@ -8,15 +8,13 @@ namespace Procedures.Api.Storage.Reports.Figures;
 /// <summary>
 /// Caches what pages count over a whole province for one minute, so that the next click does not count it again.
 /// A change of the tree, the rules or the register expires it at once. Changes in cases appear when it expires.
-/// A sum that is read in the last third of its time is counted again in the background, so steady readers never wait.
 /// Nothing is cached in a small installation, and no command relies on a cached sum.
 /// </summary>
 public sealed class ProvinceSums(
     IDatabase database,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    IMemoryCache cache,
-    TimeProvider time
+    IMemoryCache cache
 )
 {
     internal const int LeastOrganisations = 1_000;
@@ -31,7 +29,7 @@ public sealed class ProvinceSums(
 
     private readonly Lock gate = new();
 
-    public bool AreCached => referenceData.Current.Directory.All.Count() >= LeastOrganisations;
+    private bool AreCached => referenceData.Current.Directory.All.Count() >= LeastOrganisations;
 
     /// <param name="key">everything else that the sum depends on. A sum must not depend on who asks</param>
     /// <param name="version">a sum of another version is replaced</param>
@@ -74,16 +72,13 @@ public sealed class ProvinceSums(
     private async Task<T> GetOrCountAsync<T>(object key, object stamp, TimeSpan lifetime, Func<Task<T>> count)
     {
         var cacheKey = CacheKeyOf<T>(key);
-        var fresh = new CachedSum<T>(stamp, new(count), time.GetTimestamp());
+        var fresh = new CachedSum<T>(stamp, new(count));
         CachedSum<T> shared;
         lock (gate)
             shared =
                 cache.Get<CachedSum<T>>(cacheKey) is { } cached && cached.Stamp.Equals(stamp)
                     ? cached
                     : cache.Set(cacheKey, fresh, lifetime);
-
-        if (time.GetElapsedTime(shared.Since) > lifetime * 2 / 3 && !Interlocked.Exchange(ref shared.IsRenewed, true))
-            _ = Task.Run(RenewAsync);
 
         // Callers that arrive during the count wait for it. If it fails or its caller cancels, the others count for themselves.
         try
@@ -97,15 +92,6 @@ public sealed class ProvinceSums(
                 throw;
             return await count();
         }
-
-        // If this fails, the old sum expires, and the next reader gets the error.
-        async Task RenewAsync()
-        {
-            await fresh.Sum.Value;
-            lock (gate)
-                if (ReferenceEquals(cache.Get<CachedSum<T>>(cacheKey), shared))
-                    cache.Set(cacheKey, fresh, lifetime);
-        }
     }
 
     /// <summary>Caches the sum of the province only. A commune is counted again each time.</summary>
@@ -115,8 +101,5 @@ public sealed class ProvinceSums(
     /// <summary>Drops a cached sum, for an act whose result must show at once.</summary>
     public void Forget<T>(object key) => cache.Remove(CacheKeyOf<T>(key));
 
-    private sealed record CachedSum<T>(object Stamp, Lazy<Task<T>> Sum, long Since)
-    {
-        public bool IsRenewed;
-    }
+    private sealed record CachedSum<T>(object Stamp, Lazy<Task<T>> Sum);
 }
