@@ -4,6 +4,7 @@ using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Storms;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Cases.Disturbances;
 
@@ -76,7 +77,9 @@ internal sealed record Disturbance(string Name)
     private static async Task<Dictionary<CaseId, Reply>> MoveAsync(Carrier carrier, CaseId[] cases, bool undoes)
     {
         var stayed = new Dictionary<CaseId, Reply>();
-        foreach (var ofProcedure in cases.Select(carrier.At).GroupBy(turn => turn.Case.Procedure).ToArray())
+        // an answer keeps the workflow that is embedded in the former version of its request
+        var movable = cases.Select(carrier.At).Where(turn => !turn.Case.Procedure.Contains(ProcedureHead.Within));
+        foreach (var ofProcedure in movable.GroupBy(turn => turn.Case.Procedure).ToArray())
         {
             var turn = ofProcedure.First();
             var version = turn.Case.DefinitionVersion;

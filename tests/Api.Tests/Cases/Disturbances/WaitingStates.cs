@@ -4,6 +4,7 @@ using Procedures.Api.Tests.Shared.Endpoints;
 using Procedures.Api.Tests.WholeSystem.Storms;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Requests;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -34,9 +35,9 @@ internal sealed class WaitingStates(Carrier carrier)
             .SelectMany(candidate => candidate.Nodes.Values)
             .DistinctBy(node => node.GetType())
             .ToArray();
-        // the steps of a request are internal variants of other kinds
+        // the steps of a request are variants of other kinds
         kinds
-            .Count(node => node.GetType().IsPublic)
+            .Count(node => node.GetType().Namespace != typeof(UnitRequest).Namespace)
             .ShouldBe(StepKinds.All.Length, "a kind of step is in no drawing, so the table has no row for it");
 
         // Some kinds come only after days. They go first, so that no time passes for the others.

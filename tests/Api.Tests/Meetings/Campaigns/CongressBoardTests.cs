@@ -147,31 +147,32 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         ];
         BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBe(columns);
 
+        // this host lacks what the exports of other lists need
+        var export = ActivatorUtilities.CreateInstance<BoardExport>(host.Get<IServiceProvider>());
+        var exporter = new ListExporter([export], host.Get<IDatabase>(), host.Clock);
         await using var file = new MemoryStream();
-        var (name, refusal) = await host.Get<ListExporter>()
-            .WriteAsync(
-                year.Campaign.Province,
-                BoardExport.Campaign,
-                new([new(BoardExport.Campaign, $"{year.Campaign.Id}")]),
-                null,
-                Language.Vietnamese,
-                file
-            );
+        var (name, refusal) = await exporter.WriteAsync(
+            year.Campaign.Province,
+            BoardExport.Campaign,
+            new([new(BoardExport.Campaign, $"{year.Campaign.Id}")]),
+            null,
+            Language.Vietnamese,
+            file
+        );
         (name, refusal).ShouldBe(("dai-hoi-chi-bo-2027_dang-bo-tinh-lam-giang_2027-03-01.xlsx", null));
         var sheet = await SheetOf(file);
         foreach (var word in columns.Concat(board.Units.Select(unit => unit.Unit.Name)).Append(board.Headline))
             sheet.ShouldContain(word);
 
         await using var communeFile = new MemoryStream();
-        await host.Get<ListExporter>()
-            .WriteAsync(
-                year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune),
-                BoardExport.Campaign,
-                new([new(BoardExport.Campaign, $"{year.Campaign.Id}")]),
-                null,
-                Language.Vietnamese,
-                communeFile
-            );
+        await exporter.WriteAsync(
+            year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune),
+            BoardExport.Campaign,
+            new([new(BoardExport.Campaign, $"{year.Campaign.Id}")]),
+            null,
+            Language.Vietnamese,
+            communeFile
+        );
         (await SheetOf(communeFile)).ShouldContain("Hạn nhiệm kỳ");
     }
 

@@ -36,7 +36,7 @@ public sealed class FirstMonthTests(WalkedRealOffice office) : IClassFixture<Wal
         async Task<string> LeftOutAsync()
         {
             var preview = await tasks.Walker.OpenAsync(launcher, launch.Address);
-            return preview.TextOf("details:has(a[href='/organisations/cells'])").ShouldNotBeNull();
+            return preview.TextOf("details:has(a[href^='/organisations/cells'])").ShouldNotBeNull();
         }
     }
 }

@@ -103,7 +103,7 @@ internal sealed class MemberLineMatcher(
     }
 
     /// <summary>Takes a line from the reader and looks up the person to whom it refers.</summary>
-    public IdentifiedLine Identify(int number, MemberLine line, PersonKeys keys, KnownPeople known)
+    public static IdentifiedLine Identify(int number, MemberLine line, PersonKeys keys, KnownPeople known)
     {
         var listed = new ListedMember(
             line.Name,

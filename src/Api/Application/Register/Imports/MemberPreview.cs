@@ -84,7 +84,9 @@ internal sealed class MemberPreview(
         {
             var sought = Array.ConvertAll(block, matcher.SoughtBy);
             await candidates.AddMatchingAsync(sought);
-            var lines = block.Zip(sought, (line, person) => matcher.Identify(++number, line, person.Keys, known));
+            var lines = block.Zip(sought, (line, person) =>
+                MemberLineMatcher.Identify(++number, line, person.Keys, known)
+            );
             await WriteAsync([.. lines], counts, cancel);
         }
     }
