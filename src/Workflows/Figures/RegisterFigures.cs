@@ -27,11 +27,10 @@ public sealed record RegisterFigures(
     /// <param name="counts">its members, who have been counted already</param>
     public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period, MemberCounts counts)
     {
-        // if the register has no such organisation on that day, what was below it is unknown
-        var found =
-            Tree.Find(unit)?.Exists(period.Last) == true ? TreeCounts.Of(unit, Tree, period.Last, Profiles) : [];
-        // the number of members before the register began is unknown
+        // The register knows no members before it began, and no organisations either: most have no first day of their own.
         var begins = Begins(unit, period);
+        var knowsTree = Tree.Find(unit)?.Exists(period.Last) == true && !(begins > period.Last);
+        var found = knowsTree ? TreeCounts.Of(unit, Tree, period.Last, Profiles) : [];
         var isKnown = begins <= period.Last;
         found[Figure.Members] = isKnown ? new(counts.Members) : FigureNumber.Unknown;
         found[Figure.Admitted] = FigureNumber.OfEvents(counts.Admitted, period, begins);

@@ -92,12 +92,16 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
         };
     }
 
-    private static ImmutableArray<QuestionColumn> ColumnsOf(string[] texts, string[] numbers) =>
+    /// <summary>A column that is named in both lists is a number, in its place among the texts.</summary>
+    private static ImmutableArray<QuestionColumn> ColumnsOf(string[] texts, string[] numbers)
+    {
+        var alike = StringComparer.OrdinalIgnoreCase;
+        var names = texts.Concat(numbers.Except(texts, alike));
+        return
         [
-            .. texts
-                .Concat(numbers)
-                .Select((name, index) => new QuestionColumn($"c{index + 1}", name, IsNumber: index >= texts.Length)),
+            .. names.Select((name, index) => new QuestionColumn($"c{index + 1}", name, numbers.Contains(name, alike))),
         ];
+    }
 
     private static string[] LinesAt(JsonElement row, string field) =>
         Value.TextAt(row, field)?.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)

@@ -48,7 +48,7 @@ internal static class RequestBenchmark
         OrganisationId[] cells =
         [
             .. from organisation in Host.Province.Organisations
-            where OrganisationTypes.IsCell(organisation.TypeAt(DateOnly.MaxValue))
+            where OrganisationTypes.IsCell(organisation.Types[^1].Value)
             select organisation.Id,
         ];
 

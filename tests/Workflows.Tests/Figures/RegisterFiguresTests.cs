@@ -45,6 +45,13 @@ public sealed class RegisterFiguresTests
     }
 
     [Fact]
+    public void No_cell_is_counted_for_a_year_before_the_register_began()
+    {
+        Register().Of(Province, FigurePeriod.Year(2025)).ShouldContainKey(Figure.Cells);
+        Register().Of(Province, FigurePeriod.Year(2024)).ShouldNotContainKey(Figure.Cells);
+    }
+
+    [Fact]
     public void Cells_that_may_soon_be_too_small_to_meet_are_counted_and_named()
     {
         var register = Register();

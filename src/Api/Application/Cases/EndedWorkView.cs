@@ -26,6 +26,8 @@ public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assi
                 .Select(closed => found.State.WorkItems.GetValueOrDefault(closed.WorkItem))
                 .OfType<WorkItem>()
                 .Where(item => item.Assignees.All(assignee => assignee.Person != context.Viewer.Person))
+                // the wait for answers is nobody's task, and its page names the units that are missing
+                .Where(item => found.Definition.Nodes.GetValueOrDefault(item.Step)?.Campaign?.CollectsAnswers != true)
                 .Select(item => new EndedWorkView(
                     CaseLabels.Step(item.Step, found.Definition, context).Name,
                     [.. item.Assignees.Select(context.Assignee)]

@@ -37,6 +37,9 @@ public sealed class Recounts(
     /// <summary>The setting that holds the number of the last override up to which all deadlines are recounted.</summary>
     private const string LastRecountedSetting = "own-followed";
 
+    /// <summary>The setting that names the files and the engine with which all deadlines were last compared.</summary>
+    private const string ComparedSetting = "calendar-followed";
+
     private readonly SemaphoreSlim oneAtATime = new(1);
     private bool hasComparedFiles;
 
@@ -147,10 +150,13 @@ public sealed class Recounts(
 
     /// <summary>
     /// After an upgrade or a restore, the stored due days may have been counted with other calendar files.
-    /// So each start compares them once.
+    /// Comparing them asks the engine about thousands of cases, so only the first start with these files does it.
     /// </summary>
     private async Task<bool> ApplyCalendarFilesAsync(IEnumerable<CalendarChange> applied, Round round)
     {
+        var inUse = $"{referenceData.CalendarDigest} {editions.Current.Name} {typeof(Engine).Module.ModuleVersionId}";
+        if (await settings.GetAsync(ComparedSetting, round.Cancel) == inUse)
+            return true;
         var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);
         // a change that was entered meanwhile comes first, under its own reason
         var running = await calendars.RunningAsync(round.Cancel);
@@ -158,7 +164,10 @@ public sealed class Recounts(
             return false;
         // a case that has just failed would otherwise get this reason instead of that of its change
         var cases = moves.Select(move => move.Case).Except(round.Failed);
-        return await RecountAllAsync(cases, Because(NewFilesReason), round) && round.Failed.Count == 0;
+        if (!await RecountAllAsync(cases, Because(NewFilesReason), round) || round.Failed.Count > 0)
+            return false;
+        await settings.SetAsync(ComparedSetting, inUse, round.Cancel);
+        return true;
     }
 
     private static RecountDeadlines Because(string reason) => new(reason) { By = Actor.Clock };

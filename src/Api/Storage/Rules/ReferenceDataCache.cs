@@ -18,6 +18,9 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         current
         ?? throw new InvalidOperationException("The register cannot be read until the host has prepared its storage.");
 
+    /// <inheritdoc cref="ShippedFiles.CalendarDigest"/>
+    public string CalendarDigest => files.CalendarDigest;
+
     /// <summary>Reads the version row, and reloads the data if the version has changed. A page has already done this when it read the account.</summary>
     public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) =>
         PageReads.AreCached ? Task.FromResult(Current) : RefreshAsync([], cancel);

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Procedures.Api.Storage.Database;
 using Procedures.Deadlines;
 using Procedures.Own;
@@ -33,13 +35,17 @@ public sealed record ShippedFiles(string Folder, string? Province)
             select (Procedure: Path.GetFileName(Path.GetDirectoryName(file)), Note: note)
         ).ToLookup(found => found.Procedure, found => found.Note);
 
-    public WorkingCalendar Calendar { get; } =
-        WorkingCalendar.Load(
-            Directory
-                .EnumerateFiles(Path.Combine(Folder, "calendars"), "*.json")
-                .Order(StringComparer.Ordinal)
-                .Select(File.ReadAllText)
-        );
+    public WorkingCalendar Calendar { get; } = WorkingCalendar.Load(CalendarsIn(Folder));
+
+    /// <summary>Changes whenever a calendar file does.</summary>
+    public string CalendarDigest { get; } =
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(CalendarsIn(Folder)))));
+
+    private static IEnumerable<string> CalendarsIn(string folder) =>
+        Directory
+            .EnumerateFiles(Path.Combine(folder, "calendars"), "*.json")
+            .Order(StringComparer.Ordinal)
+            .Select(File.ReadAllText);
 
     private static ImmutableArray<ReleaseNote> ReadNotes(string file)
     {

@@ -74,8 +74,8 @@ public sealed class MailLinks
 
     public string OfBoard(CaseId campaign) => $"{Root}/campaigns/{campaign}";
 
-    public string OfCampaign(CaseId campaign, OrganisationId unit) =>
-        $"{Root}/campaigns/{campaign}/cases?unit={unit}&show=late";
+    public string OfCampaign(CaseId campaign, OrganisationId unit, bool isLate) =>
+        $"{Root}/campaigns/{campaign}/cases?unit={unit}&show={(isLate ? "late" : "open")}";
 
     public string OfHealth => $"{Root}/administration/begin";
 

@@ -35,7 +35,10 @@ internal static class CampaignContent
                 .. mail.Lines.Select(Line),
                 .. mail.Note is { Length: > 0 } note ? [note] : Array.Empty<string>(),
             ],
-            Button = new(language.Say("Xem danh sách", "View the list"), addresses.OfCampaign(mail.Id, mail.UnitId)),
+            Button = new(
+                language.Say("Xem danh sách", "View the list"),
+                addresses.OfCampaign(mail.Id, mail.UnitId, isLate: !mail.IsAhead)
+            ),
             Footer = words.Say("footer"),
         };
     }

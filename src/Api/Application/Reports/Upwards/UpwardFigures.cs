@@ -36,9 +36,6 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         Figure.TasksInTime,
     ];
 
-    /// <summary>The tree has no first day of its own, so these say nothing about the time before the register.</summary>
-    private static readonly string[] OfTree = [Figure.Committees, Figure.Grassroots, Figure.VillageCommittees];
-
     /// <summary>Returns the first day on which the register knows the unit's members; null if it knows none.</summary>
     internal async Task<DateOnly?> BeginsAsync(OrganisationId unit, DateOnly today, CancellationToken cancel)
     {
@@ -75,12 +72,8 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             where Usual.Contains(figure.Id) || figure.Total.N > 0 || earlier.N > 0
             select RowOf(figure, earlier, isComparable: !(isRunning && growing.Contains(figure.Id)));
 
-        var knowsYearBefore = begins <= period.Days.Last.AddYears(-1);
         var lines = (await board.LinesAsync(unit, period.Days, cancel))
             .Where(line => MayShow(line, unit, context))
-            .Select(line =>
-                knowsYearBefore || !OfTree.Contains(line.Figure.Id) ? line : line with { Before = FigureNumber.Unknown }
-            )
             .ToArray();
         var others = lines.Where(line =>
             ids.Contains(line.Figure.Id)

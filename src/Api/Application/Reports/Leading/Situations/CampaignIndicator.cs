@@ -57,7 +57,7 @@ internal sealed class CampaignIndicator(
         var name = Context.Say(campaign.Names);
         var late = Number(counts.Late);
         var done = $"{Number(counts.Done)}/{Number(counts.Scope)}";
-        var duration = SituationWords.DurationSince(campaign.LaunchedOn, Context.Today);
+        var duration = SituationWords.DurationSince(campaign.LaunchedOn.AddDays(1), Context.Today);
         return new(
             Id,
             signal,
