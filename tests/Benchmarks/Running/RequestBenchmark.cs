@@ -11,6 +11,8 @@ using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Meetings.Campaigns;
+using Procedures.Api.Storage.Reports;
+using Procedures.Api.Storage.Reports.Search;
 using Procedures.Organisations;
 using Procedures.Requests;
 using Procedures.Running;
@@ -140,6 +142,9 @@ internal static class RequestBenchmark
         var cells = 0;
         await AnswerBelowAsync(request);
         await host.Get<CampaignMonitor>().RunAsync();
+        // otherwise the first visits would compete with the indexing of a whole province
+        await host.Get<SearchIndexer>().CatchUpAsync();
+        await host.Get<ReportIndexer>().CatchUpAsync();
         return database;
 
         async Task AnswerBelowAsync(CaseId asking)
