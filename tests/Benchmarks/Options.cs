@@ -8,12 +8,12 @@ namespace Procedures.Benchmarks;
 internal sealed record Options(string Measure, int? Cases, double Seconds, bool Sqlite, bool Postgres)
 {
     public const string Usage =
-        "dotnet run -c Release --project tests/Benchmarks -- [steps|hour|tenfold|search|start-pages|verify|parts|pages|every-page|reports|members|board|forms|rehearsal|checks|sheets|open|campaign|requests|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres] [--keep FOLDER] [--only REGEX] [--program FOLDER] [--before FOLDER] [--server CONNECTION] [--rate N]";
+        "dotnet run -c Release --project tests/Benchmarks -- [everything|uploads|steps|hour|tenfold|search|verify|parts|reports|rehearsal|checks|sheets|open|campaign|requests|rating|deadlines|morning|routing|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres] [--keep FOLDER] [--only REGEX] [--program FOLDER] [--before FOLDER] [--server CONNECTION] [--rate N]";
 
     /// <summary>A running PostgreSQL on this machine. It keeps the prepared databases from one run to the next.</summary>
     public string? Server { get; init; }
 
-    /// <summary>An earlier build of the product, which "hour", "search" and "start-pages" measure in the same run.</summary>
+    /// <summary>An earlier build of the product, which "everything", "reports", "hour" and "search" measure in the same run.</summary>
     public string? EarlierProgramFolder { get; init; }
 
     /// <summary>"hour" tries this rate alone, for a profiler to watch, or to compare two builds.</summary>
@@ -22,7 +22,7 @@ internal sealed record Options(string Measure, int? Cases, double Seconds, bool 
     /// <summary>Keeps the prepared SQLite files from one run to the next.</summary>
     public string? KeptFolder { get; init; }
 
-    /// <summary>"every-page" visits only the addresses that match.</summary>
+    /// <summary>"everything" times only what matches: an address, "start", "act NAME" or "command NAME".</summary>
     public Regex Only { get; init; } = new("");
 
     /// <summary>A build of the product to measure; null: one is published for this run.</summary>

@@ -1,5 +1,5 @@
 using Procedures.Benchmarks;
-using Procedures.Benchmarks.EveryPage;
+using Procedures.Benchmarks.Everything;
 using Procedures.Benchmarks.Hour;
 using Procedures.Benchmarks.Importing;
 using Procedures.Benchmarks.Running;
@@ -33,12 +33,8 @@ try
                 await TenfoldBenchmark.RunAsync(databases, options);
             if (options.Measure is "search")
                 await SearchBenchmark.RunAsync(databases, options);
-            if (options.Measure is "start-pages" or "all")
-                await StartPagesBenchmark.RunAsync(databases, options);
             if (options.Measure is "verify" or "all")
                 await VerifyBenchmark.RunAsync(databases, options.Cases ?? 20_000);
-            if (options.Measure is "start" or "all")
-                await StartBenchmark.RunAsync(databases, options.Cases ?? 1_000);
             if (options.Measure is "seed" or "open" or "all")
                 await OpeningBenchmark.RunAsync(databases, open: options.Measure is not "seed");
             if (options.Measure is "campaign" or "all")
@@ -49,21 +45,13 @@ try
                 await RatingBenchmark.RunAsync(databases);
             if (options.Measure is "import" or "all")
                 await ImportBenchmark.RunAsync(databases);
-            if (options.Measure is "pages" or "all")
-                await PagesBenchmark.RunAsync(databases, options.Cases ?? 100_000);
-            if (options.Measure is "every-page" or "all" && !await EveryPageBenchmark.RunAsync(databases, options))
+            if (options.Measure is "everything" or "all" && !await EverythingBenchmark.RunAsync(databases, options))
                 Environment.ExitCode = 1;
             if (
                 options.Measure is "reports" or "all"
                 && !await ReportsBenchmark.RunAsync(databases, options.Cases ?? 150_000)
             )
                 Environment.ExitCode = 1;
-            if (options.Measure is "members" or "all")
-                await MemberListBenchmark.RunAsync(databases);
-            if (options.Measure is "board" or "all")
-                await BoardBenchmark.RunAsync(databases);
-            if (options.Measure is "forms" or "all")
-                await FormsBenchmark.RunAsync(databases);
             if (options.Measure is "rehearsal" or "all")
                 await RehearsalBenchmark.RunAsync(databases);
             if (options.Measure is "checks" or "all")

@@ -33,6 +33,7 @@ internal sealed class Installations(Databases databases)
         "member_rows",
         "accounts",
         "records",
+        "held_numbers",
     ];
 
     /// <summary>The clock's setting for a host on these data: after everything that was written when they were made.</summary>

@@ -11,6 +11,8 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 {
     private static Lazy<string> published = new(() => Publish().Path);
 
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(20);
+
     private readonly ChildProcess process;
     private readonly Uri url;
 
@@ -21,6 +23,9 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     public long Resident => Machine.Resident(Machine.ChildOf(process.Id));
 
     public TimeSpan Cpu => Machine.CpuOfTree(process.Id);
+
+    /// <summary>Of the build that is measured.</summary>
+    public static string Folder => published.Value;
 
     public static void PublishOnce() => _ = published.Value;
 
@@ -100,14 +105,22 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
                     return program;
             }
             catch (HttpRequestException)
-                when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < TimeSpan.FromMinutes(10))
+                when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < MaxWait)
             {
                 // it does not listen yet
             }
         }
     }
 
-    public HttpClient Anonymous() => new(new HttpClientHandler { AllowAutoRedirect = false }) { BaseAddress = url };
+    /// <summary>Waits until the program has finished its work in the background.</summary>
+    public async Task IdleAsync()
+    {
+        for (var before = TimeSpan.Zero; Cpu - before > TimeSpan.FromMilliseconds(100); await Task.Delay(2_000))
+            before = Cpu;
+    }
+
+    public HttpClient Anonymous() =>
+        new(new HttpClientHandler { AllowAutoRedirect = false }) { BaseAddress = url, Timeout = MaxWait };
 
     /// <summary>A browser in which somebody has signed in.</summary>
     /// <param name="opensFirstPage">false: it follows no redirect, so the sign-in opens no page</param>
