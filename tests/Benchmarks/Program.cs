@@ -47,11 +47,10 @@ try
                 await ImportBenchmark.RunAsync(databases);
             if (options.Measure is "everything" or "all" && !await EverythingBenchmark.RunAsync(databases, options))
                 Environment.ExitCode = 1;
-            if (
-                options.Measure is "reports" or "all"
-                && !await ReportsBenchmark.RunAsync(databases, options.Cases ?? 150_000)
-            )
+            if (options.Measure is "uploads" or "all" && !await UploadsBenchmark.RunAsync(databases))
                 Environment.ExitCode = 1;
+            if (options.Measure is "reports" or "all")
+                await ReportsBenchmark.RunAsync(databases, options);
             if (options.Measure is "rehearsal" or "all")
                 await RehearsalBenchmark.RunAsync(databases);
             if (options.Measure is "checks" or "all")

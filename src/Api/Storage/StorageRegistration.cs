@@ -169,7 +169,6 @@ public static class StorageRegistration
         services.AddSingleton<MemberBookCache>();
         services.AddSingleton<FigureStore>();
         services.AddMemoryCache();
-        services.AddSingleton<ProvinceSums>();
         services.AddSingleton<FigureCaseStore>();
         services.AddSingleton<FormFactStore>();
         services.AddSingleton<FigureLockStore>();

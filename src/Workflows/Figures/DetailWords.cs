@@ -19,8 +19,12 @@ internal sealed class DetailWords
     private readonly FrozenDictionary<string, string> lines;
     private readonly (string Words, string Line)[] beginnings;
 
+    /// <summary>A whole province is read at once, and its members share a few spellings.</summary>
+    private readonly Recent<string, string?> recent;
+
     public DetailWords(string detail)
     {
+        recent = new(places: 1_024, Find);
         (string Words, string Line)[] all =
         [
             .. File.GetProperty(detail)
@@ -36,7 +40,9 @@ internal sealed class DetailWords
     }
 
     /// <summary>Returns null for a value that is missing or not understood.</summary>
-    public string? LineOf(string? typed)
+    public string? LineOf(string? typed) => recent.Of(typed ?? "");
+
+    private string? Find(string typed)
     {
         var key = KeyOf(typed);
         if (lines.TryGetValue(key, out var line))

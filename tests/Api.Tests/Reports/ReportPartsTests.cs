@@ -25,26 +25,6 @@ public sealed class ReportPartsTests
         string Text() => random.GetString(Signs, random.Next(12));
     }
 
-    [Theory]
-    [InlineData(SelectedCases.MinToKeep, 1)]
-    [InlineData(SelectedCases.MinToKeep - 1, 2)]
-    public async Task Only_a_large_report_is_reused(int cases, int timesCounted)
-    {
-        using var cache = new MemoryCache(new MemoryCacheOptions());
-        var @case = new ReportedCase(default, default, "v1", default);
-        var counted = 0;
-
-        for (var request = 0; request < 2; request++)
-        {
-            var selected = await SelectedCases.GetAsync(cache, "query", () =>
-                Task.FromResult<Result<SelectedCases>>(new SelectedCases([.. Enumerable.Repeat(@case, cases)], default))
-            );
-            selected.Value!.Once("total", () => $"{++counted}");
-        }
-
-        counted.ShouldBe(timesCounted);
-    }
-
     [Fact]
     public void The_median_and_the_ninetieth_percentile_equal_those_of_the_sorted_days()
     {

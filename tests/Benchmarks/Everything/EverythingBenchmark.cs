@@ -9,23 +9,19 @@ internal static class EverythingBenchmark
 {
     private const int Starts = 3;
     private const int RoundsOfActs = 3;
-    private const int RoundsOfVisits = 3;
 
     /// <summary>A visit that takes more than half of its limit is measured this often again.</summary>
-    private const int FurtherRounds = 4;
+    private const int FurtherRounds = 2;
 
     /// <summary>A visit is too slow if it takes this many times as long as on the small demo, and as the median page.</summary>
     private const double Limit = 5;
 
     private const int MaxPageBytes = 300 * 1024;
 
-    private static readonly string[] People =
+    private static readonly string[][] PeopleByLevel =
     [
-        "bithu.tinh",
-        "chuyenvien.tinh",
-        "quantri",
-        "tochuc.xa01",
-        "bithu.thon1",
+        ["bithu.tinh", "chuyenvien.tinh", "quantri"],
+        ["tochuc.xa01", "bithu.thon1"],
     ];
 
     private static readonly string[] Searches =
@@ -84,16 +80,17 @@ internal static class EverythingBenchmark
         var routes = await Routes.ReadAsync(administrator);
         var visitors = new List<Visitor>();
         var visits = new List<Visit>();
-        foreach (var person in People)
+        foreach (var (people, level) in PeopleByLevel.Select(people => (people, new Level())))
+        foreach (var person in people)
         {
-            visitors.Add(
-                new(person, await baseline.BrowserAsync(person), await measured.BrowserAsync(person), routes, options.Only)
-            );
+            var onBaseline = await baseline.BrowserAsync(person, opensFirstPage: false);
+            var onMeasured = await measured.BrowserAsync(person, opensFirstPage: false);
+            visitors.Add(new(person, onBaseline, onMeasured, routes, level, options.Only));
             visits.AddRange(await visitors[^1].ExploreAsync(UnlinkedAddresses(), Searches));
             Console.Error.WriteLine($"{person} has looked around: {visits.Count} addresses so far.");
         }
 
-        await MeasureAsync(visits, RoundsOfVisits);
+        await MeasureAsync(visits, rounds: 1);
         Visit[] pages = [.. visits.Where(visit => !Routes.IsApi(visit.Route))];
         var median = pages is [] ? 0 : Sample.Median(pages.Select(visit => visit.Timing.Measured.LaterMs));
         await MeasureAsync([.. visits.Where(visit => ShareOfLimit(visit) > 0.5)], FurtherRounds);

@@ -42,7 +42,7 @@ internal static partial class OperatorCommands
                 if (exitCode != 0 && name != "doctor")
                     faults.Add($"\"{name}\" fails on the {side.Name}: {output}");
             }
-        foreach (var (name, reason) in LeftOut)
+        foreach (var (name, reason) in LeftOut.Where(command => only.IsMatch($"command {command.Key}")))
             Console.Error.WriteLine($"\"{name}\" is left out: {reason}.");
         return faults;
     }

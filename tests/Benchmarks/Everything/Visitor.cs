@@ -9,17 +9,32 @@ namespace Procedures.Benchmarks.Everything;
 /// <param name="Bytes">of the answer on the measured side, not compressed</param>
 internal sealed record Visit(Visitor Visitor, string Route, string Address, int Bytes, Timing Timing);
 
+/// <summary>What the people of one level have found so far. They see the same data, so one of them times each page.</summary>
+internal sealed class Level
+{
+    public HashSet<string> Addresses { get; } = [];
+
+    public HashSet<string> TimedNames { get; } = [];
+}
+
 /// <summary>One person who is signed in on both sides, and finds addresses by following links and ids.</summary>
 internal sealed partial class Visitor(
     string userName,
     HttpClient baseline,
     HttpClient measured,
     Routes routes,
+    Level level,
     Regex only
 ) : IDisposable
 {
     /// <summary>How many addresses of one page are tried, when they do not open on both sides.</summary>
-    private const int MaxTries = 30;
+    private const int MaxTries = 12;
+
+    /// <summary>A slower first visit is reported at once.</summary>
+    private const int SlowMs = 1_000;
+
+    /// <summary>These show each person something else.</summary>
+    private static readonly string[] OwnPages = ["/", "/work", "/cases/start", "/api/work-items"];
 
     private readonly Queue<string> links = new();
     private readonly HashSet<string> seen = [];
@@ -32,11 +47,11 @@ internal sealed partial class Visitor(
     /// <param name="starts">addresses to which no link may lead</param>
     public async Task<IReadOnlyCollection<Visit>> ExploreAsync(IEnumerable<string> starts, IEnumerable<string> searches)
     {
-        foreach (var words in searches.Where(_ => only.IsMatch("/search")))
+        foreach (var words in searches.Where(words => only.IsMatch("/search") && IsUntimed($"/search: {words}")))
             await OpenAsync($"/search: {words}", "/search", await SearchAsync(words));
 
         Enqueue(routes.All.Where(route => !route.Contains('{', StringComparison.Ordinal)));
-        Enqueue(starts);
+        Enqueue(starts.Concat(level.Addresses));
         // no link leads to the API, or to a page behind a form, so their addresses are made from the known ones
         while (links.Count > 0)
         {
@@ -48,6 +63,8 @@ internal sealed partial class Visitor(
                 Enqueue(filled.Distinct().Take(MaxTries).Select(WithField));
             }
         }
+        level.Addresses.UnionWith(seen);
+        level.TimedNames.UnionWith(visits.Keys.Except(OwnPages));
         return visits.Values;
     }
 
@@ -70,13 +87,14 @@ internal sealed partial class Visitor(
         var token = Token().Match(await baseline.GetStringAsync(search)).Groups[1].Value;
         using var form = new FormUrlEncodedContent([new("q", words), new("__RequestVerificationToken", token)]);
         using var response = await baseline.PostAsync(search, form);
-        var address = response.EnsureSuccessStatusCode().RequestMessage!.RequestUri!;
-        return address.PathAndQuery;
+        return new Uri(baseline.BaseAddress!, response.Headers.Location!).PathAndQuery;
     }
 
     /// <summary>The chooser of a form opens for one field. Every meeting has a chair.</summary>
     private static string WithField(string address) =>
         address.EndsWith("/pick", StringComparison.Ordinal) ? $"{address}?field=chair" : address;
+
+    private bool IsUntimed(string name) => !visits.ContainsKey(name) && !level.TimedNames.Contains(name);
 
     private async Task FollowLinksAsync()
     {
@@ -86,7 +104,7 @@ internal sealed partial class Visitor(
                 continue;
             var name = Routes.NameOf(address, route);
             tries[name] = tries.GetValueOrDefault(name) + 1;
-            if (!visits.ContainsKey(name) && tries[name] <= MaxTries)
+            if (IsUntimed(name) && tries[name] <= MaxTries)
                 await OpenAsync(name, route, address);
         }
     }
@@ -98,6 +116,8 @@ internal sealed partial class Visitor(
             return;
         if (await ReadAsync(baseline, route, address, timing.Baseline) is not { } other)
             return;
+        if (timing.Measured.FirstMs > SlowMs)
+            Console.Error.WriteLine($"{name} took {timing.Measured.FirstMs:0} ms for {userName}.");
         visits[name] = new(this, route, address, answer.Length, timing);
         var found = Routes.IsApi(route)
             ? AddressesOfIds(route, address, other)
@@ -140,8 +160,9 @@ internal sealed partial class Visitor(
         var isStatusPage = route is "/not-found" or "/status/{Code:int}";
         if (response.StatusCode >= HttpStatusCode.InternalServerError && !isStatusPage)
             Faults.Add($"{response.RequestMessage!.RequestUri} answers {userName} with {(int)response.StatusCode}.");
-        var arrived = routes.Find(response.RequestMessage!.RequestUri!.AbsolutePath) == route;
-        return arrived && (response.IsSuccessStatusCode || isStatusPage)
+        if (response.Headers.Location is { } target)
+            Enqueue([new Uri(browser.BaseAddress!, target).PathAndQuery]);
+        return response.IsSuccessStatusCode || isStatusPage
             ? await response.Content.ReadAsByteArrayAsync()
             : null;
     }

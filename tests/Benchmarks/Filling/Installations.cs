@@ -68,16 +68,6 @@ internal sealed class Installations(Databases databases)
             return database;
         });
 
-    /// <summary>The demo's cases in the register of the whole province.</summary>
-    public async Task<Database> RegisterOnlyAsync()
-    {
-        var database = await CopyOfDemoAsync();
-        await using var host = await StartWithoutTimeoutAsync(database);
-        await FinishAsync(host);
-        await TimeAsync("The register", () => GrowRegisterAsync(host, Host.Province));
-        return database;
-    }
-
     private async Task<Database> CopyOfDemoAsync() =>
         await databases.CopyAsync(await databases.PreparedAsync("demo", MakeDemoAsync));
 

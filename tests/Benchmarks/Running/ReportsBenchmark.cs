@@ -1,31 +1,22 @@
-using System.Diagnostics;
-using System.Net.Http.Json;
-using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Reports;
-using Procedures.Benchmarks.Filling;
-using Procedures.Organisations;
+using Procedures.Benchmarks.Everything;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Benchmarks.Running;
 
 /// <summary>
-/// Both views of a report against a leader's home page, in a province with very many admissions. They are copies of
-/// the demo's admissions: each has its own row and its own cell, and the figures of its original.
+/// The views of a report in a province with very many admissions, after a start. They are copies of the demo's
+/// admissions: each has its own row and its own cell, and the figures of its original.
 /// </summary>
 internal static class ReportsBenchmark
 {
-    private const int Rounds = 40;
-    private const double TimesHomePage = 3;
-    private const double TimesAtTenfold = 1.5;
+    private const int Rounds = 10;
     private const string Province = "bithu.tinh";
     private const string Commune = "bithu.xa01";
-    private const string Home = "/";
     private const string Report = "/statistics?procedure=admission";
 
     private static readonly string[] Pages =
     [
-        Home,
         Report,
         $"{Report}&view=cases",
         $"{Report}&view=cases&filters=age:lt:30&group=open-dossier.sex",
@@ -49,129 +40,73 @@ internal static class ReportsBenchmark
         "drop table report_copies",
     ];
 
-    /// <returns>whether each page kept its limit</returns>
-    public static async Task<bool> RunAsync(Databases databases, int cases)
+    /// <summary>Compares the province with the small demo, or with the same province in an earlier build.</summary>
+    public static async Task RunAsync(Databases databases, Options options)
     {
-        var database = await new Installations(databases).RegisterOnlyAsync();
-        await CopyAsync(database, first: 0, cases, withFirstCommune: true);
-        Dictionary<string, double> ofProvince,
-            ofCommune;
-        await using (var program = await PublishedProgram.StartAsync(database, Installations.AtNoon))
+        var sides = await Sides.PrepareAsync(databases, options.EarlierProgramFolder);
+        var cases = options.Cases ?? 150_000;
+        var memory = new List<string>();
+        foreach (var side in sides.Both)
         {
-            ofProvince = await MeasureAsync(program, Province, $"{Table.Count(cases)} admissions, the province");
-            ofCommune = await MeasureAsync(program, Commune, $"{Table.Count(cases)} admissions, a commune");
-            await ExportAsync(program);
-        }
-
-        await CopyAsync(database, first: cases, 9 * cases, withFirstCommune: false);
-        await using var tenfold = await PublishedProgram.StartAsync(database, Installations.AtNoon);
-        var atTenfold = await MeasureAsync(tenfold, Commune, $"{Table.Count(10 * cases)} admissions, the same commune");
-        return ofProvince.Values.All(time => time <= TimesHomePage * ofProvince[Home])
-            && Pages.Except([Home]).All(page => atTenfold[page] <= TimesAtTenfold * ofCommune[page]);
-    }
-
-    /// <returns>the median of each page, in milliseconds</returns>
-    private static async Task<Dictionary<string, double>> MeasureAsync(
-        PublishedProgram program,
-        string user,
-        string title
-    )
-    {
-        using var browser = await program.BrowserAsync(user);
-        var first = await VisitAsync(browser, rounds: 1);
-        // the runtime compiles the pages again while they run
-        await VisitAsync(browser, 2 * Rounds);
-        var medians = await VisitAsync(browser, Rounds);
-        var table = new Table(title, "page", "first visit, ms", "median, ms", "× home page");
-        foreach (var page in Pages)
-            table.Row(
-                $"`{page}`",
-                Table.Ms(first[page]),
-                Table.Ms(medians[page]),
-                $"{medians[page] / medians[Home]:0.0}"
+            await side.SettleAsync();
+            if (side == sides.Measured || options.EarlierProgramFolder is not null)
+                await CopyAsync(side.Database, cases);
+            await databases.SettleAsync(side.Database);
+            await using var program = await side.StartAsync();
+            await program.IdleAsync();
+            foreach (var user in new[] { Province, Commune })
+                await VisitAsync(side, program, user);
+            memory.Add($"{Table.Size(program.Resident)} for the {side.Name}");
+            using var client = await program.ClientAsync(Province);
+            var list = new { procedure = "admission", group = "none", columns = "age" };
+            await side.TimeAsync("all cases in Excel", Province, () =>
+                client.SubmitAsync("/api/lists/report/excel", new { filter = list, purpose = "Đo tốc độ" })
             );
-        Console.WriteLine($"\nThe host holds {Table.Size(program.Resident)}.");
-        return medians;
+        }
+        Timing.Print($"Reports on {Table.Count(cases)} admissions, {databases.Name}", sides, sides.Timings);
+        Console.WriteLine($"\nAfter the visits, the host holds {string.Join(", and ", memory)}.");
     }
 
-    private static async Task<Dictionary<string, double>> VisitAsync(HttpClient browser, int rounds)
+    private static async Task VisitAsync(Side side, PublishedProgram program, string user)
     {
-        var times = Pages.ToDictionary(page => page, _ => new Sample());
-        for (var round = 0; round < rounds; round++)
+        using var browser = await program.BrowserAsync(user, opensFirstPage: false);
+        for (var round = 0; round < Rounds; round++)
             foreach (var page in Pages)
-            {
-                var begun = Stopwatch.GetTimestamp();
-                await browser.GetStringAsync(new Uri(page, UriKind.Relative));
-                times[page].Add(begun);
-            }
-        return times.ToDictionary(page => page.Key, page => page.Value.Percentile(0.5));
+                await side.TimeAsync(page, user, () => browser.GetStringAsync(new Uri(page, UriKind.Relative)));
     }
 
-    private static async Task ExportAsync(PublishedProgram program)
+    private static async Task CopyAsync(Database database, int count)
     {
-        using var client = await program.ClientAsync(Province);
-        var request = new
-        {
-            filter = new
-            {
-                procedure = "admission",
-                group = "none",
-                columns = "age",
-            },
-            purpose = "Đo",
-        };
-        var before = program.Resident;
-        var watch = Stopwatch.StartNew();
-        using var response = await client.PostAsJsonAsync(
-            new Uri("/api/lists/report/excel", UriKind.Relative),
-            request
-        );
-        var size = (await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync()).Length;
-        var growth = Table.Size(Math.Max(0, program.Resident - before));
-        Console.WriteLine(
-            $"All cases in Excel: {watch.Elapsed.TotalSeconds:0.0} s, {Table.Size(size)}; the host grew by {growth}."
-        );
-    }
-
-    private static async Task CopyAsync(Database database, int first, int count, bool withFirstCommune)
-    {
-        await using var host = await Host.StartAsync(database);
-        await host.Get<ReportIndexer>().CatchUpAsync();
-        var tree = host.ReferenceData.Directory;
-        var today = host.Clock.Today;
-        var originals = await host.Store.ListAsync(
-            new Statement("select id from cases where procedure = 'admission' and search <> '' order by number").With(),
+        await using var store = database.Open();
+        var originals = await store.ListAsync(
+            new Statement("select id from cases where procedure = 'admission' and search <> '' and id in (select case_id from report_cases) order by number limit 100").With(),
             row => row.Case(0)
         );
-        OrganisationId[] cells =
-        [
-            .. from unit in tree.All
-            where OrganisationTypes.IsCell(tree.TypeAt(unit.Id, today))
-            where withFirstCommune || !tree.IsWithin(unit.Id, DemoProvince.Commune, today)
-            select unit.Id,
-        ];
-        var rows = Enumerable.Range(first, count).Select(RowOf);
+        var cells = await store.ListAsync(
+            new Statement("select distinct cell, unit_path from persons order by cell").With(),
+            row => (Id: row.Organisation(0), Path: row.Text(1))
+        );
         await ExecuteAsync(
-            host,
+            store,
             "create table report_copies as select id, id as original, number, organisation, unit_path from cases where 1 = 0"
         );
         string[] columns = ["id", "original", "number", "organisation", "unit_path"];
-        await host.Store.ImportAsync([new ImportTable("report_copies", columns, [Case, Case, Str, Int, Str], rows)]);
-        await ExecuteAsync(host, CopySql);
-        await host.Store.UpdateStatisticsAsync(default);
+        var rows = Enumerable.Range(0, count).Select(RowOf);
+        await store.ImportAsync([new ImportTable("report_copies", columns, [Case, Case, Str, Int, Str], rows)]);
+        await ExecuteAsync(store, CopySql);
 
         object?[] RowOf(int number)
         {
-            var cell = cells[number % cells.Length];
+            var cell = cells[number % cells.Count];
             var id = new CaseId(Guid.CreateVersion7(DateTimeOffset.UnixEpoch.AddMilliseconds(number)));
-            var original = originals[number / cells.Length % originals.Count];
-            return [id, original, $"KN 2020/{number:0000000}", cell, tree.PathAt(cell, today)];
+            var original = originals[number / cells.Count % originals.Count];
+            return [id, original, $"KN 2020/{number:0000000}", cell.Id, cell.Path];
         }
     }
 
-    private static async Task ExecuteAsync(Host host, params string[] statements)
+    private static async Task ExecuteAsync(IStore store, params string[] statements)
     {
         foreach (var sql in statements)
-            await host.Store.WriteAsync([new Statement(sql) { IsLong = true }.With()]);
+            await store.WriteAsync([new Statement(sql) { IsLong = true }.With()]);
     }
 }

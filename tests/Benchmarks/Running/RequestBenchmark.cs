@@ -38,9 +38,6 @@ internal static class RequestBenchmark
 
     private static readonly Statement ReadRequest = new("select case_id from campaigns where organisation = $1:int");
 
-    /// <summary>The dashboard keeps the province's totals for a minute, and the board keeps nothing.</summary>
-    private static readonly TimeSpan UntilCountedAgain = TimeSpan.FromSeconds(61);
-
     public static async Task RunAsync(Databases databases)
     {
         var database = await databases.CopyAsync(await databases.PreparedAsync("request", () => AskAsync(databases)));
@@ -59,8 +56,7 @@ internal static class RequestBenchmark
             CheckTotalAsync(program, request, cells.Sum(AmountOf))
         );
         Row("first visit", board.First, dashboard.First);
-        Row("a minute later", board.MinuteLater, dashboard.MinuteLater);
-        Row("within that minute", board.Later, dashboard.Later);
+        Row("later visits", board.Later, dashboard.Later);
 
         void Row(string when, double ofBoard, double ofDashboard) =>
             Limits.Row(
@@ -75,8 +71,8 @@ internal static class RequestBenchmark
 
     private static decimal AmountOf(OrganisationId cell) => cell.Value * 1_000.01m;
 
-    /// <summary>Times the first visit after a start, the median of the next ones, and one after a pause.</summary>
-    private static async Task<(double First, double Later, double MinuteLater)> MeasureAsync(
+    /// <summary>Times the first visit after a start, and the median of the next ones.</summary>
+    private static async Task<(double First, double Later)> MeasureAsync(
         Database database,
         string address,
         Func<PublishedProgram, Task>? checkAsync = null
@@ -87,11 +83,9 @@ internal static class RequestBenchmark
         var times = new List<double>();
         for (var visit = 0; visit <= Visits; visit++)
             times.Add(await VisitAsync());
-        await Task.Delay(UntilCountedAgain);
-        var minuteLater = await VisitAsync();
         if (checkAsync is not null)
             await checkAsync(program);
-        return (times[0], Sample.Median(times.Skip(1)), minuteLater);
+        return (times[0], Sample.Median(times.Skip(1)));
 
         async Task<double> VisitAsync()
         {

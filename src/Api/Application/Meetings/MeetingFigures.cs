@@ -61,27 +61,18 @@ public sealed record MeetingFiguresView(
 public sealed class MeetingFigures(
     MeetingStore store,
     ReferenceDataCache referenceData,
-    ProvinceSums sums,
     ViewContexts views
 )
 {
-    public Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId top, Language language)
+    public async Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId top, Language language)
     {
         var context = views.Context(viewer, language);
-        var root = context.Organisations.Root;
-        return top == root && viewer.Sees(OrganisationDirectory.Everywhere)
-            ? sums.GetAsync((year, language), () => CountAsync(views.ProvinceReader()))
-            : CountAsync(viewer);
-
-        async Task<MeetingBoard> CountAsync(Viewer reader)
+        var figures = await OfAsync(viewer, year, language, top);
+        var isInUse = context.InUse.Feeds(FigureFeed.RegularMeetings, top, context.Today);
+        return new(context.Organisation(top), figures, UnitMeetings.Below(top, figures, context))
         {
-            var figures = await OfAsync(reader, year, language, top);
-            var isInUse = context.InUse.Feeds(FigureFeed.RegularMeetings, top, context.Today);
-            return new(context.Organisation(top), figures, UnitMeetings.Below(top, figures, context))
-            {
-                NotInUse = !isInUse && figures.Periods.All(period => period.Held.Part == 0),
-            };
-        }
+            NotInUse = !isInUse && figures.Periods.All(period => period.Held.Part == 0),
+        };
     }
 
     /// <param name="within">only the cells of this organisation and below</param>

@@ -10,14 +10,8 @@ internal static class CaseGroups
     public static ReportColumn[] ColumnsOf(ReportSelection selection) =>
         [.. selection.Chosen.Where(column => column.HasSum)];
 
-    public static CaseGroupView[] Of(ReportSelection selection) =>
-        selection.Selected.Once("groups", () => CountGroups(selection));
-
-    public static CaseGroupView TotalOf(ReportSelection selection) =>
-        selection.Selected.Once("total", () => CountTotal(selection));
-
     /// <summary>Months are in calendar order. Other groups are sorted by their first sum, or else by their count.</summary>
-    private static CaseGroupView[] CountGroups(ReportSelection selection)
+    public static CaseGroupView[] Of(ReportSelection selection)
     {
         var group = selection.Query.Group;
         var groups = group == ReportColumns.Unit ? ByUnit(selection) : ByChoice(selection, selection.Find(group)!);
@@ -27,7 +21,7 @@ internal static class CaseGroups
         return [.. byKey.OrderBy(line => line.Key is null).ThenByDescending(line => line.Size)];
     }
 
-    private static CaseGroupView CountTotal(ReportSelection selection)
+    public static CaseGroupView TotalOf(ReportSelection selection)
     {
         var tally = new Tally(ColumnsOf(selection));
         foreach (var @case in selection.Cases)

@@ -81,9 +81,7 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
             return new(CaseGroups.ColumnsOf(selection), CaseGroups.Of(selection), total, Rows: [], Next: null);
 
         var columns = ColumnsOf(selection);
-        var page = selection.Selected.Once($"rows {start} {size}", () =>
-            NewestFirst(selection).Skip(start).Take(size).ToArray()
-        );
+        var page = NewestFirst(selection).Skip(start).Take(size).ToArray();
         var next = selection.Count - page.Length > start ? $"{start + page.Length}" : null;
         return new(columns, Groups: [], total, await LinesAsync(page, columns, selection.Context, cancel), next);
     }

@@ -49,9 +49,7 @@ public sealed class ReportSelection
 
     internal ReportColumns Names { get; init; } = default!;
 
-    internal SelectedCases Selected { get; init; } = default!;
-
-    internal List<ReportedCase> Cases => Selected.Cases;
+    internal List<ReportedCase> Cases { get; init; } = [];
 
     internal Func<OrganisationId, UnitGroup> GroupOf { get; init; } = default!;
 

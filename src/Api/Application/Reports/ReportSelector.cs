@@ -20,8 +20,7 @@ namespace Procedures.Api.Application.Reports;
 public sealed class ReportSelector(
     ReportStore store,
     ReferenceDataCache referenceData,
-    ViewContexts views,
-    IMemoryCache cache
+    ViewContexts views
 )
 {
     public const int MaxFilters = 20;
@@ -83,19 +82,14 @@ public sealed class ReportSelector(
             return refusal;
 
         var tests = query.Filters.Select(filter => filter.Compile(columnsById[filter.Column], query.Words)!);
-        var reader = (viewer.Person, string.Join(' ', viewer.Paths));
-        var key = (reader, query.Address, query.Words, language, context.Today, referenceData.Current);
-        var found = await SelectedCases.GetAsync(cache, key, () =>
-            ReadAsync(query, context, [.. ScopeTests(query, shown, context.Today)], [.. tests], cancel)
-        );
+        var found = await ReadAsync(query, context, [.. ScopeTests(query, shown, context.Today)], [.. tests], cancel);
         if (found.IsRefused)
             return found.Refusal;
-        var selected = found.Value;
         var groups = top is null ? [] : Groups.Get(context.Organisations, context.Today, top.Value);
         var selection = new ReportSelection
         {
             Query = query,
-            Scope = ScopeWords(query, top, shown, selected, context),
+            Scope = ScopeWords(query, top, shown, context),
             Versions =
             [
                 .. versions.Select(version => new StatisticsVersion(
@@ -116,7 +110,7 @@ public sealed class ReportSelector(
             Shown = shown.ForOutsiders(),
             Context = context,
             Names = names,
-            Selected = selected,
+            Cases = found.Value,
             GroupOf = id => groups.TryGetValue(id, out var group) ? group : new(id, IsExact: true),
         };
         return selection;
@@ -174,7 +168,7 @@ public sealed class ReportSelector(
         query.Period is null ? null : ReportPeriods.DaysOf(query.Period, today);
 
     /// <param name="scopeTests">they need only what is also known of a case that cannot be read</param>
-    private async Task<Result<SelectedCases>> ReadAsync(
+    private async Task<Result<List<ReportedCase>>> ReadAsync(
         ReportQuery query,
         ViewContext context,
         Func<ReportedCase, bool>[] scopeTests,
@@ -207,7 +201,7 @@ public sealed class ReportSelector(
                 if ((!isElsewhere || elsewhere.ContainsKey(@case.Id)) && PassesAll(@case, tests))
                     cases.Add(@case);
         }
-        return new SelectedCases(cases, context.Now);
+        return cases;
 
         bool MightCount(ReportedCase @case) =>
             (within.Contains(@case.Organisation) || elsewhere.ContainsKey(@case.Id)) && PassesAll(@case, scopeTests);
@@ -225,7 +219,6 @@ public sealed class ReportSelector(
         ReportQuery query,
         OrganisationId? top,
         Definition shown,
-        SelectedCases selected,
         ViewContext context
     )
     {
@@ -239,10 +232,6 @@ public sealed class ReportSelector(
         }
         if (query.Version is not null)
             words.Add(context.Say($"phiên bản {shown.Version}", $"version {shown.Version}"));
-        if (selected.IsKept)
-            words.Add(
-                context.Say($"số liệu lúc {selected.At.InVietnam:HH:mm}", $"as of {selected.At.InVietnam:HH:mm}")
-            );
         return string.Join(" · ", words);
     }
 

@@ -38,10 +38,7 @@ public sealed class StepStatistics
 
     private ReportQuery Query => selection.Query;
 
-    public static StepStatisticsView Of(ReportSelection selection) =>
-        selection.Selected.Once("waits", () => Count(selection));
-
-    private static StepStatisticsView Count(ReportSelection selection)
+    public static StepStatisticsView Of(ReportSelection selection)
     {
         var statistics = new StepStatistics(selection);
         foreach (var @case in selection.Cases)

@@ -7,10 +7,7 @@ namespace Procedures.Api.Application.Reports;
 /// <summary>Colours the diagram of a procedure by how long its open tasks have waited.</summary>
 public static class WaitDiagram
 {
-    public static Flowchart Of(ReportSelection selection, StepStatisticsView statistics) =>
-        selection.Selected.Once("diagram", () => Colour(selection, statistics));
-
-    private static Flowchart Colour(ReportSelection selection, StepStatisticsView statistics)
+    public static Flowchart Of(ReportSelection selection, StepStatisticsView statistics)
     {
         var context = selection.Context;
         var steps = statistics.Steps.ToDictionary(step => step.Step);

@@ -130,9 +130,6 @@ public sealed class AccountStore(IDatabase database)
         from accounts where person in ($keys:int) order by person, user_name
         """
     );
-    private static readonly Statement ReadVersion = new(
-        "select (select coalesce(max(number), 0) from administration_acts), (select count(*) from accounts where one_time)"
-    );
     private static readonly Statement DemoAccounts = new(
         $"select {Columns} where a.place > 0 order by a.place limit $1:int"
     );
@@ -201,10 +198,6 @@ public sealed class AccountStore(IDatabase database)
                 found[person] = state;
         }
     }
-
-    /// <summary>Changes when an account is given, changed or first used.</summary>
-    public Task<(int LastAct, long Unused)> VersionAsync() =>
-        database.SingleAsync(ReadVersion.With(), row => (row.Int(0), row.Long(1)));
 
     /// <summary>Returns everybody with an enabled account, and whether they have an email address.</summary>
     public async Task<Dictionary<PersonId, bool>> WhoHasEmailAsync()

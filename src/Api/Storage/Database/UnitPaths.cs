@@ -11,8 +11,8 @@ public static class UnitPaths
 
     /// <summary>Returns the organisation at the end of a path, or null for "/".</summary>
     public static OrganisationId? LastOrNull(string path) =>
-        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last]
-        && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+        path.AsSpan().TrimEnd('/') is var numbers
+        && int.TryParse(numbers[(numbers.LastIndexOf('/') + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var id)
             ? new OrganisationId(id)
             : null;
 
@@ -25,20 +25,4 @@ public static class UnitPaths
 
     /// <summary>Returns the first text that sorts after a path and all paths below it: "0" follows "/".</summary>
     public static string EndOf(string path) => string.Concat(path.AsSpan(0, path.Length - 1), "0");
-
-    /// <summary>Groups each row under its own path and under every path above it.</summary>
-    public static ILookup<string, T> RollUp<T>(IEnumerable<T> rows, Func<T, string> pathOf) =>
-        (
-            from ofPath in rows.GroupBy(pathOf)
-            from above in WithAncestors(ofPath.Key)
-            from row in ofPath
-            select (above, row)
-        ).ToLookup(pair => pair.above, pair => pair.row);
-
-    private static IEnumerable<string> WithAncestors(string path)
-    {
-        for (var end = 1; end < path.Length; end++)
-            if (path[end] == '/')
-                yield return path[..(end + 1)];
-    }
 }

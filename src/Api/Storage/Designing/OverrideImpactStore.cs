@@ -25,7 +25,7 @@ public sealed record AffectedCase(
 );
 
 /// <summary>Finds the open cases and deadlines that a change of the office's overrides would affect.</summary>
-public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, ProvinceSums sums)
+public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
 {
     private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];
 
@@ -36,25 +36,11 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
     )
     {
         await using var db = database.Open();
-        if (!scope.SeesEverywhere || scope.IsSystem)
-            return await CountAsync(db.CasesVisibleTo(scope));
-        var forAll = await sums.GetAsync("running cases", () =>
-            CountAsync(db.CasesVisibleTo(scope).Where(row => row.Class < NeedToKnow.From))
-        );
-        var circle = Access.Secrecy.Gate.CasesWithAccess(db, scope);
-        var restricted = await CountAsync(
-            db.CasesVisibleTo(scope).Where(row => circle.Contains(row.Id) && row.Class >= NeedToKnow.From)
-        );
-        return forAll
-            .Concat(restricted)
-            .AggregateBy(count => count.Key, 0, (sum, count) => sum + count.Value)
-            .ToDictionary();
-
-        Task<Dictionary<string, int>> CountAsync(IQueryable<CaseRow> rows) =>
-            rows.Where(row => Open.Contains(row.Status))
-                .GroupBy(row => row.Procedure)
-                .Select(group => new { group.Key, Count = group.Count() })
-                .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
+        return await db.CasesVisibleTo(scope)
+            .Where(row => Open.Contains(row.Status))
+            .GroupBy(row => row.Procedure)
+            .Select(group => new { group.Key, Count = group.Count() })
+            .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
     }
 
     /// <summary>Returns the open cases of some procedures. Those that wait at one of the steps come first.</summary>

@@ -61,6 +61,9 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
                 ],
                 cancel
             );
+        // the counts of ratings hold paths
+        if (persons.Count > 0)
+            await database.WriteAsync([ReferenceDataCache.Invalidating()], cancel);
         return cases.Union(persons).Count();
 
         async Task<HashSet<OrganisationId>> MovedAsync(Statement readPaths, Statement readOrganisations)

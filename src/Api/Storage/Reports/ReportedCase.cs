@@ -21,7 +21,14 @@ public sealed record ReportedCase(CaseId Id, OrganisationId Organisation, string
 
     public ImmutableArray<StepTime> Tasks { get; init; } = [];
 
-    public ImmutableArray<ReportedValue> Values { get; init; } = [];
+    /// <summary>Most reports need no value of a form, so those of a stored case are unpacked on first use.</summary>
+    public ImmutableArray<ReportedValue> Values
+    {
+        get => field.IsDefault ? field = ReportedCaseFormat.ReadValues(PackedValues) : field;
+        init;
+    }
+
+    internal byte[]? PackedValues { private get; init; }
 }
 
 /// <summary>How a case has kept its statutory deadlines.</summary>

@@ -95,7 +95,9 @@ internal sealed record DetailGroup(
         var counts = people
             .Select(member => member.Details)
             .OfType<CountedDetails>()
-            .CountBy(details => LineOf(details) ?? "")
+            // members with equal details share one instance
+            .CountBy<CountedDetails, CountedDetails>(details => details, ReferenceEqualityComparer.Instance)
+            .AggregateBy(alike => LineOf(alike.Key) ?? "", 0, (sum, alike) => sum + alike.Value)
             .ToDictionary();
         var withDetails = counts.Values.Sum();
         var understood = withDetails - counts.GetValueOrDefault("");

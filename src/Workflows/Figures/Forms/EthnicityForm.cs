@@ -46,12 +46,12 @@ public sealed record EthnicityForm()
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
-        foreach (var member in unit.Members)
+        foreach (var ((ethnicity, sex), count) in unit.Members.CountBy(member => (member.Ethnicity, member.Sex)))
         {
             // an imported spelling may contain a dot, which separates the parts of an id
-            var id = member.Ethnicity.Length == 0 ? NotEntered : member.Ethnicity.Replace('.', ' ');
-            tally.Add(Prefix + id, unit.IsKnown);
-            tally.Add(Women + id, unit.IsKnown, member.Sex == "female" ? 1 : 0);
+            var id = ethnicity.Length == 0 ? NotEntered : ethnicity.Replace('.', ' ');
+            tally.Add(Prefix + id, unit.IsKnown, count);
+            tally.Add(Women + id, unit.IsKnown, sex == "female" ? count : 0);
         }
     }
 }

@@ -62,9 +62,10 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
     public string GroupOf(int age) => AgeId(Ages.LastOrDefault(first => first <= age, Ages[0]));
 
     public string GroupOf(DateOnly joined) =>
-        Joined.LastOrDefault(first => first <= joined) is var first && first == default
-            ? "joined-before"
-            : JoinedId(first);
+        StartOf(joined) is var first && first == default ? "joined-before" : JoinedId(first);
+
+    /// <summary>The first day of a date's group; the earliest possible day for the first group.</summary>
+    internal DateOnly StartOf(DateOnly joined) => Joined.LastOrDefault(first => first <= joined);
 
     private static string AgeId(int first) => string.Create(CultureInfo.InvariantCulture, $"age-{first}");
 

@@ -7,6 +7,7 @@ internal static class MemberLines
         Minority = ".minority",
         Ages = ".ages";
     private const string Kinh = "kinh";
+    private const int UnknownAge = int.MinValue;
 
     /// <param name="figure">the people to count: "members", "admitted"</param>
     public static IEnumerable<FormRow> OfAges(string figure, FormLook look) =>
@@ -40,16 +41,16 @@ internal static class MemberLines
             tally.Set($"{figure}.{id}", 0, known);
         var years = 0L;
         var peopleWithAge = 0L;
-        foreach (var member in people)
+        foreach (var (age, count) in people.CountBy(member => member.AgeOn(unit.On) ?? UnknownAge))
         {
-            if (member.AgeOn(unit.On) is not { } age)
+            if (age == UnknownAge)
             {
-                tally.Add($"{figure}.age-unknown", known);
+                tally.Add($"{figure}.age-unknown", known, count);
                 continue;
             }
-            tally.Add($"{figure}.{unit.Bands.GroupOf(age)}", known);
-            years += age;
-            peopleWithAge++;
+            tally.Add($"{figure}.{unit.Bands.GroupOf(age)}", known, count);
+            years += (long)age * count;
+            peopleWithAge += count;
         }
         tally.Set(figure + Ages, years, known, peopleWithAge);
     }

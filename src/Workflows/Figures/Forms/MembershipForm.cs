@@ -40,17 +40,15 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
-        MemberLines.Count(Prefix, [.. unit.Members], unit, unit.IsKnown, tally);
+        MemberLines.Count(Prefix, unit.Members, unit, unit.IsKnown, tally);
         foreach (var group in DetailGroup.All)
             group.Count(Prefix, unit.Members, unit.IsKnown, tally);
         tally.Set(Probationary, unit.Members.Count(member => member.State == MemberStates.Probationary), unit.IsKnown);
         tally.Set(Exempt, unit.Members.Count(member => member.Exempt), unit.IsKnown);
         foreach (var (id, _) in unit.Bands.JoinedGroups)
             tally.Set($"{Prefix}.{id}", 0, unit.IsKnown);
-        foreach (var member in unit.Members)
-            tally.Add(
-                member.JoinDate is { } joined ? $"{Prefix}.{unit.Bands.GroupOf(joined)}" : JoinDateUnknown,
-                unit.IsKnown
-            );
+        var byGroup = unit.Members.CountBy(member => member.JoinDate is { } joined ? unit.Bands.StartOf(joined) : DateOnly.MaxValue);
+        foreach (var (start, count) in byGroup)
+            tally.Add(start == DateOnly.MaxValue ? JoinDateUnknown : $"{Prefix}.{unit.Bands.GroupOf(start)}", unit.IsKnown, count);
     }
 }

@@ -31,7 +31,7 @@ public sealed record PeriodFacts(
 public sealed class PeriodBook
 {
     private readonly PeriodFacts facts;
-    private readonly ILookup<OrganisationId, CountedMember> members;
+    private readonly Dictionary<OrganisationId, List<CountedMember>> membersByCell = [];
     private readonly FrozenDictionary<OrganisationId, int> openingCounts;
     private readonly ILookup<OrganisationId, NotedFigure> noted;
     private readonly UnitMoves moves;
@@ -41,7 +41,6 @@ public sealed class PeriodBook
     public PeriodBook(PeriodFacts facts)
     {
         this.facts = facts;
-        members = facts.Members.On(facts.On).ToLookup(member => member.Cell);
         openingCounts = Opening().ToFrozenDictionary();
         noted = facts.Noted.ToLookup(figure => figure.Place);
         moves = UnitMoves.Of(facts.Members, facts.Period, facts.Tree);
@@ -53,13 +52,6 @@ public sealed class PeriodBook
 
     /// <summary>Every figure of every form for an organisation and all below it.</summary>
     public IReadOnlyDictionary<string, CountedFigure> Of(OrganisationId unit)
-    {
-        // several requests may read one book
-        lock (counted)
-            return Count(unit);
-    }
-
-    private IReadOnlyDictionary<string, CountedFigure> Count(OrganisationId unit)
     {
         if (counted.TryGetValue(unit, out var known))
             return known;
@@ -74,7 +66,7 @@ public sealed class PeriodBook
             [.. facts.Grades.Select(grade => grade.Id)]
         )
         {
-            Members = [.. within.SelectMany(organisation => members[organisation])],
+            Members = MembersOf(within),
             Opening = withinAtStart.Sum(organisation => openingCounts.GetValueOrDefault(organisation)),
             Begins = facts.Members.Begins(within.Union(withinAtStart)),
             Moves = moves,
@@ -102,6 +94,17 @@ public sealed class PeriodBook
         foreach (var form in ReportForm.All)
             form.Count(unitFacts, tally);
         return counted[unit] = tally.ToFigures();
+    }
+
+    /// <summary>Copies only the members that are asked for, so a commune's form does not pay for the province.</summary>
+    private CountedMember[] MembersOf(OrganisationId[] organisations)
+    {
+        var missing = organisations.Where(id => !membersByCell.ContainsKey(id)).ToDictionary(id => id, _ => new List<CountedMember>());
+        foreach (var member in missing.Count == 0 ? [] : facts.Members.On(facts.On))
+            missing.GetValueOrDefault(member.Cell)?.Add(member);
+        foreach (var (cell, members) in missing)
+            membersByCell[cell] = members;
+        return [.. organisations.SelectMany(id => membersByCell[id])];
     }
 
     /// <summary>

@@ -24,7 +24,8 @@ public sealed class UnitMoves
     {
         var moves = new UnitMoves();
         var paths = new Dictionary<(OrganisationId, DateOnly), OrganisationId[]>();
-        foreach (var move in members.Moves(period))
+        var ofPeriod = members.In(period);
+        foreach (var move in ofPeriod.Moves)
         {
             if (move.Kind == MemberMoves.Moved)
                 moves.Move(PathOf(move.From), PathOf(move.To), 1);
@@ -41,8 +42,8 @@ public sealed class UnitMoves
                 : paths.TryGetValue((at, move.Day), out var known) ? known
                 : paths[(at, move.Day)] = PathToRoot(directory, at, move.Day);
         }
-        foreach (var (who, day) in members.Decided(period))
-        foreach (var unit in PathToRoot(directory, who.Cell, day))
+        foreach (var (cell, day) in ofPeriod.Decided)
+        foreach (var unit in PathToRoot(directory, cell, day))
             moves.Add(unit, Decided, 1);
         // an organisation with a new parent brings along the members that it had the day before
         foreach (

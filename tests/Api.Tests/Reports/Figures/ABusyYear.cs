@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Running;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema.Tables;
@@ -76,6 +77,7 @@ internal sealed class ABusyYear(Installation office)
         foreach (var cell in cells[..2])
             await LateAsync(await OpenAsync("transfer", cell), cell);
         await NoteAsync(cells[0], RecordKinds.Congress, new { seats = 5 });
+        await SeatCommitteeAsync(cells[1]);
         await NoteAsync(
             cells[1],
             RecordKinds.Profile,
@@ -108,6 +110,21 @@ internal sealed class ABusyYear(Installation office)
                 },
             }
         );
+    }
+
+    private async Task SeatCommitteeAsync(Organisation cell)
+    {
+        var seatTwo = new Statement(
+            """
+            insert into body_members (organisation, body, person, name, valid_from)
+            select cell, $2:text, id, name, $3:day from persons where cell = $1:int order by id limit 2
+            """
+        );
+        await office.Store.WriteAsync([
+            seatTwo.With(cell.Id, Bodies.CellCommittee, Today.AddDays(-30)),
+            ReferenceDataCache.Invalidating(),
+        ]);
+        await office.Get<ReferenceDataCache>().RefreshAsync();
     }
 
     /// <param name="outcome">null: it is open</param>

@@ -36,9 +36,9 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
             .Select(figure => figure.Id)
             .Except(lines.Select(line => line.Id))
             .ToArray();
-        // the register began within the period, so it cannot say that none of these happened, and no cell's seats were entered
+        // the register began within the period, so it cannot say that none of these happened
         unknown.ShouldBeSubsetOf(
-            [Figure.StruckOff, Figure.AdmittedDecided, Figure.VillageCommittees],
+            [Figure.StruckOff, Figure.AdmittedDecided],
             "every other figure has a number"
         );
         foreach (var figure in unknown)

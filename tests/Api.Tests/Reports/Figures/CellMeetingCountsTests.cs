@@ -67,7 +67,6 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         var page = await new MeetingFigures(
             office.Get<MeetingStore>(),
             office.Get<ReferenceDataCache>(),
-            office.Get<ProvinceSums>(),
             office.Get<ViewContexts>()
         ).OfAsync(office.Administrator, 2026, Language.Vietnamese);
         (page.Keeping.Part, page.Keeping.Whole).ShouldBe((1, 2));

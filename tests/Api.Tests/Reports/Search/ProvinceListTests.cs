@@ -62,41 +62,4 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
         province.Text("next").ShouldNotBeEmpty();
         commune.Items().Length.ShouldBeInRange(1, 10);
     }
-
-    [Fact]
-    public async Task A_sum_is_kept_until_the_register_changes()
-    {
-        var sums = host.Factory.Services.GetRequiredService<ProvinceSums>();
-        var counted = 0;
-        Task<int> SumAsync() => sums.GetAsync("sum", () => Task.FromResult(++counted));
-        await SumAsync();
-        (await SumAsync()).ShouldBe(1);
-
-        var administrator = await host.AsAsync("quantri");
-        await administrator
-            .PostAsJsonAsync("/api/users/2/absences", new { from = "2027-04-01", to = "2027-04-02" })
-            .JsonAsync();
-
-        (await SumAsync()).ShouldBe(2);
-    }
-
-    [Fact]
-    public async Task Readers_share_a_running_count_but_not_its_failure()
-    {
-        var sums = host.Factory.Services.GetRequiredService<ProvinceSums>();
-        var slow = new TaskCompletionSource<int>();
-        var left = new TaskCompletionSource<int>();
-        Task<int>[] first = [sums.GetAsync("slow", () => slow.Task), sums.GetAsync("left", () => left.Task)];
-        Task<int>[] second =
-        [
-            sums.GetAsync("slow", () => Task.FromResult(2)),
-            sums.GetAsync("left", () => Task.FromResult(2)),
-        ];
-
-        slow.SetResult(1);
-        left.SetCanceled();
-
-        (await Task.WhenAll(second)).ShouldBe([1, 2]);
-        await Should.ThrowAsync<OperationCanceledException>(first[1]);
-    }
 }

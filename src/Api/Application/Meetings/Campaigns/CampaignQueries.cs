@@ -19,7 +19,6 @@ public sealed class CampaignQueries(
     SubCaseStore subCases,
     UnitTableQueries tables,
     PlanQueries plans,
-    ProvinceSums sums,
     ReferenceDataCache referenceData,
     ViewContexts views
 )
@@ -565,11 +564,7 @@ public sealed class CampaignQueries(
     {
         var stored = visible.Stored;
         if (SeesWhole(visible, context.Viewer))
-            return await sums.GetAsync(
-                (stored.Id, stored.Step, opens),
-                async () => WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel)),
-                version: (stored.State, stored.NotifiedMoves, await campaigns.CountsVersionAsync(stored))
-            );
+            return WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel));
         var own = await campaigns.TalliesAtAsync(stored, OwnOrganisations(context), context.Today, opens, cancel);
         return await LimitToViewerAsync(WithQuotas(own), visible.HasRestrictedAccess, context, path =>
             subCases.TallyAsync(stored, path, context.Today, cancel, opens)

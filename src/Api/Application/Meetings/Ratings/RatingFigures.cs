@@ -146,7 +146,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         var (key, value) = query.Only?.Split(':', 2) is [var by, var wanted] ? (by, wanted) : (null, null);
         return
         [
-            .. (await store.OfAsync(year, cancel)).Where(entry =>
+            .. (await store.CountAsync(year, cancel)).All.Where(entry =>
                 entry.Count.Object == query.Object
                 && context.Organisations.Find(entry.Count.Place) is not null
                 && context.Organisations.IsWithin(entry.Count.Place, top, context.Today)

@@ -12,7 +12,6 @@ namespace Procedures.Api.Application.Operation.Setup;
 public sealed class GapQueries(
     ReferenceDataCache referenceData,
     AccountStore accounts,
-    ProvinceSums sums,
     CaseClock clock
 )
 {
@@ -31,11 +30,7 @@ public sealed class GapQueries(
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        return await sums.ForLeadersAsync(
-            nameof(GapQueries),
-            () => FindAsync(NeedsInUse.Get(current.Directory, today, current), current, today),
-            await accounts.VersionAsync()
-        );
+        return await FindAsync(NeedsInUse.Get(current.Directory, today, current), current, today);
     }
 
     /// <summary>The gaps that the chosen procedures would meet at the chosen organisations.</summary>

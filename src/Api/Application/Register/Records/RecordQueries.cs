@@ -17,7 +17,6 @@ public sealed class RecordQueries(
     ReferenceDataCache referenceData,
     KeptRecordStore store,
     PersonStore people,
-    ProvinceSums sums,
     CaseClock clock
 )
 {
@@ -110,14 +109,8 @@ public sealed class RecordQueries(
         {
             var path = scope.ReferenceData.Directory.ReachAt(scope.Unit, viewer.Today);
             var since = kind.ListsEvents ? scope.Period.First : default;
-            return await sums.OfUnitAsync(scope.Unit, (id, scope.Period, scope.Language), async () =>
-                new RecordReport(
-                    scope,
-                    id,
-                    kind,
-                    await store.WithinAsync(new(id, path, since, kind.EndedBy), day, clock.Now, cancel)
-                )
-            );
+            var records = await store.WithinAsync(new(id, path, since, kind.EndedBy), day, clock.Now, cancel);
+            return new(scope, id, kind, records);
         }
         if (viewer.HidesRestricted || !kind.Readers.Any(post => viewer.Holds(post, scope.Unit)))
             return null;

@@ -47,8 +47,7 @@ public sealed class BoardFigures(
     FigureEntries entries,
     FigureLockStore locks,
     ReferenceDataCache referenceData,
-    CaseClock clock,
-    ProvinceSums sums
+    CaseClock clock
 )
 {
     private const string LeastOfficials = "cell.min-official";
@@ -66,7 +65,7 @@ public sealed class BoardFigures(
         CancellationToken cancel = default
     )
     {
-        var register = await RegisterAsync(period, cancel);
+        var register = await RegisterAsync(unit, period, cancel);
         var before = period.Until(clock.Today).YearBefore;
         var counts = register.CountsOf(unit, period.Until(clock.Today));
         var countsBefore = register.CountsOf(unit, before);
@@ -74,11 +73,9 @@ public sealed class BoardFigures(
         // Use last year's lock only when the whole period is compared.
         var lockedBefore = before == period.YearBefore ? await locks.OfAsync(unit, before, cancel) : null;
         // For last year, use what the organisations had reported about themselves at that time.
-        var registerBefore = await WithReportedFactsAsync(register, before.Last, cancel);
-        var live = await sums.OfUnitAsync(unit, period, () => CountLiveAsync(register, unit, period, counts, cancel));
-        var liveBefore = await sums.OfUnitAsync(unit, (period, before), () =>
-            CountLiveAsync(registerBefore, unit, before, countsBefore, cancel)
-        );
+        var registerBefore = await WithReportedFactsAsync(register, unit, before.Last, cancel);
+        var live = await CountLiveAsync(register, unit, period, counts, cancel);
+        var liveBefore = await CountLiveAsync(registerBefore, unit, before, countsBefore, cancel);
         return new(
             unit,
             register,
@@ -91,8 +88,8 @@ public sealed class BoardFigures(
         );
     }
 
-    /// <summary>Returns the register in memory, with what cells have reported about themselves.</summary>
-    public async Task<RegisterFigures> RegisterAsync(FigurePeriod period, CancellationToken cancel)
+    /// <summary>Returns the register in memory, with what the unit's organisations have reported about themselves.</summary>
+    public async Task<RegisterFigures> RegisterAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel)
     {
         var current = referenceData.Current;
         var on = period.Until(clock.Today).Last;
@@ -107,6 +104,7 @@ public sealed class BoardFigures(
                     ? least.Count
                     : 0,
             },
+            unit,
             on,
             cancel
         );
@@ -114,11 +112,14 @@ public sealed class BoardFigures(
 
     private async Task<RegisterFigures> WithReportedFactsAsync(
         RegisterFigures register,
+        OrganisationId unit,
         DateOnly on,
         CancellationToken cancel
     )
     {
-        var reported = await sums.GetAsync(on, () => store.ProfilesAsync(on, cancel));
+        var tree = register.Tree;
+        var within = tree.Find(unit) is null ? [] : tree.WithinAt(unit, on);
+        var reported = await store.ProfilesAsync(within, on, cancel);
         return register with { Profiles = reported.Profiles, Seats = reported.Seats };
     }
 

@@ -14,7 +14,6 @@ public sealed class FigureLists(
     FigureCaseLists cases,
     FigureLockStore locks,
     MemberStore members,
-    ProvinceSums sums,
     ViewContexts views
 )
 {
@@ -63,11 +62,7 @@ public sealed class FigureLists(
         if (figure == Figure.Rhythm)
         {
             var path = context.Organisations.ReachAt(unit, context.Today);
-            var owing = (
-                await sums.OfUnitAsync(unit, wholePeriod, () =>
-                    store.MeetingsAsync(path, wholePeriod, context.Today, cancel)
-                )
-            ).Owing;
+            var owing = (await store.MeetingsAsync(path, wholePeriod, context.Today, cancel)).Owing;
             return Organisations(
                 view,
                 owing.Where(cell => cell.Keeps).Select(cell => cell.Cell),
@@ -76,7 +71,7 @@ public sealed class FigureLists(
                 context
             );
         }
-        var register = await board.RegisterAsync(wholePeriod, cancel);
+        var register = await board.RegisterAsync(unit, wholePeriod, cancel);
         if (found.IsOfPeople)
         {
             var people = await PeopleAsync(view, register, unit, elapsed, paging, context, cancel);
@@ -138,7 +133,7 @@ public sealed class FigureLists(
         var people = register
             .People(view.Figure, unit, period)
             .Select(entry => (entry.Day, entry.Who.Person, entry.Who.Cell));
-        var all = await sums.OfUnitAsync(unit, (view.Figure, period), () => Task.FromResult(people.Order().ToArray()));
+        var all = people.Order().ToArray();
         var rows = all.AsEnumerable();
         if (
             Cursor.Read(cursor, 2) is [var day, var person]

@@ -21,7 +21,6 @@ public sealed class FigureQueries(
     BoardFigures board,
     FigureEntries entries,
     FigureLockStore locks,
-    MemberBookCache members,
     ViewContexts views
 )
 {
@@ -146,11 +145,11 @@ public sealed class FigureQueries(
 
     /// <summary>Whether the register covers the members of a unit in a period. If not, their numbers are typed in.</summary>
     public async Task<bool> IsKnownAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
-        (await board.RegisterAsync(period, cancel)).IsKnown(unit, period);
+        (await board.RegisterAsync(unit, period, cancel)).IsKnown(unit, period);
 
     /// <inheritdoc cref="RegisterFigures.PartialNote"/>
     public async Task<Text?> PartialNoteAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
-        (await board.RegisterAsync(period, cancel)).PartialNote(unit, period);
+        (await board.RegisterAsync(unit, period, cancel)).PartialNote(unit, period);
 
     /// <summary>
     /// Hides a kind without cells, and figures for which the unit has no data. Below the province, also hides discipline from viewers who
@@ -320,15 +319,5 @@ public sealed class FigureQueries(
             );
         }
         return [.. months];
-    }
-
-    /// <summary>
-    /// Whether the register is in memory within this time. A host that has just started reads all people once, and continues after the
-    /// timeout.
-    /// </summary>
-    public async Task<bool> IsReadyWithinAsync(TimeSpan timeout, CancellationToken cancel)
-    {
-        var reading = members.CurrentAsync(CancellationToken.None);
-        return await Task.WhenAny(reading, Task.Delay(timeout, cancel)) == reading;
     }
 }

@@ -32,14 +32,11 @@ public sealed record HomeView(
     int MoreLate
 )
 {
-    /// <summary>The host has just started and is still reading the register. The figures about people follow in a moment.</summary>
-    public bool IsReading { get; init; }
+    /// <summary>Targets, campaigns, units and assignees.</summary>
+    public required OverviewView Overview { get; init; }
 
-    /// <summary>Targets, campaigns, units and assignees; null while the register is being read.</summary>
-    public OverviewView? Overview { get; init; }
-
-    /// <summary>The problems and the status of each unit; null while the register is being read.</summary>
-    public SituationView? Situation { get; init; }
+    /// <summary>The problems and the status of each unit.</summary>
+    public required SituationView Situation { get; init; }
 }
 
 /// <param name="Unit">null: the committee that the viewer leads</param>
@@ -69,14 +66,9 @@ public sealed class HomeQueries(
     InboxQueries inbox,
     UnitQueries units,
     SituationQueries situations,
-    OverdueQueries lateWork,
-    FigureQueries figures,
     ViewContexts views
 )
 {
-    /// <summary>The longest time that a request waits for the register to be read.</summary>
-    private static readonly TimeSpan RegisterTimeout = TimeSpan.FromSeconds(1);
-
     private const int MaxWork = 5,
         MaxSteps = 5,
         MaxUnits = 10,
@@ -110,24 +102,23 @@ public sealed class HomeQueries(
             language,
             people: false
         );
-        var situation = await figures.IsReadyWithinAsync(RegisterTimeout, cancel)
-            ? await situations.CachedAsync(unit, context)
-            : null;
+        var situation = await situations.ReadAsync(unit, context);
         var work = await readingWork;
-        var overview = situation?.Top;
-        var overviewView = situation is null ? null : await units.ViewAsync(situation.Top, situation.Campaigns);
-        var late = (overview?.Late ?? await lateWork.CachedAsync(unit)).Below(unit);
+        var overview = situation.Top;
+        var overviewView = await units.ViewAsync(overview, situation.Campaigns);
+        var late = overview.Late.Below(unit);
 
-        List<HomeFigure?> headlines = [HomeFigures.Work(work, context), HomeFigures.Late(late, unit, context)];
-        if (overview is not null && overviewView is not null)
-            headlines.AddRange(
-                HomeFigures.Admitted(overviewView.Targets[0], context),
-                HomeFigures.Campaign(overviewView),
-                HomeFigures.Meetings(overview)
-            );
+        HomeFigure?[] headlines =
+        [
+            HomeFigures.Work(work, context),
+            HomeFigures.Late(late, unit, context),
+            HomeFigures.Admitted(overviewView.Targets[0], context),
+            HomeFigures.Campaign(overviewView),
+            HomeFigures.Meetings(overview),
+        ];
         var home = new HomeView(
             Unit: context.Organisation(unit),
-            At: overviewView?.At ?? context.Now.InVietnam,
+            At: overviewView.At,
             Figures: [.. headlines.OfType<HomeFigure>()],
             Work: [.. work.Items.Take(MaxWork)],
             MoreWork: Math.Max(0, work.Total - MaxWork),
@@ -138,15 +129,14 @@ public sealed class HomeQueries(
             MoreLate: Math.Max(0, late.Length - MaxUnits)
         )
         {
-            IsReading = overview is null,
             Overview = overviewView,
-            Situation = situation?.View(viewer.Person),
+            Situation = situation.View(viewer.Person),
         };
         return new(home, context.Leads(unit))
         {
-            Table = query.Table is { } filter ? situation?.Heat.Table(filter) : home.Situation?.Heat,
+            Table = query.Table is { } filter ? situation.Heat.Table(filter) : home.Situation.Heat,
             Sheets = work.Sheets,
-            OverdueSteps = [.. overview?.OverdueSteps().Take(MaxSteps) ?? []],
+            OverdueSteps = [.. overview.OverdueSteps().Take(MaxSteps)],
         };
     }
 

@@ -42,7 +42,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
             .. GoodNews().Take(1),
         ];
         var monday = Weeks.MondayOf(context.Today);
-        var moment = DisplayFormat.Timestamp(overview.Metrics.At.InVietnam, context.Language);
+        var moment = DisplayFormat.Timestamp(context.Now.InVietnam, context.Language);
         var changesTitle = lastWeek is null
             ? context.Say("Tình hình hiện nay", "Current status")
             : context.Say($"Thay đổi từ ngày {lastWeek.Day:dd/MM}", $"Changes since {lastWeek.Day:dd/MM}");

@@ -30,7 +30,7 @@ public sealed class Briefs(
         var context = views.Context(viewer, language);
         if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
             return null;
-        var situation = await situations.CachedAsync(unit, context);
+        var situation = await situations.ReadAsync(unit, context);
         var ownTasks = await mornings.TasksOfAsync(viewer.Person);
         var brief = await WriteAsync(
             await WriterAsync(situation),

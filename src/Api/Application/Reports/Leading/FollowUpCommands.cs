@@ -56,7 +56,7 @@ public sealed class FollowUpCommands(
         if (Validate(request) is { } invalid)
             return invalid;
         var context = views.Context(viewer, Language.Vietnamese);
-        var work = await late.ToFollowUpAsync(request.Filter, context, mayBeCached: false);
+        var work = await late.ToFollowUpAsync(request.Filter, context);
         var candidates = FollowUpQueries.Candidates(work, request.Filter, context);
         AssigneeTasks[] recipients = [];
         var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>

@@ -33,7 +33,7 @@ public sealed class FollowUpQueries(
     public async Task<FollowUpPreview> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
-        var work = await late.ToFollowUpAsync(filter, context, mayBeCached: true);
+        var work = await late.ToFollowUpAsync(filter, context);
         var all = Candidates(work, filter, context);
         var followedUpToday = await followUps.FollowedUpOnAsync(context.Today, all.Select(assigned => assigned.Person));
         AssigneeTasks[] waiting = [.. all.Where(assigned => !followedUpToday.Contains(assigned.Person))];

@@ -17,14 +17,12 @@ internal sealed class MeetingMetrics(
     DateOnly today
 )
 {
-    private readonly ILookup<string, OwedMeeting> byMonth = owed.ToLookup(meeting => meeting.Month.Id);
+    private readonly Dictionary<string, ByUnit<OwedMeeting>> byMonth = owed.GroupBy(meeting => meeting.Month.Id)
+        .ToDictionary(month => month.Key, month => new ByUnit<OwedMeeting>(month, meeting => meeting.CellPath));
     private readonly Period[] closedMonths =
     [
         .. months.Where(month => MeetingPeriods.IsOver(month, referenceData, today)),
     ];
-    private readonly ConcurrentDictionary<string, ILookup<string, OwedMeeting>> byMonthAndPath = [];
-    private readonly ConcurrentDictionary<OrganisationId, int> pauses = [];
-    private readonly ConcurrentDictionary<(OrganisationId, string), UnitFigure> met = [];
 
     /// <summary>The earliest first, ending with the current month.</summary>
     public IReadOnlyList<Period> Months => months;
@@ -34,9 +32,6 @@ internal sealed class MeetingMetrics(
 
     /// <summary>The months that can still be entered, the earliest first.</summary>
     public IEnumerable<Period> OpenMonths => months.Skip(closedMonths.Length);
-
-    /// <summary>The older months, if this instance has loaded only the recent ones.</summary>
-    public MeetingMetrics? Earlier { get; init; }
 
     /// <summary>The latest month that can no longer be entered.</summary>
     public Period LastMonth => closedMonths.LastOrDefault(months[0]);
@@ -51,35 +46,17 @@ internal sealed class MeetingMetrics(
                 .Select(offset => MeetingPeriods.Of(new DateOnly(today.Year, today.Month, 1).AddMonths(offset), 1)),
         ];
 
-    /// <summary>The months that a unit's figures need: the two latest that are over, and those after them.</summary>
-    public static IEnumerable<Period> RecentOf(Period[] months, ReferenceData current, DateOnly today) =>
-        months.Skip(months.Count(month => MeetingPeriods.IsOver(month, current, today)) - 2);
-
-    public IEnumerable<OwedMeeting> Owed(OrganisationId unit, Period month)
-    {
-        if (IsEarlier(month))
-            return Earlier.Owed(unit, month);
-        var byPath = byMonthAndPath.GetOrAdd(month.Id, id =>
-            UnitPaths.RollUp(byMonth[id], meeting => meeting.CellPath)
-        );
-        return byPath[referenceData.Directory.PathAt(unit, today)];
-    }
+    public IReadOnlyList<OwedMeeting> Owed(OrganisationId unit, Period month) =>
+        byMonth.GetValueOrDefault(month.Id)?[referenceData.Directory.PathAt(unit, today)] ?? [];
 
     /// <summary>Counts the cells that met, out of those that had to meet. The figure is unknown for a month without cases.</summary>
     public UnitFigure Met(OrganisationId unit, Period month)
     {
-        if (IsEarlier(month))
-            return Earlier.Met(unit, month);
-        return met.GetOrAdd((unit, month.Id), _ => CountMet(unit, month));
-    }
-
-    private UnitFigure CountMet(OrganisationId unit, Period month)
-    {
-        var meetings = Owed(unit, month).ToArray();
+        var meetings = Owed(unit, month);
         var number =
-            meetings.Length == 0
+            meetings.Count == 0
                 ? FigureNumber.Unknown
-                : new(meetings.Count(meeting => meeting.IsHeld), meetings.Length);
+                : new(meetings.Count(meeting => meeting.IsHeld), meetings.Count);
         var name = new Text($"Chi bộ đã họp {month.Name.Vi}", $"Cells that met in {month.Name.En}");
         return new(UnitFigure.Met, name, number, $"/figures/list/{UnitFigure.Met}?unit={unit}&month={month.Id}")
         {
@@ -143,11 +120,11 @@ internal sealed class MeetingMetrics(
             .Select(missed => UnitPaths.Last(missed.Key));
 
     /// <summary>The most months in a row that a cell of the unit has missed, up to the latest month that is over.</summary>
-    public int MaxPause(OrganisationId unit) => pauses.GetOrAdd(unit, CountLongestPause);
+    public int MaxPause(OrganisationId unit) => Paused(unit).Select(MonthsMissed).DefaultIfEmpty().Max();
 
     public UnitFigure PausedFigure(OrganisationId unit)
     {
-        var isKnown = closedMonths.TakeLast(2).All(month => Owed(unit, month).Any());
+        var isKnown = closedMonths.TakeLast(2).All(month => Owed(unit, month).Count > 0);
         var name = new Text("Chi bộ hai tháng liền chưa ghi nhận họp", "Cells with no meeting recorded for two months");
         return new(
             UnitFigure.Paused,
@@ -159,11 +136,6 @@ internal sealed class MeetingMetrics(
             Note = isKnown ? null : new("cần hai tháng đã hết hạn ghi mới tính được", "needs two full months of data"),
         };
     }
-
-    [MemberNotNullWhen(true, nameof(Earlier))]
-    private bool IsEarlier(Period month) => Earlier is not null && !byMonth.Contains(month.Id);
-
-    private int CountLongestPause(OrganisationId unit) => Paused(unit).Select(MonthsMissed).DefaultIfEmpty().Max();
 
     private int MonthsMissed(OrganisationId cell) =>
         ClosedMonths.Reverse().TakeWhile(month => Owed(cell, month).Any(meeting => meeting.IsMissed)).Count();

@@ -45,7 +45,7 @@ public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, 
     )
     {
         var context = views.Context(viewer, language);
-        var work = await late.CachedAsync(filter.Unit);
+        var work = await late.ReadAsync(filter.Unit);
         var units = work.ByResponsibleUnit(filter);
         var skipped = Math.Min(Cursor.ReadNumber(cursor) ?? 0, units.Length);
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;

@@ -14,7 +14,6 @@ namespace Procedures.Api.Application.Reports.Leading;
 public sealed class OverdueQueries(
     OverdueTaskStore store,
     FollowUpStore followUps,
-    ProvinceSums sums,
     ReferenceDataCache referenceData,
     CaseClock clock,
     ViewContexts views
@@ -31,13 +30,13 @@ public sealed class OverdueQueries(
         FilterFor(viewer, address.Number("organisation"))?.NarrowedBy(address);
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
-    public async Task<int> CountAsync(OverdueFilter filter) => (await CachedAsync(filter.Unit)).Count(filter);
+    public async Task<int> CountAsync(OverdueFilter filter) => (await ReadAsync(filter.Unit)).Count(filter);
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
     public async Task<LateListView> ListAsync(Viewer viewer, OverdueFilter filter, string? cursor, Language language)
     {
         var context = views.Context(viewer, language);
-        var late = await CachedAsync(filter.Unit);
+        var late = await ReadAsync(filter.Unit);
         var all = late.List(filter);
         OverdueItem[] page = [.. After(cursor, all).Take(PageSize)];
         var next =
@@ -79,17 +78,8 @@ public sealed class OverdueQueries(
             item.Assignees.First(assignee => assignee.Person == person).Name;
     }
 
-    /// <summary>For pages. A large province's result is cached for a minute, or until an overdue task ends.</summary>
-    internal async Task<OverdueTasks> CachedAsync(OrganisationId unit) =>
-        unit == referenceData.Current.Directory.Root
-            ? await sums.ForLeadersAsync(
-                unit,
-                () => ReadAsync(unit, clock.Today),
-                await store.VersionAsync(clock.Today)
-            )
-            : await ReadAsync(unit, clock.Today);
+    internal Task<OverdueTasks> ReadAsync(OrganisationId unit) => ReadAsync(unit, clock.Today);
 
-    /// <summary>For commands and emails, which never use the cache.</summary>
     internal async Task<OverdueTasks> ReadAsync(OrganisationId unit, DateOnly today)
     {
         var current = referenceData.Current;
@@ -100,9 +90,9 @@ public sealed class OverdueQueries(
     /// Returns the work that a follow-up chooses from. If it is about one case, and nobody whom the viewer leads is late
     /// with the selected tasks, these are the tasks that still have time.
     /// </summary>
-    internal async Task<OverdueTasks> ToFollowUpAsync(OverdueFilter filter, ViewContext context, bool mayBeCached)
+    internal async Task<OverdueTasks> ToFollowUpAsync(OverdueFilter filter, ViewContext context)
     {
-        var late = await (mayBeCached ? CachedAsync(filter.Unit) : ReadAsync(filter.Unit, context.Today));
+        var late = await ReadAsync(filter.Unit, context.Today);
         if (filter.Case is not { } id || context.Actionable(late.List(filter), filter).Any())
             return late;
         // a task under several deadlines counts once, with the earliest
@@ -113,8 +103,6 @@ public sealed class OverdueQueries(
     }
 
     internal Task<List<OverdueItem>> StatutoryAheadAsync(DateOnly today) => store.StatutoryAheadAsync(today);
-
-    internal void ClearCache() => sums.Forget<OverdueTasks>(referenceData.Current.Directory.Root);
 
     internal async Task<LateHolderView[]> AssigneesAsync(
         IReadOnlyList<AssigneeTasks> assignees,

@@ -26,7 +26,7 @@ public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, 
     public async Task<LateHandOverView?> PreviewAsync(Viewer viewer, OverdueFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
-        var work = await late.CachedAsync(filter.Unit);
+        var work = await late.ReadAsync(filter.Unit);
         if (AssignedTasksOf(work, filter, context) is not { } assigned)
             return null;
         var receivers = await handOver.ReceiversAsync(viewer, [.. Colleagues(assigned, context)], language);
@@ -56,9 +56,7 @@ public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, 
                 work.Case.Id,
                 (Command)new Reassign(work.WorkItem, to, reason ?? "") { By = leader, AsLeader = true }
             );
-        var refusal = await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(new ManyCommands([.. commands], [])));
-        late.ClearCache();
-        return refusal;
+        return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(new ManyCommands([.. commands], [])));
     }
 
     private static AssigneeTasks? AssignedTasksOf(OverdueTasks work, OverdueFilter filter, ViewContext context) =>

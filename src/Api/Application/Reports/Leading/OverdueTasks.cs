@@ -39,7 +39,7 @@ internal sealed record OverdueGroup(OverdueFilter Filter, IReadOnlyList<OverdueI
 /// <summary>The overdue tasks of a unit and of every unit below it, at one moment.</summary>
 internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData referenceData, DateOnly today)
 {
-    private readonly ILookup<string, OverdueItem> byPath = UnitPaths.RollUp(items, item => item.UnitPath);
+    private readonly ByUnit<OverdueItem> byPath = new(items, item => item.UnitPath);
 
     public int Count(OverdueFilter filter) => Within(filter.Unit).Count(filter.Matches);
 

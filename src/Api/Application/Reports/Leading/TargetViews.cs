@@ -54,9 +54,7 @@ internal static class TargetViews
 
         int[] RunningTotals(FigurePeriod period, int months)
         {
-            var byMonth = metrics.GetOrCompute((unit, period), () =>
-                metrics.Admissions(unit, period).CountBy(day => day.Month).ToArray()
-            );
+            var byMonth = metrics.Admissions(unit, period).CountBy(day => day.Month).ToArray();
             return
             [
                 .. Enumerable

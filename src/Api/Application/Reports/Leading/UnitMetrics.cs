@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Reports.Figures;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Figures;
 using Procedures.Organisations;
@@ -28,10 +29,6 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     private readonly ConcurrentDictionary<OrganisationId, double?[]> curves = [];
 
     private readonly ConcurrentDictionary<OrganisationId, DateOnly?> registerStarts = [];
-    private readonly ConcurrentDictionary<(Type, object), object> derived = [];
-
-    /// <summary>When it was counted.</summary>
-    public required Instant At { get; init; }
 
     public required MeetingMetrics Meetings { get; init; }
 
@@ -42,7 +39,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     public required AdmissionEntries LastYear { get; init; }
 
     /// <summary>The open proposals of the last twelve months, by each unit's path.</summary>
-    public required ILookup<string, FigureCase> OpenProposals { get; init; }
+    public required ByUnit<FigureCase> OpenProposals { get; init; }
 
     public required UnitRatings Ratings { get; init; }
 
@@ -53,11 +50,6 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     public UnitFigure Find(OrganisationId unit, string figure) => Of(unit).First(found => found.Id == figure);
 
     public IReadOnlyList<UnitFigure> Of(OrganisationId unit) => figures.GetOrAdd(unit, CountAll);
-
-    /// <summary>Caches a result computed from these figures. It must not depend on the viewer.</summary>
-    /// <param name="key">all other inputs of the result</param>
-    public T GetOrCompute<T>(object key, Func<T> compute)
-        where T : class => (T)derived.GetOrAdd((typeof(T), key), _ => compute());
 
     /// <summary>Last year's admissions against last year's target.</summary>
     public UnitFigure AdmittedLastYear(OrganisationId unit) => lastYears.GetOrAdd(unit, AgainstTarget, LastYear);

@@ -19,69 +19,39 @@ public sealed class UnitMetricsReader(
     FigureEntryStore entries,
     FigureLockStore locks,
     RatingStore ratings,
-    ProvinceSums sums,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
     internal Thresholds Thresholds => Thresholds.Of(referenceData.Current, clock.Today);
 
-    /// <summary>For pages. A large province's result is cached for a minute, or until somebody enters a target.</summary>
-    /// <param name="allMonths">false: the meetings of earlier months may be an hour old</param>
-    internal async Task<UnitMetrics> CachedAsync(OrganisationId top, bool allMonths = true) =>
-        top == referenceData.Current.Directory.Root
-            ? await sums.ForLeadersAsync(
-                (top, allMonths),
-                () => ReadAsync(top, allMonths, isForPage: true),
-                await entries.VersionAsync()
-            )
-            : await ReadAsync(top, allMonths, isForPage: true);
-
-    /// <summary>For emails. It follows every change of the register.</summary>
-    internal Task<UnitMetrics> ReadAsync(OrganisationId top) => ReadAsync(top, allMonths: true, isForPage: false);
-
-    private async Task<UnitMetrics> ReadAsync(OrganisationId top, bool allMonths, bool isForPage)
+    internal async Task<UnitMetrics> ReadAsync(OrganisationId top)
     {
         var current = referenceData.Current;
         var tree = current.Directory;
         var today = clock.Today;
         var path = tree.ReachAt(top, today);
+        var within = CampaignQueries.EverWithin.Get(tree, today, top);
         var year = FigurePeriod.Year(today.Year);
         var months = MeetingMetrics.MonthsUntil(today);
         var readingMembers = members.CurrentAsync();
-        var readingMeetings = allMonths ? MeetingsAsync(months) : RecentMeetingsAsync();
+        var readingMeetings = figures.OwedAsync(path, months, today);
         var readingThisYear = EntriesAsync(year);
         var readingLastYear = EntriesAsync(year.YearBefore);
-        var reported = await SumAsync(isForPage, nameof(UnitMetricsReader), () =>
-            figures.ProfilesAsync(today, default)
-        );
+        var readingRatings = RatingsAsync(within, current, today);
+        var reported = await figures.ProfilesAsync(within, today, default);
         var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
         return new(new(await readingMembers, tree, reported.Profiles) { Seats = reported.Seats }, today)
         {
-            At = clock.Now,
             Thresholds = Thresholds,
-            Meetings = await readingMeetings,
+            Meetings = new(await readingMeetings, months, current, today),
             ThisYear = await readingThisYear,
             LastYear = await readingLastYear,
-            OpenProposals = UnitPaths.RollUp(unanswered, proposal => tree.PathAt(proposal.Organisation, today)),
-            Ratings = await RatingsAsync(top, current, today, isForPage),
+            OpenProposals = new(unanswered, proposal => tree.PathAt(proposal.Organisation, today)),
+            Ratings = await readingRatings,
         };
-
-        async Task<MeetingMetrics> MeetingsAsync(IEnumerable<Period> toRead, MeetingMetrics? earlier = null) =>
-            new(await figures.OwedAsync(path, toRead, today), months, current, today) { Earlier = earlier };
-
-        async Task<MeetingMetrics> RecentMeetingsAsync()
-        {
-            Period[] recent = [.. MeetingMetrics.RecentOf(months, current, today)];
-            var ofProvince = top == tree.Root ? null : sums.PastOfProvince<MeetingMetrics>();
-            var earlier = ofProvince ?? await sums.OfPastAsync(top, () => MeetingsAsync(months.Except(recent)));
-            return await MeetingsAsync(recent, earlier);
-        }
     }
-
-    private Task<T> SumAsync<T>(bool isForPage, object key, Func<Task<T>> count) =>
-        isForPage ? sums.ForLeadersAsync(key, count) : sums.GetAsync(key, count);
 
     private async Task<AdmissionEntries> EntriesAsync(FigurePeriod year)
     {
@@ -95,39 +65,23 @@ public sealed class UnitMetricsReader(
         return new(year, await entries.TargetsAsync(Figure.Admitted, year), reported);
     }
 
-    private async Task<UnitRatings> RatingsAsync(
-        OrganisationId top,
-        ReferenceData current,
-        DateOnly today,
-        bool isForPage
-    )
+    private async Task<UnitRatings> RatingsAsync(OrganisationId[] within, ReferenceData current, DateOnly today)
     {
-        var tree = current.Directory;
         // A campaign records who is not rated long before anybody has a grade. So check for real grades.
-        var recordedGrades = (await CountedAsync(today.Year)).Grades;
-        var hasGrades =
-            RatingFigures.RuleOf(today.Year, current.Rules)?.Grades.Any(grade => recordedGrades.Contains(grade.Id))
-            == true;
+        var recorded = (await ratings.CountAsync(today.Year)).GradesOfMembers;
+        var hasGrades = GradesOf(today.Year).Any(grade => recorded.Contains(grade.Id));
         var year = hasGrades ? today.Year : today.Year - 1;
-        var grades = RatingFigures.RuleOf(year, current.Rules)?.Grades ?? [];
-        var within = CampaignQueries.EverWithin.Get(tree, today, top);
         var comparable = current.Rules.At(RatingFigures.ComparablePercent, today).Count;
-        return new(
-            year,
-            [.. grades.Select(grade => (grade.Id, grade.Short))],
-            await OfAsync(year),
-            await OfAsync(year - 1),
-            comparable
-        );
+        return new(year, [.. GradesOf(year)], await CountAsync(year), await CountAsync(year - 1), comparable);
 
-        Task<MemberRatings> CountedAsync(int ratingYear) =>
-            SumAsync(isForPage, ratingYear, () => ratings.OfMembersAsync(ratingYear));
+        IEnumerable<(string Id, Text Name)> GradesOf(int ratingYear) =>
+            RatingFigures.RuleOf(ratingYear, current.Rules)?.Grades.Select(grade => (grade.Id, grade.Short)) ?? [];
 
-        async Task<ILookup<string, RatingCount>> OfAsync(int ratingYear)
+        async Task<ByUnit<RatingCount>> CountAsync(int ratingYear)
         {
-            var byPlace = (await CountedAsync(ratingYear)).ByPlace;
+            var byPlace = (await ratings.CountAsync(ratingYear)).OfMembers;
             var counts = within.SelectMany(place => byPlace[place]);
-            return UnitPaths.RollUp(counts, count => tree.PathAt(count.Place, today));
+            return new(counts, count => current.Directory.PathAt(count.Place, today));
         }
     }
 }

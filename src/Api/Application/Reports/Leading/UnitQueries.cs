@@ -17,12 +17,13 @@ public sealed class UnitQueries(
     OverdueQueries late,
     CampaignQueries campaigns,
     RequestLoad requests,
-    ProvinceSums sums,
     ViewContexts views
 )
 {
     private const int MaxLines = 5;
     private const int PageSize = 50;
+
+    private static readonly PageCache<OrganisationId, Overview> OverviewsOfPage = new();
 
     public async Task<UnitPageView?> PageAsync(Viewer viewer, int id, Language language)
     {
@@ -39,7 +40,7 @@ public sealed class UnitQueries(
         return new(
             context.Organisation(unit),
             above is null ? null : context.Organisation(above.Unit),
-            await ViewAsync(own, await CampaignsAsync(unit)),
+            await ViewAsync(own, await campaigns.RunningAsync(unit)),
             Compared(own, above),
             Months(own)
         )
@@ -80,7 +81,7 @@ public sealed class UnitQueries(
         var context = views.Context(viewer, language);
         if (FigureQueries.UnitOf(viewer, query.Unit, context) is not { } unit)
             return null;
-        var metrics = await metricsReader.CachedAsync(unit);
+        var metrics = await metricsReader.ReadAsync(unit);
         var month = metrics.Meetings.Months.FirstOrDefault(period => period.Id == query.Month);
         return query.Figure switch
         {
@@ -101,7 +102,7 @@ public sealed class UnitQueries(
             _ => null,
         };
 
-        async Task<LapsedDuty?> LapsedAsync() => (await duties.CachedAsync(unit)).Lapses.Find(unit, query.Duty);
+        async Task<LapsedDuty?> LapsedAsync() => (await duties.ReadAsync(unit)).Lapses.Find(unit, query.Duty);
 
         FigureListView List(UnitFigure figure, IEnumerable<OrganisationId> rows)
         {
@@ -160,14 +161,12 @@ public sealed class UnitQueries(
         }
     }
 
-    internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context, bool allMonths = true)
-    {
-        var readingLate = late.CachedAsync(unit);
-        return new(unit, await metricsReader.CachedAsync(unit, allMonths), await readingLate, context);
-    }
-
-    internal Task<IReadOnlyList<CampaignListView>> CampaignsAsync(OrganisationId unit) =>
-        sums.ForLeadersOfAsync(unit, unit, () => campaigns.RunningAsync(unit));
+    internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context) =>
+        await OverviewsOfPage.GetAsync(unit, async () =>
+        {
+            var readingLate = late.ReadAsync(unit);
+            return new Overview(unit, await metricsReader.ReadAsync(unit), await readingLate, context);
+        }) with { Context = context };
 
     internal async Task<OverviewView> ViewAsync(Overview overview, IEnumerable<CampaignListView> running)
     {
@@ -175,7 +174,7 @@ public sealed class UnitQueries(
         var assignees = AssigneeTasks.Of(overview.Late.List(filter)).Take(MaxLines);
         return new()
         {
-            At = overview.Metrics.At.InVietnam,
+            At = overview.Context.Now.InVietnam,
             Targets = [TargetViews.Of(overview)],
             Campaigns = overview.Campaigns(running),
             Attention = [.. overview.Attention().Take(MaxLines)],

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Meetings.Ratings;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
 using Procedures.Figures;
 using Procedures.Ratings;
 
@@ -12,8 +13,8 @@ namespace Procedures.Api.Application.Reports.Leading;
 internal sealed record UnitRatings(
     int Year,
     ImmutableArray<(string Id, Text Name)> Grades,
-    ILookup<string, RatingCount> Counts,
-    ILookup<string, RatingCount> Before,
+    ByUnit<RatingCount> Counts,
+    ByUnit<RatingCount> Before,
     int ComparablePercent
 )
 {

@@ -154,10 +154,6 @@ public sealed class CampaignStore(IDatabase database)
     {
         KeepsPlan = true,
     };
-    private static readonly Statement ReadCountsVersion = new(
-        "select count(*), coalesce(sum(n), 0) from sub_case_counts where parent = $1:case and step = $2:text and n <> 0"
-    );
-
     // covers every procedure that the step opens
     private const string OpenCounts =
         "from sub_case_counts where parent = $1:case and step = $2:text and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')";
@@ -444,10 +440,6 @@ public sealed class CampaignStore(IDatabase database)
         );
         return tallies;
     }
-
-    /// <summary>Two cheap sums that change when a sub-case reaches a milestone or a result.</summary>
-    public Task<(long Rows, long Sum)> CountsVersionAsync(StoredCampaign campaign) =>
-        database.SingleAsync(ReadCountsVersion.With(campaign.Id, campaign.Step), row => (row.Long(0), row.Long(1)));
 
     /// <summary>Returns the counts of the given organisations only.</summary>
     public async Task<Dictionary<OrganisationId, Tally>> TalliesAtAsync(

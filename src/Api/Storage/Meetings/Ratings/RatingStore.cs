@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using System.Collections.Concurrent;
 using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
 using Procedures.Ratings;
@@ -39,26 +39,38 @@ public sealed record RatingHistoryRow(
     string Cause
 );
 
-/// <summary>The ratings of members in one year.</summary>
-/// <param name="Grades">all grades that occur</param>
-public sealed record MemberRatings(ILookup<OrganisationId, RatingCount> ByPlace, IReadOnlySet<string> Grades);
+/// <summary>The ratings of one year.</summary>
+/// <param name="All">each count with the path of the organisation where the ratings were decided</param>
+public sealed record YearRatings(IReadOnlyList<(string Path, RatingCount Count)> All)
+{
+    public ILookup<OrganisationId, RatingCount> OfMembers { get; } =
+        All.Select(entry => entry.Count).Where(count => count.Object == "member").ToLookup(count => count.Place);
 
-/// <summary>
-/// Reads the register's ratings. Counts are cached for all readers until the next record is written. Ratings that no longer count, or were
-/// replaced, are left out.
-/// </summary>
+    public IReadOnlySet<string> GradesOfMembers =>
+        field ??= OfMembers.SelectMany(counts => counts).Select(count => count.Grade).ToHashSet();
+}
+
+/// <summary>Reads the register's ratings. Those that no longer count, or were replaced, are left out.</summary>
 public sealed class RatingStore(IDatabase database)
 {
-    // the cache also expires, because moving a unit or undoing an import changes rows without adding one
-    private static readonly TimeSpan CacheLifetime = TimeSpan.FromMinutes(1);
-
     private const string IsValidRating =
         "r.kind = 'rating' and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
+    // reads only the index by year, in its order
     private static readonly Statement ReadCounts = new(
-        $"""
-        select r.unit_path, coalesce(r.object, 'member'), r.grade, count(*), sum(case when r.state is null then 0 else 1 end) from records r
-        where {IsValidRating} and r.year = $1:int and r.grade is not null group by r.unit_path, coalesce(r.object, 'member'), r.grade
+        """
+        select r.unit_path, r.object, r.grade, count(*), count(r.state) from records r
+        where r.kind = 'rating' and r.year = $1:int and r.grade is not null
+            and (r.state is null or r.state = 'under-review') and r.id not in (select replaces from records where replaces is not null)
+        group by r.unit_path, r.object, r.grade
+        """
+    );
+
+    // Changes with every new record, also one that another host commits late. Whatever changes a record raises the version.
+    private static readonly Statement ReadStamp = new(
+        """
+        select coalesce(max(id), 0), count(*), (select version from register_version where id = 1)
+        from records where id between (select max(id) - 1000 from records) and (select max(id) from records)
         """
     );
 
@@ -97,43 +109,26 @@ public sealed class RatingStore(IDatabase database)
         """
     );
 
-    private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from records");
+    private readonly ConcurrentDictionary<int, ((long, long, long) Stamp, YearRatings Ratings)> counted = [];
 
-    private ImmutableDictionary<int, CountedYear> cache = ImmutableDictionary<int, CountedYear>.Empty;
-
-    /// <summary>Returns all counts of a year, by the path of the organisation where the rating was decided.</summary>
-    public async Task<ImmutableArray<(string Path, RatingCount Count)>> OfAsync(
-        int year,
-        CancellationToken cancel = default
-    ) => (await CountAsync(year, cancel)).Counts;
-
-    /// <summary>Returns the members' counts of a year by organisation, for callers that need only a few.</summary>
-    public async Task<MemberRatings> OfMembersAsync(int year) => (await CountAsync(year, default)).Members;
-
-    private async Task<CountedYear> CountAsync(int year, CancellationToken cancel)
+    /// <summary>Counts a year's ratings. They are counted again only when the records have changed.</summary>
+    public async Task<YearRatings> CountAsync(int year, CancellationToken cancel = default)
     {
-        var last = await database.OneAsync(ReadLast.With(), row => row.Long(0), cancel);
-        if (cache.TryGetValue(year, out var cached) && cached.Last == last)
+        var stamp = await database.SingleAsync(ReadStamp.With(), row => (row.Long(0), row.Long(1), row.Long(2)), cancel);
+        if (counted.TryGetValue(year, out var known) && known.Stamp == stamp)
+            return known.Ratings;
+        var counts = new List<(string, RatingCount)>();
+        await database.ReadAsync(cancel, new Query(ReadCounts.With(year), Add));
+        return (counted[year] = (stamp, new(counts))).Item2;
+
+        void Add(Row row)
         {
-            if (Stopwatch.GetElapsedTime(cached.At) < CacheLifetime)
-                return cached;
-            // this reader counts again, and the others take the old counts meanwhile
-            cache = cache.SetItem(year, cached with { At = Stopwatch.GetTimestamp() });
+            var path = row.Text(0);
+            if (UnitPaths.LastOrNull(path) is { } place)
+                counts.Add(
+                    (path, new(place, row.TextOrNull(1) ?? "member", row.Text(2), (int)row.Long(3), (int)row.Long(4)))
+                );
         }
-        var counts = ImmutableArray.CreateBuilder<(string Path, RatingCount Count)>();
-        await database.ReadAsync(cancel, new Query(ReadCounts.With(year), row =>
-            {
-                if (UnitPaths.LastOrNull(row.Text(0)) is { } place)
-                    counts.Add((row.Text(0), new(place, row.Text(1), row.Text(2), (int)row.Long(3), (int)row.Long(4))));
-            }));
-        RatingCount[] ofMembers = [.. counts.Select(row => row.Count).Where(count => count.Object == "member")];
-        var members = new MemberRatings(
-            ofMembers.ToLookup(count => count.Place),
-            ofMembers.Select(count => count.Grade).ToHashSet()
-        );
-        var counted = new CountedYear(last, Stopwatch.GetTimestamp(), counts.ToImmutable(), members);
-        cache = cache.SetItem(year, counted);
-        return counted;
     }
 
     /// <summary>Returns the next page of ratings in one organisation, after a given record.</summary>
@@ -276,12 +271,4 @@ public sealed class RatingStore(IDatabase database)
             row.Text(6)
         );
     }
-
-    /// <param name="Last">the newest record when it was counted</param>
-    private sealed record CountedYear(
-        long Last,
-        long At,
-        ImmutableArray<(string Path, RatingCount Count)> Counts,
-        MemberRatings Members
-    );
 }

@@ -21,11 +21,6 @@ public sealed class FigureEntryStore(IDatabase database)
         "select organisation, figure, number, source from figure_entries where kind = 'typed' and first_day = $1:day and last_day = $2:day order by id"
     );
 
-    private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from figure_entries");
-
-    /// <summary>Grows with every entry.</summary>
-    public Task<long> VersionAsync() => database.SingleAsync(ReadLast.With(), row => row.Long(0));
-
     /// <summary>Returns an organisation's current entries.</summary>
     public async Task<ImmutableArray<FigureEntry>> OfAsync(
         OrganisationId organisation,

@@ -55,19 +55,26 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         $"select {UnindexedPath}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {UnindexedPath}"
     );
     private static readonly ManyStatement ReadPeriods = new($"select distinct period {Meetings}");
+    private const string OfMonth = "procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text";
+
+    // Reads only the index by period. A row for each outcome is much quicker than one for each cell.
     private static readonly Statement ReadMonth = new(
         $"""
-        select unit_path, outcome, definition_version,
-            case when status = 'running' then (
-                select min(d."of") from deadlines d
-                where d.case_id = c.id and d.due < $5:day and {DeadlineRow.IsNotExcusedOn(
-            "$5"
-        )} and d.{ByClass.Unrestricted}
-                    and not d.is_span and not d.is_wait and not d.is_reminder and not d.resting
-            ) end
-        from {CaseRows.ForAnybody} c
-        where procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text
-            and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')
+        select outcome, string_agg(unit_path, ' ') from {CaseRows.ForAnybody} c
+        where {OfMonth} and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}') group by outcome
+        """
+    )
+    {
+        KeepsPlan = true,
+    };
+    private static readonly Statement ReadLate = new(
+        $"""
+        select c.unit_path, c.definition_version, min(d."of")
+        from (select id, unit_path, definition_version from {CaseRows.ForAnybody} c where {OfMonth} and outcome is null and (status || '') = 'running') c
+        cross join deadlines d
+        where d.case_id = c.id and d.due < $5:day and {DeadlineRow.IsNotExcusedOn("$5")} and d.{ByClass.Unrestricted}
+            and not d.is_span and not d.is_wait and not d.is_reminder and not d.resting
+        group by c.id, c.unit_path, c.definition_version
         """
     )
     {
@@ -75,29 +82,31 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     };
 
     // the latest row counts; a replaced row is left out, whether or not its replacement counts
-    private static readonly Statement ReadProfiles = new(
+    private static readonly ManyStatement ReadProfiles = new(
         $"""
         select r.kind, r.organisation, r.data from records r
-        where r.kind in ('{RecordKinds.Profile}', '{RecordKinds.Congress}') and r.{RecordRow.IsIndexedByDay} and r.valid_from <= $1:day and (r.valid_to is null or r.valid_to >= $1) and r.organisation is not null
+        where r.kind in ('{RecordKinds.Profile}', '{RecordKinds.Congress}') and r.valid_from <= $1:day and (r.valid_to is null or r.valid_to >= $1) and r.organisation in ($keys:int)
         and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id and n.valid_from <= $1) order by r.valid_from, r.id
         """
     );
 
-    public async Task<OrganisationProfiles> ProfilesAsync(DateOnly on, CancellationToken cancel)
+    public async Task<OrganisationProfiles> ProfilesAsync(IEnumerable<OrganisationId> organisations, DateOnly on, CancellationToken cancel)
     {
         var profiles = new Dictionary<OrganisationId, CellProfile>();
         var seats = new Dictionary<OrganisationId, int>();
-        await database.ReadAsync(cancel, new Query(ReadProfiles.With(on), row =>
-            {
-                using var data = JsonDocument.Parse(row.Text(2));
-                if (row.Text(0) == RecordKinds.Profile)
-                    profiles[row.Organisation(1)] = CellProfile.Read(data.RootElement);
-                else if (Value.At(data.RootElement, "seats").Whole is { } seatCount)
-                    seats[row.Organisation(1)] = seatCount;
-                else
-                    seats.Remove(row.Organisation(1));
-            }));
+        await database.ReadAllAsync(ReadProfiles.Of(organisations, Add, on), cancel);
         return new(profiles, seats);
+
+        void Add(Row row)
+        {
+            using var data = JsonDocument.Parse(row.Text(2));
+            if (row.Text(0) == RecordKinds.Profile)
+                profiles[row.Organisation(1)] = CellProfile.Read(data.RootElement);
+            else if (Value.At(data.RootElement, "seats").Whole is { } seatCount)
+                seats[row.Organisation(1)] = seatCount;
+            else
+                seats.Remove(row.Organisation(1));
+        }
     }
 
     /// <param name="path">the unit's own path</param>
@@ -175,26 +184,33 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         DateOnly today
     )
     {
-        var owed = new Dictionary<(string, string), OwedMeeting>();
-        var queries =
-            from procedure in referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
-            from month in months
-            select new Query(ReadMonth.With(procedure, month.Id, path, UnitPaths.EndOf(path), today), row =>
-                Add(new(row.Text(0), month, row.TextOrNull(1)) { IsOverdue = IsLateAtMeeting(row) })
-            );
+        var definitions = referenceData.Current.Definitions;
+        var end = UnitPaths.EndOf(path);
+        var byMonth = months.ToDictionary(month => month, _ => new Dictionary<string, OwedMeeting>());
+        var queries = new List<Query>();
+        foreach (var procedure in definitions.ProceduresFeeding(FigureFeed.RegularMeetings))
+        foreach (var (month, byCell) in byMonth)
+        {
+            queries.Add(new(ReadMonth.With(procedure, month.Id, path, end), row => Add(row, month, byCell)));
+            queries.Add(new(ReadLate.With(procedure, month.Id, path, end, today), row => MarkOverdue(row, byCell)));
+        }
         await database.ReadAllAsync(queries);
-        return owed.Values;
+        return [.. byMonth.Values.SelectMany(byCell => byCell.Values)];
+
+        static void Add(Row row, Period month, Dictionary<string, OwedMeeting> byCell)
+        {
+            var outcome = row.TextOrNull(0);
+            foreach (var cell in row.Text(1).Split(' '))
+                if (outcome == PeriodMeeting.Held || !byCell.ContainsKey(cell))
+                    byCell[cell] = new(cell, month, outcome);
+        }
 
         // A cell that is late only with the papers after its meeting has met.
-        bool IsLateAtMeeting(Row row) =>
-            row.TextOrNull(3) is { } lateStep
-            && referenceData.Current.Definitions.Find(row.Text(2))?.Nodes.GetValueOrDefault(lateStep) is Meeting;
-
-        void Add(OwedMeeting meeting)
+        void MarkOverdue(Row row, Dictionary<string, OwedMeeting> byCell)
         {
-            var key = (meeting.CellPath, meeting.Month.Id);
-            if (!owed.TryAdd(key, meeting) && meeting.IsHeld)
-                owed[key] = meeting;
+            var isAtMeeting = definitions.Find(row.Text(1))?.Nodes.GetValueOrDefault(row.Text(2)) is Meeting;
+            if (isAtMeeting && byCell.GetValueOrDefault(row.Text(0)) is { Outcome: null } open)
+                byCell[open.CellPath] = open with { IsOverdue = true };
         }
     }
 

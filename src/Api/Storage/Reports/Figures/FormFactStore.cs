@@ -41,7 +41,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
     public async Task<ImmutableArray<NotedFigure>> OfAsync(FigurePeriod period, CancellationToken cancel)
     {
         var counts = new Dictionary<(OrganisationId, string), long>();
-        foreach (var (path, count) in await ratings.OfAsync(RatingForm.YearOf(period), cancel))
+        foreach (var (path, count) in (await ratings.CountAsync(RatingForm.YearOf(period), cancel)).All)
             Add(UnitPaths.LastOrNull(path), RatingForm.FigureOf(count.Object, count.Grade), count.Count);
         await database.ReadAsync(
             cancel,

@@ -17,19 +17,20 @@ public sealed class NearLimitStore(IDatabase database, ReferenceDataCache refere
         $"""
         select d.unit_path, c.definition_version, d."of", d.due, d.is_span, count(*)
         from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
-        where d.due >= $1:day and d.due <= $2:day and d.statutory and c.status = 'running'
+        where d.due >= $1:day and d.due <= $2:day and d.unit_path >= $3:text and d.unit_path < $4:text
+            and d.statutory and c.status = 'running'
             and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Unrestricted}
         group by 1, 2, 3, 4, 5
         """
     );
 
-    /// <summary>Returns those of the whole province, under the path of each unit that has them.</summary>
-    public async Task<ILookup<string, NearLimits>> ByUnitAsync(DateOnly today)
+    /// <summary>Returns those of a unit and of all units below it.</summary>
+    public async Task<ByUnit<NearLimits>> ByUnitAsync(string path, DateOnly today)
     {
         var automaticSpans = referenceData.Current.Definitions.AutomaticSpans.ToHashSet();
         var limits = new List<NearLimits>();
-        await database.ReadAsync(default, new Query(Read.With(today, today.AddDays(Days)), Add));
-        return UnitPaths.RollUp(limits, near => near.UnitPath);
+        await database.ReadAsync(default, new Query(Read.With(today, today.AddDays(Days), path, UnitPaths.EndOf(path)), Add));
+        return new(limits, near => near.UnitPath);
 
         void Add(Row row)
         {

@@ -86,10 +86,6 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
     private static readonly ManyStatement ReadOfCases = new(Select("d.case_id in ($keys:case)"));
     private static readonly Statement ReadStatutoryAhead = new(Select("d.due >= $1 and d.statutory"));
 
-    private static readonly Statement CountPassed = new(
-        $"select count(*) from deadlines where due < $1:day and not resting and {ByClass.Unrestricted}"
-    );
-
     /// <summary>What is overdue in the cases of a unit and below it, the oldest first.</summary>
     public async Task<List<OverdueItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default)
     {
@@ -109,9 +105,6 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
     /// <summary>Returns the statutory deadlines of the whole province that have not passed, the earliest first.</summary>
     public Task<List<OverdueItem>> StatutoryAheadAsync(DateOnly today) =>
         ReadAsync([ReadStatutoryAhead.With(today)], today);
-
-    /// <summary>A cheap number that changes when overdue work ends.</summary>
-    public Task<long> VersionAsync(DateOnly today) => database.SingleAsync(CountPassed.With(today), row => row.Long(0));
 
     private static string Select(string condition) =>
         $"""

@@ -88,12 +88,16 @@ internal sealed class RecordRow
             builder.HasIndex(row => row.PersonalKey).HasFilter("personal_key is not null");
             builder.HasIndex(row => row.CardKey).HasFilter("card_key is not null");
             builder.HasIndex(row => new { row.Kind, row.Number }).HasFilter("number is not null");
+            // the ratings of a year are counted from this index alone
             builder
                 .HasIndex(row => new
                 {
                     row.Kind,
                     row.Year,
                     row.UnitPath,
+                    row.Object,
+                    row.Grade,
+                    row.State,
                 })
                 .HasFilter("year is not null");
             builder.HasIndex(row => row.Replaces).HasFilter("replaces is not null");

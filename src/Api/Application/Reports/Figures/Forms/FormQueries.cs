@@ -49,8 +49,8 @@ public sealed class FormQueries(
             || !ReportingUnits.Reports(unit, tree, period.Last)
         )
             return null;
-        var now = await reports.CachedAsync(period, cancel);
-        var before = await reports.CachedAsync(period.YearBefore, cancel);
+        var now = await reports.ReadAsync(period, cancel);
+        var before = await reports.ReadAsync(period.YearBefore, cancel);
         var locked = await locks.OfAsync(unit, period, cancel);
         var below = await locks.AllAsync(period, cancel);
         var mayEdit = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);

@@ -15,17 +15,12 @@ public sealed class FormReports(
     FigureLockStore locks,
     FormFactStore factStore,
     ReferenceDataCache referenceData,
-    CaseClock clock,
-    ProvinceSums sums
+    CaseClock clock
 )
 {
-    /// <summary>Returns what every organisation reports for a period, counted afresh.</summary>
+    /// <summary>Returns what every organisation reports for a period.</summary>
     public async Task<ReportBook> ReadAsync(FigurePeriod period, CancellationToken cancel = default) =>
         await WithReportsAsync(await CountAsync(period, cancel), cancel);
-
-    /// <summary>The same for display: the register's count may come from the cache.</summary>
-    public async Task<ReportBook> CachedAsync(FigurePeriod period, CancellationToken cancel) =>
-        await WithReportsAsync(await sums.GetAsync(period, () => CountAsync(period, cancel)), cancel);
 
     private async Task<PeriodBook> CountAsync(FigurePeriod period, CancellationToken cancel)
     {
@@ -43,7 +38,7 @@ public sealed class FormReports(
             Grades = Grades(current, period),
             Noted = await factStore.OfAsync(period, cancel),
             Admissions = await factStore.AdmissionsAsync(
-                register.Moves(period).Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
+                register.In(period).Moves.Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
                 cancel
             ),
         };

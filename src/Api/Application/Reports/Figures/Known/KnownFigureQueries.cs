@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
+using Procedures.Meetings;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Reports.Figures.Known;
@@ -140,7 +141,7 @@ public sealed class KnownFigureQueries(
 
     private async Task<Counter> FromFormsAsync(FigurePeriod period, CancellationToken cancel)
     {
-        var reports = await forms.CachedAsync(period, cancel);
+        var reports = await forms.ReadAsync(period, cancel);
         return (figure, unit) =>
         {
             var lines = reports.Of(unit);
@@ -157,7 +158,7 @@ public sealed class KnownFigureQueries(
 
     private static Counter MadeFull(MemberBook book, FigurePeriod days, OrganisationDirectory tree)
     {
-        var madeFull = UnitPaths.RollUp(book.MadeFull(days), member => tree.PathAt(member.Cell, member.From));
+        var madeFull = new ByUnit<CountedMember>(book.MadeFull(days), member => tree.PathAt(member.Cell, member.From));
         return (_, unit) =>
             FigureNumber.OfEvents(
                 madeFull[tree.PathAt(unit, days.Last)].Count(),
@@ -172,7 +173,7 @@ public sealed class KnownFigureQueries(
         var tree = context.Organisations;
         var today = context.Today;
         var owed = await figureStore.OwedAsync(tree.ReachAt(top, today), PeriodsIn(period, months: 1), today);
-        var byPath = UnitPaths.RollUp(owed, meeting => meeting.CellPath);
+        var byPath = new ByUnit<OwedMeeting>(owed, meeting => meeting.CellPath);
         return (_, unit) =>
             FigureNumber.Sum(
                 byPath[tree.PathAt(unit, today)].Select(meeting => new FigureNumber(meeting.IsHeld ? 1 : 0, 1))
@@ -199,7 +200,7 @@ public sealed class KnownFigureQueries(
             [.. PeriodsIn(period, months: 1).Concat(PeriodsIn(period, months: 3)).Select(owed => owed.Id)],
             cancel
         );
-        var held = UnitPaths.RollUp(found.Where(meeting => meeting.Expected > 0), meeting =>
+        var held = new ByUnit<PeriodMeeting>(found.Where(meeting => meeting.Expected > 0), meeting =>
             tree.PathAt(meeting.Cell, context.Today)
         );
         return (_, unit) =>

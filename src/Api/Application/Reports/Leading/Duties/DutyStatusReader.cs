@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Reports.Leading;
 using Procedures.Api.Storage.Rules;
@@ -11,7 +12,7 @@ namespace Procedures.Api.Application.Reports.Leading.Duties;
 internal sealed record DutyStatus(ProcedureUse Use, LapsedDuties Lapses)
 {
     /// <summary>The statutory deadlines that end soon, by the path of each unit.</summary>
-    public required ILookup<string, NearLimits> NearLimits { get; init; }
+    public required ByUnit<NearLimits> NearLimits { get; init; }
 
     public required DefinitionCatalogue Definitions { get; init; }
 }
@@ -25,14 +26,10 @@ internal sealed record UnlaunchedDuty(Definition Procedure, Period Year, string?
 public sealed class DutyStatusReader(
     DutyStore store,
     NearLimitStore limits,
-    ProvinceSums sums,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
-    /// <summary>For pages. The result for a large province is cached for a minute.</summary>
-    internal Task<DutyStatus> CachedAsync(OrganisationId top) => sums.ForLeadersOfAsync(top, top, () => ReadAsync(top));
-
     internal async Task<DutyStatus> ReadAsync(OrganisationId top)
     {
         var current = referenceData.Current;
@@ -43,7 +40,7 @@ public sealed class DutyStatusReader(
         var closedInBulk = await store.BulkLapsesAsync(path, since: today.AddDays(-thresholds.LapseDays));
         return new(current.InUse, new(lapses, closedInBulk, current, today))
         {
-            NearLimits = await sums.ForLeadersAsync(nameof(NearLimitStore), () => limits.ByUnitAsync(today)),
+            NearLimits = await limits.ByUnitAsync(path, today),
             Definitions = current.Definitions,
         };
     }

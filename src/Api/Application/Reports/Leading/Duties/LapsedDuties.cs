@@ -23,8 +23,8 @@ internal sealed class LapsedDuties(
     DateOnly today
 )
 {
-    private readonly ILookup<string, Lapse> byPath = UnitPaths.RollUp(lapses, lapse => lapse.UnitPath);
-    private readonly ILookup<string, BulkLapse> bulkByPath = UnitPaths.RollUp(closedInBulk, lapse => lapse.UnitPath);
+    private readonly ByUnit<Lapse> byPath = new(lapses, lapse => lapse.UnitPath);
+    private readonly ByUnit<BulkLapse> bulkByPath = new(closedInBulk, lapse => lapse.UnitPath);
 
     /// <summary>Returns the duties and periods to load, the latest period of each first.</summary>
     public static IEnumerable<(string Procedure, Period Period)> PeriodsToLoad(

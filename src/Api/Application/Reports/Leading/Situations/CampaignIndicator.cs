@@ -15,9 +15,6 @@ internal sealed class CampaignIndicator(
 {
     public const string Id = "campaign";
 
-    /// <summary>A cache key that changes whenever the campaign is counted again.</summary>
-    public object CacheKey => below;
-
     public override Text NameInSentence => new("đợt công tác", "the campaign");
 
     public override HeatColumnView Column =>

@@ -26,7 +26,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     /// <param name="Promise">the latest follow-up that was answered with a day, if its work is still open</param>
     private sealed record Result(FollowedUpTask Latest, FollowUp? Promise, State State);
 
-    private readonly ILookup<string, FollowedUpTask> byPath = UnitPaths.RollUp(all, task => task.UnitPath);
+    private readonly ByUnit<FollowedUpTask> byPath = new(all, task => task.UnitPath);
 
     public FollowUpTally? TallyOf(OrganisationId unit)
     {

@@ -18,15 +18,12 @@ internal sealed partial class HeatMap
     /// <summary>In the order of the tree.</summary>
     private readonly JudgedUnit[] units;
 
-    /// <param name="sources">a cache key for the indicators' other inputs</param>
-    public HeatMap(Overview top, IReadOnlyList<Indicator> indicators, object sources, FollowUpResults followUps)
+    public HeatMap(Overview top, IReadOnlyList<Indicator> indicators, FollowUpResults followUps)
     {
         this.top = top;
         this.indicators = indicators;
         this.followUps = followUps;
-        units = top.Metrics.GetOrCompute<JudgedUnit[]>((top.Unit, top.Late, sources), () =>
-            [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))]
-        );
+        units =             [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))];
     }
 
     private ViewContext Context => top.Context;
@@ -36,9 +33,7 @@ internal sealed partial class HeatMap
             .. WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch)).Take(MaxNamed).Select(unit => unit.Id),
         ];
 
-    public TileView[] Tiles() => top.Metrics.GetOrCompute((units, Context.English), NewTiles);
-
-    private TileView[] NewTiles() =>
+    public TileView[] Tiles() =>
         [
             .. from unit in units
             let name = Context.OrganisationName(unit.Id)

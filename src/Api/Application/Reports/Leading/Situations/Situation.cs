@@ -23,7 +23,6 @@ internal sealed class Situation
         field ??= new(
             Top,
             [.. new Indicator?[] { Meetings, Admissions, Late, Campaign }.OfType<Indicator>()],
-            (Duties, Campaign?.CacheKey),
             FollowUps
         );
 

@@ -16,7 +16,6 @@ public sealed class SituationQueries(
     CampaignQueries campaigns,
     FollowedUpTaskStore followUpStore,
     WeekFigureStore weeks,
-    ProvinceSums sums,
     ViewContexts views
 )
 {
@@ -25,7 +24,7 @@ public sealed class SituationQueries(
     {
         var context = views.Context(viewer, language);
         return FigureQueries.UnitOf(viewer, id, context) is { } unit
-            ? (await CachedAsync(unit, context)).Heat.Weakest()
+            ? (await ReadAsync(unit, context)).Heat.Weakest()
             : null;
     }
 
@@ -38,14 +37,13 @@ public sealed class SituationQueries(
         return new(context.Organisation(unit), results.TallyOf(unit), [.. results.PeopleOf(unit)]);
     }
 
-    /// <summary>For pages. The sums of a large province may be a minute old; the answers to follow-ups never are.</summary>
-    internal async Task<Situation> CachedAsync(OrganisationId unit, ViewContext context)
+    internal async Task<Situation> ReadAsync(OrganisationId unit, ViewContext context)
     {
         var thresholds = metrics.Thresholds;
-        var readingDuties = duties.CachedAsync(unit);
-        var readingCampaigns = units.CampaignsAsync(unit);
+        var readingDuties = duties.ReadAsync(unit);
+        var readingCampaigns = campaigns.RunningAsync(unit);
         var readingFollowUps = FollowUpsAsync(unit, context, thresholds);
-        var top = await units.OverviewAsync(unit, context, allMonths: false);
+        var top = await units.OverviewAsync(unit, context);
         var dutyStatus = await readingDuties;
         var running = await readingCampaigns;
         return new()
@@ -55,16 +53,12 @@ public sealed class SituationQueries(
             Unlaunched = await duties.UnlaunchedAsync(unit, dutyStatus.Use, thresholds),
             FollowUps = new(await readingFollowUps, context),
             Campaigns = running,
-            Campaign = await CampaignAsync(top, running, campaign =>
-                sums.ForLeadersOfAsync(unit, (campaign.Id, campaign.Step), () => campaigns.BelowAsync(unit, campaign))
-            ),
-            MonthEnds = await sums.OfPastAsync(unit, () =>
-                weeks.MonthEndsAsync(unit, top.Metrics.Meetings.Months[0].Start)
-            ),
+            Campaign = await CampaignAsync(top, running),
+            MonthEnds = await weeks.MonthEndsAsync(unit, top.Metrics.Meetings.Months[0].Start),
         };
     }
 
-    /// <summary>For emails, which never use the cache. It counts the province once for all these committees.</summary>
+    /// <summary>For emails. It counts the province once for all these committees.</summary>
     internal async Task<List<Situation>> ReadAsync(IEnumerable<OrganisationId> committees, OverdueTasks late)
     {
         var province = views.Context(views.ProvinceReader(), Language.Vietnamese);
@@ -85,7 +79,7 @@ public sealed class SituationQueries(
                     Unlaunched = await duties.UnlaunchedAsync(unit, dutyStatus.Use, figures.Thresholds),
                     FollowUps = followUps,
                     Campaigns = running,
-                    Campaign = await CampaignAsync(top, running, campaign => campaigns.BelowAsync(unit, campaign)),
+                    Campaign = await CampaignAsync(top, running),
                     MonthEnds = [],
                 }
             );
@@ -110,12 +104,8 @@ public sealed class SituationQueries(
         return [.. ofWork, .. ofFigures];
     }
 
-    private static async Task<CampaignIndicator?> CampaignAsync(
-        Overview top,
-        IEnumerable<CampaignListView> running,
-        Func<CampaignListView, Task<Dictionary<OrganisationId, Tally>>> countBelow
-    ) =>
+    private async Task<CampaignIndicator?> CampaignAsync(Overview top, IEnumerable<CampaignListView> running) =>
         running.MaxBy(campaign => campaign.Late) is { } campaign
-            ? new(top, campaign, await countBelow(campaign))
+            ? new(top, campaign, await campaigns.BelowAsync(top.Unit, campaign))
             : null;
 }

@@ -36,7 +36,7 @@ public sealed class FigureFollowUps(
         var context = views.Context(viewer, language);
         if (LedUnit(query, context) is not { } unit)
             return null;
-        var situation = await situations.CachedAsync(unit, context);
+        var situation = await situations.ReadAsync(unit, context);
         var isOwnUnit = Leadership.CommitteeOf(viewer, context.Organisations) == unit;
         return new(
             context.Organisation(unit),
