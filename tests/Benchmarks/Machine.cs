@@ -53,8 +53,14 @@ internal static class Machine
     public static int ParentOf(int process) => Stat(process)?.Parent ?? 0;
 
     /// <summary>Memory of a process that is in RAM, in bytes.</summary>
-    public static long Resident(int process) =>
-        long.Parse(Value($"/proc/{process}/status", "VmRSS").Split(' ')[0], CultureInfo.InvariantCulture) * 1024;
+    public static long Resident(int process) => Bytes(process, "VmRSS");
+
+    public static long Peak(int process) => Bytes(process, "VmHWM");
+
+    public static void ResetPeak(int process) => File.WriteAllText($"/proc/{process}/clear_refs", "5");
+
+    private static long Bytes(int process, string name) =>
+        long.Parse(Value($"/proc/{process}/status", name).Split(' ')[0], CultureInfo.InvariantCulture) * 1024;
 
     private static IEnumerable<(int Id, int Parent, long Ticks)> Processes() =>
         Directory

@@ -57,8 +57,16 @@ public sealed class MemberBook
     }
 
     /// <summary>Everybody who is a member on a day, once.</summary>
-    public IEnumerable<CountedMember> On(DateOnly day) =>
-        Stretches().Where(member => member.Covers(day) && member.Counts);
+    public IEnumerable<CountedMember> On(DateOnly day)
+    {
+        // a stretch is large, so it is copied only if it counts
+        for (var at = 0; at < settled.Length; at++)
+            if (CountsOn(settled.ItemRef(at), day) && (changed.IsEmpty || !changed.Contains(settled[at].Person)))
+                yield return settled[at];
+        foreach (var stretch in newer)
+            if (CountsOn(stretch, day))
+                yield return stretch;
+    }
 
     /// <summary>What happened in a period, and what there is at its end.</summary>
     public PeriodMembers In(FigurePeriod period)
@@ -130,6 +138,8 @@ public sealed class MemberBook
             before = stretch;
         }
     }
+
+    private static bool CountsOn(in CountedMember stretch, DateOnly day) => stretch.Covers(day) && stretch.Counts;
 
     private IEnumerable<CountedMember> Stretches() =>
         changed.IsEmpty ? settled : settled.Where(member => !changed.Contains(member.Person)).Concat(newer);

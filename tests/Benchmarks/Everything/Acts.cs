@@ -70,7 +70,9 @@ internal sealed class Acts(Side side, PublishedProgram program) : IDisposable
 
     private async Task CorrectMemberAsync(int round)
     {
-        var members = await (await ClientAsync(Officer)).ReadAsync($"/api/members?organisation={DemoProvince.MainCell}");
+        var members = await (await ClientAsync(Officer)).ReadAsync(
+            $"/api/members?organisation={DemoProvince.MainCell}"
+        );
         var correction = new { memberNumber = $"99{round:0000}-THU", reason = "Ghi nhầm số lý lịch" };
         var member = members.GetProperty("items")[round].Text("id");
         await TimeAsync("change a member's number", Officer, api =>
@@ -84,7 +86,10 @@ internal sealed class Acts(Side side, PublishedProgram program) : IDisposable
         var file = Samples.Members(rows: 20, cell.Text("code"), round);
         var preview = await TimeAsync("preview an import of 20 rows", Officer, api => api.PreviewMembersAsync(file));
         await TimeAsync("confirm an import of 20 rows", Officer, api =>
-            api.SubmitAsync($"/api/imports/{preview.Text("number")}/confirm", new { version = preview.GetProperty("version") })
+            api.SubmitAsync(
+                $"/api/imports/{preview.Text("number")}/confirm",
+                new { version = preview.GetProperty("version") }
+            )
         );
     }
 
@@ -122,7 +127,9 @@ internal sealed class Acts(Side side, PublishedProgram program) : IDisposable
     }
 
     private Task<JsonElement> MoveClockAsync() =>
-        TimeAsync("a day forward", Administrator, api => api.SubmitAsync("/api/simulation/clock", new { advance = "P1D" }));
+        TimeAsync("a day forward", Administrator, api =>
+            api.SubmitAsync("/api/simulation/clock", new { advance = "P1D" })
+        );
 
     private async Task<JsonElement> TimeAsync(string name, string userName, Func<HttpClient, Task<JsonElement>> act)
     {

@@ -26,7 +26,9 @@ internal static class ApiCalls
             var import = await client.UploadAsync("/api/imports?kind=members&name=ds.csv", file);
             while (import.Text("state") is "reading")
                 import = await client.ReadSoonAsync($"/api/imports/{import.Text("number")}");
-            return import.Text("state") is "read" ? import : throw new HttpRequestException(import.ToString());
+            return import.Text("state") is "read"
+                ? import
+                : throw new HttpRequestException($"The import is {import.Text("state")}.");
         }
 
         /// <summary>Uploads a regulation, and waits for its comparison with the rules.</summary>

@@ -41,7 +41,9 @@ internal static class EverythingBenchmark
     public static async Task<bool> RunAsync(Databases databases, Options options)
     {
         var sides = await Sides.PrepareAsync(databases, options.EarlierProgramFolder);
-        Console.WriteLine($"\n## Everything, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})");
+        Console.WriteLine(
+            $"\n## Everything, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})"
+        );
         foreach (var side in sides.Both)
             await side.SettleAsync();
         for (var start = 0; start < Starts && options.Only.IsMatch("start"); start++)
@@ -163,6 +165,8 @@ internal static class EverythingBenchmark
             "/lists/members/excel",
             "/lists/cases/excel",
             "/api/units/1",
+            "/api/imports?kind=members",
+            "/organisations/4/edit/rename",
             "/api/designer/procedures/admission/versions",
             .. reports.Select(report => $"/api/statistics/{report}?procedure=admission"),
             .. startPages,

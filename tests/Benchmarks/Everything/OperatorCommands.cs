@@ -32,16 +32,19 @@ internal static partial class OperatorCommands
         var (_, help) = await RunAsync(sides.Measured, ["--help"]);
         var listed = Command().Matches(help.Split("Commands:")[1]).Select(line => line.Groups[1].Value);
         string[] timed = [.. CommandLines(sides.Measured, folder).Select(line => line[0])];
-        List<string> faults = [.. listed.Except([.. timed, .. LeftOut.Keys]).Select(name => $"\"{name}\" is not timed.")];
+        List<string> faults =
+        [
+            .. listed.Except([.. timed, .. LeftOut.Keys]).Select(name => $"\"{name}\" is not timed."),
+        ];
         foreach (var name in timed.Where(name => only.IsMatch($"command {name}")))
-            foreach (var side in sides.Both)
-            {
-                var line = CommandLines(side, folder).Single(line => line[0] == name);
-                var (exitCode, output) = await side.TimeAsync($"command {name}", UserName, () => RunAsync(side, line));
-                // "doctor" finds fault with a demo, which has no backup
-                if (exitCode != 0 && name != "doctor")
-                    faults.Add($"\"{name}\" fails on the {side.Name}: {output}");
-            }
+        foreach (var side in sides.Both)
+        {
+            var line = CommandLines(side, folder).Single(line => line[0] == name);
+            var (exitCode, output) = await side.TimeAsync($"command {name}", UserName, () => RunAsync(side, line));
+            // "doctor" finds fault with a demo, which has no backup
+            if (exitCode != 0 && name != "doctor")
+                faults.Add($"\"{name}\" fails on the {side.Name}: {output}");
+        }
         foreach (var (name, reason) in LeftOut.Where(command => only.IsMatch($"command {command.Key}")))
             Console.Error.WriteLine($"\"{name}\" is left out: {reason}.");
         return faults;
@@ -78,7 +81,10 @@ internal static partial class OperatorCommands
             RedirectStandardError = true,
         };
         using var process = Process.Start(start)!;
-        var output = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+        var output = await Task.WhenAll(
+            process.StandardOutput.ReadToEndAsync(),
+            process.StandardError.ReadToEndAsync()
+        );
         await process.WaitForExitAsync();
         return (process.ExitCode, string.Concat(output));
     }

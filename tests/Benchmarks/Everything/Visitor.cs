@@ -56,7 +56,9 @@ internal sealed partial class Visitor(
         while (links.Count > 0)
         {
             await FollowLinksAsync();
-            string[] known = [.. seen, .. seen.Select(address => $"/api{address}")];
+            tries.Clear();
+            string[] found = [.. visits.Values.Select(visit => visit.Address), .. seen];
+            string[] known = [.. found.SelectMany(address => new[] { address, $"/api{address}" })];
             foreach (var route in routes.All.Except(visits.Values.Select(visit => visit.Route)))
             {
                 var filled = known.Select(address => Routes.Fill(route, address)).OfType<string>();
@@ -119,9 +121,7 @@ internal sealed partial class Visitor(
         if (timing.Measured.FirstMs > SlowMs)
             Console.Error.WriteLine($"{name} took {timing.Measured.FirstMs:0} ms for {userName}.");
         visits[name] = new(this, route, address, answer.Length, timing);
-        var found = Routes.IsApi(route)
-            ? AddressesOfIds(route, address, other)
-            : LinksIn([.. answer, .. other]);
+        var found = Routes.IsApi(route) ? AddressesOfIds(route, address, other) : LinksIn([.. answer, .. other]);
         // filters combine without end, so a page that has several leads to no more of its own
         var isFiltered = address.Contains('&', StringComparison.Ordinal);
         Enqueue(found.Where(link => !isFiltered || routes.Find(link) != route));
@@ -162,9 +162,7 @@ internal sealed partial class Visitor(
             Faults.Add($"{response.RequestMessage!.RequestUri} answers {userName} with {(int)response.StatusCode}.");
         if (response.Headers.Location is { } target)
             Enqueue([new Uri(browser.BaseAddress!, target).PathAndQuery]);
-        return response.IsSuccessStatusCode || isStatusPage
-            ? await response.Content.ReadAsByteArrayAsync()
-            : null;
+        return response.IsSuccessStatusCode || isStatusPage ? await response.Content.ReadAsByteArrayAsync() : null;
     }
 
     private void Enqueue(IEnumerable<string> addresses)

@@ -22,6 +22,9 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 
     public long Resident => Machine.Resident(Machine.ChildOf(process.Id));
 
+    /// <summary>The most memory that it has held since <see cref="ResetPeak"/>.</summary>
+    public long Peak => Machine.Peak(Machine.ChildOf(process.Id));
+
     public TimeSpan Cpu => Machine.CpuOfTree(process.Id);
 
     /// <summary>Of the build that is measured.</summary>
@@ -104,13 +107,14 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
                 if (response.IsSuccessStatusCode)
                     return program;
             }
-            catch (HttpRequestException)
-                when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < MaxWait)
+            catch (HttpRequestException) when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < MaxWait)
             {
                 // it does not listen yet
             }
         }
     }
+
+    public void ResetPeak() => Machine.ResetPeak(Machine.ChildOf(process.Id));
 
     /// <summary>Waits until the program has finished its work in the background.</summary>
     public async Task IdleAsync()

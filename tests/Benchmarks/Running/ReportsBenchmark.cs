@@ -58,7 +58,12 @@ internal static class ReportsBenchmark
                 await VisitAsync(side, program, user);
             memory.Add($"{Table.Size(program.Resident)} for the {side.Name}");
             using var client = await program.ClientAsync(Province);
-            var list = new { procedure = "admission", group = "none", columns = "age" };
+            var list = new
+            {
+                procedure = "admission",
+                group = "none",
+                columns = "age",
+            };
             await side.TimeAsync("all cases in Excel", Province, () =>
                 client.SubmitAsync("/api/lists/report/excel", new { filter = list, purpose = "Đo tốc độ" })
             );
@@ -79,7 +84,9 @@ internal static class ReportsBenchmark
     {
         await using var store = database.Open();
         var originals = await store.ListAsync(
-            new Statement("select id from cases where procedure = 'admission' and search <> '' and id in (select case_id from report_cases) order by number limit 100").With(),
+            new Statement(
+                "select id from cases where procedure = 'admission' and search <> '' and id in (select case_id from report_cases) order by number limit 100"
+            ).With(),
             row => row.Case(0)
         );
         var cells = await store.ListAsync(

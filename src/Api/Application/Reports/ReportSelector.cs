@@ -17,11 +17,7 @@ namespace Procedures.Api.Application.Reports;
 /// Selects the cases of a report: those of the query that the viewer may open, and never a restricted one.
 /// It gives all of them or a refusal, so nothing that is built on it can show a partial total.
 /// </summary>
-public sealed class ReportSelector(
-    ReportStore store,
-    ReferenceDataCache referenceData,
-    ViewContexts views
-)
+public sealed class ReportSelector(ReportStore store, ReferenceDataCache referenceData, ViewContexts views)
 {
     public const int MaxFilters = 20;
     public const int MaxColumns = 30;
@@ -215,12 +211,7 @@ public sealed class ReportSelector(
         return true;
     }
 
-    private static string ScopeWords(
-        ReportQuery query,
-        OrganisationId? top,
-        Definition shown,
-        ViewContext context
-    )
+    private static string ScopeWords(ReportQuery query, OrganisationId? top, Definition shown, ViewContext context)
     {
         var words = new List<string>();
         if (top is { } unit)

@@ -18,7 +18,10 @@ public sealed class ByUnit<T>
         // most rows come from an index by path
         if (paths.Zip(paths.Skip(1), string.CompareOrdinal).All(order => order <= 0))
             return;
-        this.rows = [.. this.rows.Index().OrderBy(row => paths[row.Index], StringComparer.Ordinal).Select(row => row.Item)];
+        this.rows =
+        [
+            .. this.rows.Index().OrderBy(row => paths[row.Index], StringComparer.Ordinal).Select(row => row.Item),
+        ];
         Array.Sort(paths, StringComparer.Ordinal);
     }
 

@@ -12,7 +12,12 @@ public static class UnitPaths
     /// <summary>Returns the organisation at the end of a path, or null for "/".</summary>
     public static OrganisationId? LastOrNull(string path) =>
         path.AsSpan().TrimEnd('/') is var numbers
-        && int.TryParse(numbers[(numbers.LastIndexOf('/') + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+        && int.TryParse(
+            numbers[(numbers.LastIndexOf('/') + 1)..],
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var id
+        )
             ? new OrganisationId(id)
             : null;
 

@@ -335,6 +335,8 @@ public sealed class MemberStore(
                     row.State == MemberStates.Out
                     || (row.State == MemberStates.Expelled && !visibleCells.Contains(row.Cell))
             ),
+            // as in PersonRow.IsMember
+            MemberStates.Official => rows.Where(row => row.State + "" == MemberStates.Official),
             var state => rows.Where(row => row.State == state),
         };
 

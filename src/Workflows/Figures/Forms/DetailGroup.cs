@@ -95,9 +95,7 @@ internal sealed record DetailGroup(
         var counts = people
             .Select(member => member.Details)
             .OfType<CountedDetails>()
-            // members with equal details share one instance
-            .CountBy<CountedDetails, CountedDetails>(details => details, ReferenceEqualityComparer.Instance)
-            .AggregateBy(alike => LineOf(alike.Key) ?? "", 0, (sum, alike) => sum + alike.Value)
+            .CountBy(details => LineOf(details) ?? "")
             .ToDictionary();
         var withDetails = counts.Values.Sum();
         var understood = withDetails - counts.GetValueOrDefault("");

@@ -47,8 +47,14 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
         tally.Set(Exempt, unit.Members.Count(member => member.Exempt), unit.IsKnown);
         foreach (var (id, _) in unit.Bands.JoinedGroups)
             tally.Set($"{Prefix}.{id}", 0, unit.IsKnown);
-        var byGroup = unit.Members.CountBy(member => member.JoinDate is { } joined ? unit.Bands.StartOf(joined) : DateOnly.MaxValue);
+        var byGroup = unit.Members.CountBy(member =>
+            member.JoinDate is { } joined ? unit.Bands.StartOf(joined) : DateOnly.MaxValue
+        );
         foreach (var (start, count) in byGroup)
-            tally.Add(start == DateOnly.MaxValue ? JoinDateUnknown : $"{Prefix}.{unit.Bands.GroupOf(start)}", unit.IsKnown, count);
+            tally.Add(
+                start == DateOnly.MaxValue ? JoinDateUnknown : $"{Prefix}.{unit.Bands.GroupOf(start)}",
+                unit.IsKnown,
+                count
+            );
     }
 }

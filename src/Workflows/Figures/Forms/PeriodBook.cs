@@ -99,7 +99,9 @@ public sealed class PeriodBook
     /// <summary>Copies only the members that are asked for, so a commune's form does not pay for the province.</summary>
     private CountedMember[] MembersOf(OrganisationId[] organisations)
     {
-        var missing = organisations.Where(id => !membersByCell.ContainsKey(id)).ToDictionary(id => id, _ => new List<CountedMember>());
+        var missing = organisations
+            .Where(id => !membersByCell.ContainsKey(id))
+            .ToDictionary(id => id, _ => new List<CountedMember>());
         foreach (var member in missing.Count == 0 ? [] : facts.Members.On(facts.On))
             missing.GetValueOrDefault(member.Cell)?.Add(member);
         foreach (var (cell, members) in missing)

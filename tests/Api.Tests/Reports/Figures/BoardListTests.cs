@@ -37,10 +37,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
             .Except(lines.Select(line => line.Id))
             .ToArray();
         // the register began within the period, so it cannot say that none of these happened
-        unknown.ShouldBeSubsetOf(
-            [Figure.StruckOff, Figure.AdmittedDecided],
-            "every other figure has a number"
-        );
+        unknown.ShouldBeSubsetOf([Figure.StruckOff, Figure.AdmittedDecided], "every other figure has a number");
         foreach (var figure in unknown)
         {
             var list = await office

@@ -54,9 +54,7 @@ internal sealed class MeetingMetrics(
     {
         var meetings = Owed(unit, month);
         var number =
-            meetings.Count == 0
-                ? FigureNumber.Unknown
-                : new(meetings.Count(meeting => meeting.IsHeld), meetings.Count);
+            meetings.Count == 0 ? FigureNumber.Unknown : new(meetings.Count(meeting => meeting.IsHeld), meetings.Count);
         var name = new Text($"Chi bộ đã họp {month.Name.Vi}", $"Cells that met in {month.Name.En}");
         return new(UnitFigure.Met, name, number, $"/figures/list/{UnitFigure.Met}?unit={unit}&month={month.Id}")
         {

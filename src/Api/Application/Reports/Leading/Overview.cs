@@ -78,13 +78,13 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     /// overdue tasks.
     /// </summary>
     public OrganisationId[] NeedingAttention() =>
-                    [
-                .. from child in Below
-                let reasons = child.Reasons().Count()
-                where reasons > 0
-                orderby reasons descending, Late.Count(new(child.Unit)) descending
-                select child.Unit,
-            ];
+        [
+            .. from child in Below
+            let reasons = child.Reasons().Count()
+            where reasons > 0
+            orderby reasons descending, Late.Count(new(child.Unit)) descending
+            select child.Unit,
+        ];
 
     /// <summary>The units that need attention, with the reasons.</summary>
     public IEnumerable<UnitAttentionView> Attention() =>

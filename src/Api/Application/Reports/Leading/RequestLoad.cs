@@ -25,7 +25,9 @@ public sealed class RequestLoad(AnswerStore answers, ViewContexts views)
             where IsOfRequest(count) && OrganisationTypes.IsCell(tree.TypeAt(count.Unit, today))
             group count by count.Unit into cell
             select (Cell: cell.Key, Month: cell.Sum(count => count.InMonth), Year: cell.Sum(count => count.InYear));
-        var byPath = new ByUnit<(OrganisationId Cell, int Month, int Year)>(cells, cell => tree.PathAt(cell.Cell, today));
+        var byPath = new ByUnit<(OrganisationId Cell, int Month, int Year)>(cells, cell =>
+            tree.PathAt(cell.Cell, today)
+        );
         return unit =>
         {
             if (byPath[OrganisationDirectory.Everywhere].Count == 0)

@@ -166,7 +166,10 @@ public sealed class UnitQueries(
         {
             var readingLate = late.ReadAsync(unit);
             return new Overview(unit, await metricsReader.ReadAsync(unit), await readingLate, context);
-        }) with { Context = context };
+        }) with
+        {
+            Context = context,
+        };
 
     internal async Task<OverviewView> ViewAsync(Overview overview, IEnumerable<CampaignListView> running)
     {

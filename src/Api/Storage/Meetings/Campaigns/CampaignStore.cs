@@ -24,10 +24,14 @@ public sealed record StoredCampaign(
     string State,
     Instant LaunchedAt,
     int Total,
-    CampaignLaunched Launch,
+    string LaunchJson,
     int Moves,
     int NotifiedMoves
-);
+)
+{
+    /// <summary>Parsed on first use, because most readers of a list of campaigns need none.</summary>
+    public CampaignLaunched Launch => field ??= (CampaignLaunched)CaseJson.ReadEvents(LaunchJson)[0];
+}
 
 /// <summary>Enough of a campaign to choose it for a list.</summary>
 /// <param name="IsReadersWork">the reader has or had work in the launching case</param>
@@ -65,11 +69,6 @@ public sealed class CampaignStore(IDatabase database)
         select distinct a.person, p.name from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join persons p on p.id = a.person
         where w.case_id = $1:case and w.step = $2:text and w.state = 'open' and a.box in ('mine', 'queue') order by a.person
         """
-    );
-
-    /// <summary>The running campaigns are read every few seconds, and seldom change.</summary>
-    private static readonly Recent<string, CampaignLaunched> Launches = new(places: 1_024, json =>
-        (CampaignLaunched)CaseJson.ReadEvents(json)[0]
     );
 
     private const string Columns =
@@ -154,6 +153,7 @@ public sealed class CampaignStore(IDatabase database)
     {
         KeepsPlan = true,
     };
+
     // covers every procedure that the step opens
     private const string OpenCounts =
         "from sub_case_counts where parent = $1:case and step = $2:text and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')";
@@ -605,7 +605,7 @@ public sealed class CampaignStore(IDatabase database)
             row.Text(6),
             row.Instant(7),
             row.Int(8),
-            Launches.Of(row.Text(9)),
+            row.Text(9),
             row.Int(10),
             row.Int(11)
         );

@@ -114,7 +114,11 @@ public sealed class RatingStore(IDatabase database)
     /// <summary>Counts a year's ratings. They are counted again only when the records have changed.</summary>
     public async Task<YearRatings> CountAsync(int year, CancellationToken cancel = default)
     {
-        var stamp = await database.SingleAsync(ReadStamp.With(), row => (row.Long(0), row.Long(1), row.Long(2)), cancel);
+        var stamp = await database.SingleAsync(
+            ReadStamp.With(),
+            row => (row.Long(0), row.Long(1), row.Long(2)),
+            cancel
+        );
         if (counted.TryGetValue(year, out var known) && known.Stamp == stamp)
             return known.Ratings;
         var counts = new List<(string, RatingCount)>();

@@ -55,7 +55,8 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         $"select {UnindexedPath}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {UnindexedPath}"
     );
     private static readonly ManyStatement ReadPeriods = new($"select distinct period {Meetings}");
-    private const string OfMonth = "procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text";
+    private const string OfMonth =
+        "procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text";
 
     // Reads only the index by period. A row for each outcome is much quicker than one for each cell.
     private static readonly Statement ReadMonth = new(
@@ -90,7 +91,11 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         """
     );
 
-    public async Task<OrganisationProfiles> ProfilesAsync(IEnumerable<OrganisationId> organisations, DateOnly on, CancellationToken cancel)
+    public async Task<OrganisationProfiles> ProfilesAsync(
+        IEnumerable<OrganisationId> organisations,
+        DateOnly on,
+        CancellationToken cancel
+    )
     {
         var profiles = new Dictionary<OrganisationId, CellProfile>();
         var seats = new Dictionary<OrganisationId, int>();

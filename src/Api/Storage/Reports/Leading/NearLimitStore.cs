@@ -29,7 +29,10 @@ public sealed class NearLimitStore(IDatabase database, ReferenceDataCache refere
     {
         var automaticSpans = referenceData.Current.Definitions.AutomaticSpans.ToHashSet();
         var limits = new List<NearLimits>();
-        await database.ReadAsync(default, new Query(Read.With(today, today.AddDays(Days), path, UnitPaths.EndOf(path)), Add));
+        await database.ReadAsync(
+            default,
+            new Query(Read.With(today, today.AddDays(Days), path, UnitPaths.EndOf(path)), Add)
+        );
         return new(limits, near => near.UnitPath);
 
         void Add(Row row)

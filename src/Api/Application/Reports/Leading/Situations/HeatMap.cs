@@ -23,7 +23,7 @@ internal sealed partial class HeatMap
         this.top = top;
         this.indicators = indicators;
         this.followUps = followUps;
-        units =             [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))];
+        units = [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))];
     }
 
     private ViewContext Context => top.Context;
