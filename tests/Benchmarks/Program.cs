@@ -24,7 +24,7 @@ try
     {
         await using (databases)
         {
-            if (options.Measure is "parts" && databases is SqliteDatabases)
+            if (options.Measure is "parts")
                 await PartsBenchmark.RunAsync(databases, TimeSpan.FromSeconds(options.Seconds));
             var lap = TimeSpan.FromSeconds(options.Seconds);
             if (options.Measure is "hour" or "all")

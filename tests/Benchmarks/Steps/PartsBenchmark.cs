@@ -1,14 +1,17 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
 using Procedures.Api.Storage.Cases.History;
 using Procedures.Api.Storage.Cases.Projecting;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Database.Cryptography;
+using Procedures.Api.Storage.Rules;
 using Procedures.Benchmarks.Approval;
 using Procedures.Running;
 
 namespace Procedures.Benchmarks.Steps;
 
-/// <summary>Where the time of a step goes, without a database: what is read, decided, and made into rows. One thread.</summary>
+/// <summary>Where the time of a step goes: what is read, decided and made into rows, and what the database takes at least. One thread.</summary>
 internal static class PartsBenchmark
 {
     public static async Task RunAsync(Databases databases, TimeSpan time)
@@ -19,14 +22,16 @@ internal static class PartsBenchmark
         var referenceData = host.ReferenceData;
         var definition = referenceData.Definitions.Latest(ApprovalWork.Procedure)!;
         var now = host.Clock.Now;
+        var cipher = new DataCipher { Keys = new([RandomNumberGenerator.GetBytes(AesBox.KeyBytes)]) };
         var table = new Table(
-            $"Parts of a step, microseconds (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            $"Parts of a step, {databases.Name}, microseconds (idle before: {Table.Percent(await Machine.IdleAsync())})",
             "step",
             "read state",
             "decide",
             "write state",
             "write events",
             "pack",
+            "encrypt",
             "hash",
             "project",
             "all rows"
@@ -51,13 +56,16 @@ internal static class PartsBenchmark
                 accepted.Events
             );
             var payload = CaseJson.WriteUtf8(accepted.Events);
+            var state = CaseJson.WriteUtf8(after);
+            var (packedPayload, packedState) = (Packed.Of(payload), Packed.Of(state));
             table.Row(
                 current is OpenCase ? "open" : previous!.WorkItems.First().Value.Step,
                 previous is null ? "" : Microseconds(() => CaseJson.ReadState(Packed.Open(packed))),
                 Microseconds(() => Decide(previous, current)),
                 Microseconds(() => CaseJson.WriteUtf8(after)),
                 Microseconds(() => CaseJson.WriteUtf8(accepted.Events)),
-                Microseconds(() => Packed.Of(payload)),
+                Microseconds(() => (Packed.Of(payload), Packed.Of(state))),
+                Microseconds(() => (cipher.Encrypt(packedPayload), cipher.Encrypt(packedState))),
                 Microseconds(() =>
                     EventChain.HashOf(after.Id, entry, 1, EventChain.DigestOf(payload), EventChain.Start)
                 ),
@@ -80,6 +88,11 @@ internal static class PartsBenchmark
             command = ApprovalWork.Next(before);
         }
 
+        var read = new Statement("select version from register_version where id = 1");
+        var roundTrip = Microseconds(() => host.Store.SingleAsync(read.With(), row => row.Long(0)).GetAwaiter().GetResult());
+        var commit = Microseconds(() => host.Store.WriteAsync([ReferenceDataCache.Invalidating()]).GetAwaiter().GetResult());
+        Console.WriteLine($"\nThe smallest read takes {roundTrip}, and the smallest commit {commit}.");
+
         Decision Decide(CaseState? previous, Command current)
         {
             var facts = referenceData.Facts();
@@ -89,7 +102,8 @@ internal static class PartsBenchmark
 
         string Microseconds(Func<object> part)
         {
-            for (var i = 0; i < 2_000; i++)
+            // the runtime optimises code only after it has run for a while
+            for (var warming = Stopwatch.StartNew(); warming.Elapsed < time / 2; )
                 part();
             var started = Stopwatch.GetTimestamp();
             var count = 0;

@@ -20,7 +20,6 @@ public sealed partial class SizeTests
         "ImportCommands",
         "PaperRegisterQueries",
         "PublishingCommands",
-        "UnitMetricsReader",
         "WorkItemQueries",
     ];
 
