@@ -37,7 +37,12 @@ public sealed class ReportPartsTests
                 Status = CaseStatus.Finished,
                 Days = round % 2 == 0 ? null : random.Next(400),
                 Limits = new(HasMet: true, HasMissed: false, Day()),
-                Tasks = [.. Some(() => new StepTime(Text(), Day() ?? default, Day()) { Due = Day(), Return = new(Text(), Text()) })],
+                Tasks =
+                [
+                    .. Some(() =>
+                        new StepTime(Text(), Day() ?? default, Day()) { Due = Day(), Return = new(Text(), Text()) }
+                    ),
+                ],
                 Values =
                 [
                     .. Some(() => new ReportedValue(Text(), ReportType.Number, random.Next() / -100m, null)),
@@ -47,7 +52,9 @@ public sealed class ReportPartsTests
 
             var read = ReportedCaseFormat.Read(written.Id, written.Organisation, ReportedCaseFormat.Write(written))!;
 
-            (read.Version, read.OpenedAt, read.Days, read.Limits).ShouldBe((written.Version, written.OpenedAt, written.Days, written.Limits));
+            (read.Version, read.OpenedAt, read.Days, read.Limits).ShouldBe(
+                (written.Version, written.OpenedAt, written.Days, written.Limits)
+            );
             read.Tasks.ShouldBe(written.Tasks);
             read.Values.ShouldBe(written.Values);
         }
@@ -66,7 +73,8 @@ public sealed class ReportPartsTests
         var byUnit = new ByUnit<string>(paths, path => path);
 
         foreach (var unit in Enumerable.Range(0, 300).Select(_ => Path()))
-            byUnit[unit].ShouldBe(paths.Where(path => path.StartsWith(unit, StringComparison.Ordinal)), ignoreOrder: true);
+            byUnit[unit]
+                .ShouldBe(paths.Where(path => path.StartsWith(unit, StringComparison.Ordinal)), ignoreOrder: true);
 
         string Path() => $"/{string.Concat(random.GetItems<string>(["1/", "10/", "2/", "21/"], random.Next(4)))}";
     }

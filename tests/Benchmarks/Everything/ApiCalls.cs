@@ -49,6 +49,8 @@ internal static class ApiCalls
 
         public async Task<JsonElement> CallAsync(HttpMethod method, string address, HttpContent? content)
         {
+            // with a known length, a body that is too large gets an answer instead of a broken connection
+            await (content?.LoadIntoBufferAsync() ?? Task.CompletedTask);
             using var request = new HttpRequestMessage(method, address) { Content = content };
             using var response = await client.SendAsync(request);
             if (!response.IsSuccessStatusCode)

@@ -105,7 +105,7 @@ internal static class EverythingBenchmark
         );
         var slowestFirst = visits.Select(visit => visit.Timing).OrderByDescending(timing => timing.Measured.LaterMs);
         Timing.Print("Pages and routes", sides, slowestFirst);
-        PrintList("Not visited", unvisited);
+        PrintList("Not visited", unvisited.Where(route => options.Only.IsMatch(route)));
         return
         [
             .. visitors.SelectMany(visitor => visitor.Faults).Distinct(),

@@ -42,7 +42,11 @@ internal static partial class OperatorCommands
             var line = CommandLines(side, folder).Single(line => line[0] == name);
             var (exitCode, output) = await side.TimeAsync($"command {name}", UserName, () => RunAsync(side, line));
             // "doctor" finds fault with a demo, which has no backup
-            if (exitCode != 0 && name != "doctor")
+            if (exitCode == 0 || name == "doctor")
+                continue;
+            side.Times.Remove(($"command {name}", UserName));
+            // an earlier build may lack a command
+            if (side.Folder == sides.Measured.Folder)
                 faults.Add($"\"{name}\" fails on the {side.Name}: {output}");
         }
         foreach (var (name, reason) in LeftOut.Where(command => only.IsMatch($"command {command.Key}")))

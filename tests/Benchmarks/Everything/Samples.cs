@@ -8,6 +8,8 @@ internal static class Samples
 {
     private const int ArticlesOnPage = 4;
 
+    private static readonly string[] GivenNames = ["An", "Bình", "Cường", "Dũng", "Hải", "Khang", "Lâm"];
+
     private static readonly string[] Clauses =
     [
         "Chi bộ họp và cho ý kiến về hồ sơ của người xin vào Đảng trong thời hạn {0} ngày làm việc, kể từ ngày chi ủy báo cáo rằng hồ sơ đã đủ.",
@@ -25,16 +27,16 @@ internal static class Samples
         return file;
     }
 
-    /// <summary>A list of new members of one cell. The lists of different rounds share nobody.</summary>
+    /// <summary>A list of probationary members of one cell, who need no second approval. The lists of different rounds share nobody.</summary>
     public static byte[] Members(int rows, string cellCode, int round)
     {
         var lines = Enumerable
             .Range(round * rows, rows)
             .Select(row =>
-                $"Mẫu Văn {Api.Host.Demo.DemoPeople.NameOf(row).Split(' ')[^1]},"
-                + $"{new DateOnly(1930, 1, 1).AddDays(row % 18_000):dd'/'MM'/'yyyy},01/12/2000,01/12/2001,{cellCode},{row:000000}-THU"
+                $"Mẫu {GivenNames[round % GivenNames.Length]} {GivenNames[row % GivenNames.Length]},"
+                + $"{new DateOnly(1930, 1, 1).AddDays(row % 18_000):dd'/'MM'/'yyyy},01/12/2025,Dự bị,{cellCode},{row:000000}-THU"
             );
-        const string head = "Họ và tên,Ngày sinh,Ngày vào Đảng,Ngày chính thức,Mã chi bộ,Số lý lịch";
+        const string head = "Họ và tên,Ngày sinh,Ngày vào Đảng,Tình trạng,Mã chi bộ,Số lý lịch";
         return Encoding.UTF8.GetBytes(string.Join('\n', lines.Prepend(head)));
     }
 

@@ -56,7 +56,7 @@ internal static class ReportsBenchmark
             await program.IdleAsync();
             foreach (var user in new[] { Province, Commune })
                 await VisitAsync(side, program, user);
-            memory.Add($"{Table.Size(program.Resident)} for the {side.Name}");
+            memory.Add($"{Table.Size(program.Resident)} ({side.Name})");
             using var client = await program.ClientAsync(Province);
             var list = new
             {

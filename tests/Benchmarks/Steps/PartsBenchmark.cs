@@ -89,8 +89,12 @@ internal static class PartsBenchmark
         }
 
         var read = new Statement("select version from register_version where id = 1");
-        var roundTrip = Microseconds(() => host.Store.SingleAsync(read.With(), row => row.Long(0)).GetAwaiter().GetResult());
-        var commit = Microseconds(() => host.Store.WriteAsync([ReferenceDataCache.Invalidating()]).GetAwaiter().GetResult());
+        var roundTrip = Microseconds(() =>
+            host.Store.SingleAsync(read.With(), row => row.Long(0)).GetAwaiter().GetResult()
+        );
+        var commit = Microseconds(() =>
+            host.Store.WriteAsync([ReferenceDataCache.Invalidating()]).GetAwaiter().GetResult()
+        );
         Console.WriteLine($"\nThe smallest read takes {roundTrip}, and the smallest commit {commit}.");
 
         Decision Decide(CaseState? previous, Command current)

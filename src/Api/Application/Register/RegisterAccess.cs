@@ -21,9 +21,11 @@ internal static class RegisterAccess
     )
     {
         // Maintaining the tree within their own area is an organisation officer's job, and it gives them no new access.
-        var mayGain = guard.By.Administrator || guard.OwnPosts.Any(post => guard.Posts.Oversees(post.Role));
-        Position[] posts = mayGain && after is not null ? [.. guard.Posts.Gained(before, after, guard.Today)] : [];
-        Text[] moves = mayGain && after is not null ? [.. Moves(before, after)] : [];
+        var mayGain =
+            after is not null
+            && (guard.By.Administrator || guard.OwnPosts.Any(post => guard.Posts.Oversees(post.Role)));
+        Position[] posts = mayGain ? [.. guard.Posts.Gained(before, after!, guard.Today)] : [];
+        Text[] moves = mayGain ? [.. Moves(before, after!)] : [];
         // this decides who approves for the whole installation, so nobody changes it alone
         if (after is not null && after.OfficeAt(guard.Today) is var office && office != before.OfficeAt(guard.Today))
             moves = [.. moves, HighestOffice(after.LabelOf(office))];

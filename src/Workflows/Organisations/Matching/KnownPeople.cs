@@ -53,7 +53,8 @@ public sealed class KnownPeople
     private const int Personal = 1,
         Card = 2,
         Number = 3,
-        Plain = 4;
+        NameAndYear = 4,
+        NameAndBirthday = 5;
     private const int MaxSlipInYears = 10;
 
     private readonly Dictionary<long, int> heads = [];
@@ -107,10 +108,12 @@ public sealed class KnownPeople
         List<int> exact = [],
             near = [];
         var similarLine = 0;
-        foreach (var index in Chain(Plain, keys.Plain))
+        // a date that agrees or has a slip shares the year, or else the day and month
+        var alike = Chain(NameAndYear, YearKey(keys, born)).Union(Chain(NameAndBirthday, BirthdayKey(keys, born)));
+        foreach (var index in alike.OrderDescending())
         {
             var entry = entries[index];
-            if (entry.Born < 0 || Differ(entry.Personal, keys.Personal))
+            if (Differ(entry.Personal, keys.Personal))
                 continue;
             var known = new KnownDay(DateOnly.FromDayNumber(entry.Born), entry.Part);
             var sameName = entry.Name == keys.Name;
@@ -229,8 +232,16 @@ public sealed class KnownPeople
         Link(Personal, keys.Personal, index);
         Link(Card, keys.Card, index);
         Link(Number, keys.Number, index);
-        Link(Plain, keys.Plain, index);
+        if (keys is not { Born: { } born, Plain: not 0 })
+            return;
+        Link(NameAndYear, YearKey(keys, born), index);
+        Link(NameAndBirthday, BirthdayKey(keys, born), index);
     }
+
+    private static long YearKey(PersonKeys keys, KnownDay born) => unchecked(keys.Plain * 10_007 + born.First.Year);
+
+    private static long BirthdayKey(PersonKeys keys, KnownDay born) =>
+        unchecked(keys.Plain * 10_007 + born.First.Month * 100 + born.First.Day);
 
     private void Link(int kind, long key, int index)
     {

@@ -368,7 +368,7 @@ public sealed class ImportCommands(
     /// <summary>Updates the database's statistics, and re-routes open tasks if needed.</summary>
     private async Task AfterCommitAsync(Import import, bool needsRerouting)
     {
-        await database.UpdateStatisticsAsync(default);
+        await database.UpdateStaleStatisticsAsync(default);
         // a list of members may have changed names, which posts and cases follow
         if (!needsRerouting && import.Kind != ListKind.Members)
             return;

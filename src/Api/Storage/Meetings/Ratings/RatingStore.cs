@@ -136,7 +136,7 @@ public sealed class RatingStore(IDatabase database)
     }
 
     /// <summary>Returns the next page of ratings in one organisation, after a given record.</summary>
-    /// <param name="path">the path as <see cref="OfAsync"/> returns it</param>
+    /// <param name="path">the path as <see cref="CountAsync"/> returns it</param>
     /// <param name="grade">null: all</param>
     public async Task<List<StoredRating>> AtAsync(
         int year,

@@ -42,7 +42,7 @@ internal static class ImportStatements
     public static readonly Statement Joining = new(
         $"""
         select organisation, valid_from, record from import_rows where {IsNewPerson}
-        and organisation in (select cell from persons where state = 'official') order by number
+        and exists (select 1 from persons p where p.cell = import_rows.organisation and p.state = 'official') order by number
         """
     );
     public static readonly Statement Leaving = new(

@@ -58,19 +58,14 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     private const string OfMonth =
         "procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text";
 
-    // Reads only the index by period. A row for each outcome is much quicker than one for each cell.
+    // The first half reads only the index by period, and gives the cells of each outcome in one row, which is much quicker.
+    // The second half gives each open case that is late, with its step.
     private static readonly Statement ReadMonth = new(
         $"""
-        select outcome, string_agg(unit_path, ' ') from {CaseRows.ForAnybody} c
+        select string_agg(unit_path, ' '), outcome, null, null from {CaseRows.ForAnybody} c
         where {OfMonth} and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}') group by outcome
-        """
-    )
-    {
-        KeepsPlan = true,
-    };
-    private static readonly Statement ReadLate = new(
-        $"""
-        select c.unit_path, c.definition_version, min(d."of")
+        union all
+        select c.unit_path, null, c.definition_version, min(d."of")
         from (select id, unit_path, definition_version from {CaseRows.ForAnybody} c where {OfMonth} and outcome is null and (status || '') = 'running') c
         cross join deadlines d
         where d.case_id = c.id and d.due < $5:day and {DeadlineRow.IsNotExcusedOn("$5")} and d.{ByClass.Unrestricted}
@@ -190,33 +185,33 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     )
     {
         var definitions = referenceData.Current.Definitions;
-        var end = UnitPaths.EndOf(path);
         var byMonth = months.ToDictionary(month => month, _ => new Dictionary<string, OwedMeeting>());
-        var queries = new List<Query>();
-        foreach (var procedure in definitions.ProceduresFeeding(FigureFeed.RegularMeetings))
-        foreach (var (month, byCell) in byMonth)
-        {
-            queries.Add(new(ReadMonth.With(procedure, month.Id, path, end), row => Add(row, month, byCell)));
-            queries.Add(new(ReadLate.With(procedure, month.Id, path, end, today), row => MarkOverdue(row, byCell)));
-        }
+        var queries =
+            from procedure in definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
+            from month in byMonth.Keys
+            select new Query(ReadMonth.With(procedure, month.Id, path, UnitPaths.EndOf(path), today), row =>
+                Add(row, month)
+            );
         await database.ReadAllAsync(queries);
         return [.. byMonth.Values.SelectMany(byCell => byCell.Values)];
 
-        static void Add(Row row, Period month, Dictionary<string, OwedMeeting> byCell)
+        void Add(Row row, Period month)
         {
-            var outcome = row.TextOrNull(0);
-            foreach (var cell in row.Text(1).Split(' '))
-                if (outcome == PeriodMeeting.Held || !byCell.ContainsKey(cell))
-                    byCell[cell] = new(cell, month, outcome);
+            var byCell = byMonth[month];
+            var (outcome, isOverdue) = (row.TextOrNull(1), IsLateAtMeeting(row));
+            foreach (var cell in row.Text(0).Split(' '))
+                if (
+                    outcome == PeriodMeeting.Held
+                    || !byCell.TryGetValue(cell, out var known)
+                    || (isOverdue && known.Outcome is null)
+                )
+                    byCell[cell] = new(cell, month, outcome) { IsOverdue = isOverdue };
         }
 
         // A cell that is late only with the papers after its meeting has met.
-        void MarkOverdue(Row row, Dictionary<string, OwedMeeting> byCell)
-        {
-            var isAtMeeting = definitions.Find(row.Text(1))?.Nodes.GetValueOrDefault(row.Text(2)) is Meeting;
-            if (isAtMeeting && byCell.GetValueOrDefault(row.Text(0)) is { Outcome: null } open)
-                byCell[open.CellPath] = open with { IsOverdue = true };
-        }
+        bool IsLateAtMeeting(Row row) =>
+            row.TextOrNull(3) is { } lateStep
+            && definitions.Find(row.Text(2))?.Nodes.GetValueOrDefault(lateStep) is Meeting;
     }
 
     /// <summary>The whole months, or quarters, of a period that have begun.</summary>
