@@ -58,6 +58,7 @@ internal static partial class OperatorCommands
     private static string[][] CommandLines(Side side, TemporaryFolder folder)
     {
         var data = $"--{side.Database.Setting}={side.Database.Connection}";
+        var key = $"--Backup:Key={Convert.ToBase64String(new byte[32])}";
         var backup = folder.File($"{side.Name}.backup");
         var elsewhere = Directory.CreateDirectory(folder.File("copies")).FullName;
         return
@@ -66,8 +67,8 @@ internal static partial class OperatorCommands
             ["doctor", data],
             ["check-encryption", data],
             ["changes", side.Folder, data],
-            ["backup", backup, data],
-            ["copy-backup", backup, data, $"--Backup:CopyTo={elsewhere}"],
+            ["backup", backup, data, key],
+            ["copy-backup", backup, data, key, $"--Backup:CopyTo={elsewhere}"],
             ["test-copy", folder.File($"{side.Name}.test"), data],
             ["reset-administrator", "--user-name", "quantri", data],
             ["replace-keys", data],

@@ -14,6 +14,16 @@ namespace Procedures.Api.Application.Designing;
 /// <summary>Reads the published procedures: what they are, who may start one and with which form.</summary>
 public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dryRuns, ViewContexts views, DemoMode demo)
 {
+    /// <summary>For a list to choose from. Unlike <see cref="List"/>, it need not ask every organisation who may start a case.</summary>
+    public IReadOnlyList<(string Id, string Name)> Names(Language language) =>
+        [.. definitions.Published.Select(definition => (definition.Id, definition.Name.In(language)))];
+
+    public bool MayStartAny(Viewer viewer)
+    {
+        var context = views.Context(viewer, Language.Vietnamese);
+        return definitions.Published.Any(definition => StartPermissions.OrganisationsFor(definition, context).Any());
+    }
+
     public IReadOnlyList<ProcedureRowView> List(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);

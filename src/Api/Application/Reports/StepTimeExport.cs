@@ -20,8 +20,7 @@ internal sealed class StepTimeExport(ReportSelector selector, ProcedureQueries p
     )
     {
         // If no procedure is given, use the first one, as the page does.
-        var procedure = filter["procedure"]
-            ?? procedures.List(viewer, language).Select(listed => listed.Id).FirstOrDefault();
+        var procedure = filter["procedure"] ?? procedures.Names(language).Select(listed => listed.Id).FirstOrDefault();
         if (procedure is null)
             return null;
         var query = ReportQuery.Read(filter) with { Procedure = procedure };

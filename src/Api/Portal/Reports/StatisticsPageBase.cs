@@ -49,6 +49,6 @@ public abstract class StatisticsPageBase : PortalPage
         var query = ReportQuery.Read(Http.Request.Query.FilterOf(SearchProtector)) with { SealedWords = SealedSearch };
         if (query.Procedure.Length > 0)
             return query;
-        return query with { Procedure = Catalogue.List(Viewer, Language).Select(row => row.Id).FirstOrDefault("") };
+        return query with { Procedure = Catalogue.Names(Language).Select(row => row.Id).FirstOrDefault("") };
     }
 }

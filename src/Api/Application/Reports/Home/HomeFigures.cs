@@ -71,7 +71,10 @@ internal static class HomeFigures
     public static HomeFigure? Meetings(Overview overview)
     {
         var (unit, metrics, _, context) = overview;
-        if (metrics.Meetings.Months.LastOrDefault(period => metrics.Meetings.Owed(unit, period).Any()) is not { } month)
+        if (
+            metrics.Meetings.Months.LastOrDefault(period => metrics.Meetings.Owed(unit, period).Count > 0)
+            is not { } month
+        )
             return null;
         var met = overview.View(metrics.Meetings.Met(unit, month));
         var paused = overview.View(metrics.Find(unit, UnitFigure.Paused));

@@ -142,7 +142,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     private UnitFigure Proposals(OrganisationId unit)
     {
         var list = FigureQueries.ListAddress(Figure.Proposals, unit, new(Meetings.Months[0].Start, today));
-        var count = OpenProposals[Tree.PathAt(unit, today)].Count();
+        var count = OpenProposals[Tree.PathAt(unit, today)].Count;
         return new(
             UnitFigure.OpenProposals,
             new("Kiến nghị chưa trả lời", "Unanswered proposals"),

@@ -161,7 +161,7 @@ public sealed class KnownFigureQueries(
         var madeFull = new ByUnit<CountedMember>(book.MadeFull(days), member => tree.PathAt(member.Cell, member.From));
         return (_, unit) =>
             FigureNumber.OfEvents(
-                madeFull[tree.PathAt(unit, days.Last)].Count(),
+                madeFull[tree.PathAt(unit, days.Last)].Count,
                 days,
                 book.Begins(tree.WithinAt(unit, days.Last))
             );

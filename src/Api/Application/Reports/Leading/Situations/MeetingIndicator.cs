@@ -64,7 +64,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
     {
         var month = MonthOf(unit);
         var figure = Meetings.NotMetFigure(unit, month);
-        var share = $"{Number(figure.Number.N)}/{Number(Meetings.Owed(unit, month).Count())}";
+        var share = $"{Number(figure.Number.N)}/{Number(Meetings.Owed(unit, month).Count)}";
         var words =
             month == Meetings.LastMonth
                 ? Context.Say(
@@ -122,7 +122,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
     /// <summary>The cells that have met or still have time, out of all that owe the meeting.</summary>
     private FigureNumber InTime(OrganisationId unit, Period month)
     {
-        var owed = Meetings.Owed(unit, month).Count();
+        var owed = Meetings.Owed(unit, month).Count;
         return owed == 0 ? FigureNumber.Unknown : new(owed - Meetings.NotMet(unit, month).Count(), owed);
     }
 
