@@ -3046,9 +3046,13 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .HasDatabaseName("ix_records_kind_valid_from_unit_path")
                     .HasFilter("kind <> 'card'");
 
+                b.HasIndex("Kind", "Year", "UnitPath")
+                    .HasDatabaseName("ix_records_kind_year_unit_path")
+                    .HasFilter("year is not null");
+
                 b.HasIndex("Kind", "Year", "UnitPath", "Object", "Grade", "State")
                     .HasDatabaseName("ix_records_kind_year_unit_path_object_grade_state")
-                    .HasFilter("year is not null");
+                    .HasFilter("kind = 'rating'");
 
                 b.ToTable("records");
             });

@@ -56,7 +56,7 @@ public sealed class RatingStore(IDatabase database)
     private const string IsValidRating =
         "r.kind = 'rating' and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
-    // reads only the index by year, in its order
+    // reads only the index of ratings, in its order
     private static readonly Statement ReadCounts = new(
         """
         select r.unit_path, r.object, r.grade, count(*), count(r.state) from records r
@@ -123,7 +123,9 @@ public sealed class RatingStore(IDatabase database)
             return known.Ratings;
         var counts = new List<(string, RatingCount)>();
         await database.ReadAsync(cancel, new Query(ReadCounts.With(year), Add));
-        return (counted[year] = (stamp, new(counts))).Item2;
+        var ratings = new YearRatings(counts);
+        counted[year] = (stamp, ratings);
+        return ratings;
 
         void Add(Row row)
         {

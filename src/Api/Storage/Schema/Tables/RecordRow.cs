@@ -88,7 +88,15 @@ internal sealed class RecordRow
             builder.HasIndex(row => row.PersonalKey).HasFilter("personal_key is not null");
             builder.HasIndex(row => row.CardKey).HasFilter("card_key is not null");
             builder.HasIndex(row => new { row.Kind, row.Number }).HasFilter("number is not null");
-            // the ratings of a year are counted from this index alone
+            builder
+                .HasIndex(row => new
+                {
+                    row.Kind,
+                    row.Year,
+                    row.UnitPath,
+                })
+                .HasFilter("year is not null");
+            // The ratings of a year are counted from this index alone. Other kinds may have texts that are too long for an index.
             builder
                 .HasIndex(row => new
                 {
@@ -99,7 +107,7 @@ internal sealed class RecordRow
                     row.Grade,
                     row.State,
                 })
-                .HasFilter("year is not null");
+                .HasFilter("kind = 'rating'");
             builder.HasIndex(row => row.Replaces).HasFilter("replaces is not null");
         }
     }
