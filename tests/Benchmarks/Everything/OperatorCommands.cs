@@ -15,6 +15,7 @@ internal static partial class OperatorCommands
         ["demo"] = "it is the start of the server",
         ["make-keys"] = "it writes the machine's settings",
         ["set-address"] = "it writes the machine's settings",
+        ["copy-backup"] = "it needs another disk",
         ["change-database-key"] = "the demo has no key",
         ["carry-over"] = "it needs an earlier version's restore",
         ["create-administrator"] = "the demo has one",
@@ -60,7 +61,6 @@ internal static partial class OperatorCommands
         var data = $"--{side.Database.Setting}={side.Database.Connection}";
         var key = $"--Backup:Key={Convert.ToBase64String(new byte[32])}";
         var backup = folder.File($"{side.Name}.backup");
-        var elsewhere = Directory.CreateDirectory(folder.File("copies")).FullName;
         return
         [
             ["check", Path.Combine(side.Folder, "workflows", "admission")],
@@ -68,7 +68,6 @@ internal static partial class OperatorCommands
             ["check-encryption", data],
             ["changes", side.Folder, data],
             ["backup", backup, data, key],
-            ["copy-backup", backup, data, key, $"--Backup:CopyTo={elsewhere}"],
             ["test-copy", folder.File($"{side.Name}.test"), data],
             ["reset-administrator", "--user-name", "quantri", data],
             ["replace-keys", data],
