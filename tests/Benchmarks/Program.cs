@@ -49,8 +49,8 @@ try
                 Environment.ExitCode = 1;
             if (options.Measure is "uploads" or "all" && !await UploadsBenchmark.RunAsync(databases))
                 Environment.ExitCode = 1;
-            if (options.Measure is "reports" or "all")
-                await ReportsBenchmark.RunAsync(databases, options);
+            if (options.Measure is "reports" or "all" && !await ReportsBenchmark.RunAsync(databases, options))
+                Environment.ExitCode = 1;
             if (options.Measure is "rehearsal" or "all")
                 await RehearsalBenchmark.RunAsync(databases);
             if (options.Measure is "checks" or "all")

@@ -58,6 +58,10 @@ internal static class EverythingBenchmark
             List<(string When, long Baseline, long Measured)> memory = [("idle", baseline.Resident, measured.Resident)];
             faults.AddRange(await VisitAsync(sides, baseline, measured, options));
             memory.Add(("after the visits", baseline.Resident, measured.Resident));
+            if (options.Only.IsMatch("leaders"))
+                faults.AddRange(await LeaderPages.RunAsync(measured, databases));
+            if (options.Only.IsMatch("exports"))
+                await ExportLimits.RunAsync(measured, databases);
             faults.AddRange(await ActAsync(sides, baseline, measured, options));
             memory.Add(("after the acts", baseline.Resident, measured.Resident));
 

@@ -40,6 +40,17 @@ internal static class Samples
         return Encoding.UTF8.GetBytes(string.Join('\n', lines.Prepend(head)));
     }
 
+    /// <summary>Last year's ratings of people who are not in the register, so each row is looked up and reported.</summary>
+    public static byte[] Ratings(int rows)
+    {
+        var lines = Enumerable
+            .Range(0, rows)
+            .Select(row =>
+                $"Mẫu {GivenNames[row % GivenNames.Length]},{new DateOnly(1930, 1, 1).AddDays(row):dd'/'MM'/'yyyy},2025,Hoàn thành tốt nhiệm vụ"
+            );
+        return Encoding.UTF8.GetBytes(string.Join('\n', lines.Prepend("Họ và tên,Ngày sinh,Năm,Xếp loại")));
+    }
+
     /// <summary>A regulation as a Word file.</summary>
     public static byte[] Regulation(int pages, bool isNumbered = true)
     {

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Procedures.Api.Host.Demo;
 using Procedures.Benchmarks.Approval;
 using Procedures.Benchmarks.Filling;
+using Procedures.Benchmarks.Hour;
 using Procedures.Benchmarks.Running;
 
 namespace Procedures.Benchmarks.Everything;
@@ -25,7 +26,11 @@ internal static class UploadsBenchmark
         int Usual,
         int TooLarge,
         Func<int, Func<HttpClient, Task>> Prepare
-    );
+    )
+    {
+        /// <summary>The API has no route for it.</summary>
+        public bool IsOnPage { get; init; }
+    }
 
     /// <returns>whether each grew at most twelvefold, and was refused past its limit</returns>
     public static async Task<bool> RunAsync(Databases databases)
@@ -52,7 +57,9 @@ internal static class UploadsBenchmark
         var areAllRight = true;
         foreach (var upload in Uploads(cell))
         {
-            using var client = await program.ClientAsync(upload.UserName);
+            using var client = await (
+                upload.IsOnPage ? program.BrowserAsync(upload.UserName) : program.ClientAsync(upload.UserName)
+            );
             // the first call compiles the code
             await MeasureAsync(program, client, upload.Prepare(upload.Usual));
             var usual = await MeasureAsync(program, client, upload.Prepare(upload.Usual));
@@ -88,6 +95,12 @@ internal static class UploadsBenchmark
             new("members, in rows", Officer, 2_000, 800_000, rows =>
                 With(Samples.Members(rows, cell, round: 0), (api, file) => api.PreviewMembersAsync(file))
             ),
+            new("earlier ratings, in rows", Officer, 400, 20_000, rows =>
+                With(Samples.Ratings(rows), PreviewRatingsAsync)
+            )
+            {
+                IsOnPage = true,
+            },
             new("a regulation, in pages", Administrator, 50, 5_000, pages => Regulation(pages, isNumbered: true)),
             new("the same without numbers", Administrator, 50, 5_000, pages => Regulation(pages, isNumbered: false)),
             new("a template, in letters", Administrator, 5_000, 4 * Megabyte, letters =>
@@ -109,6 +122,24 @@ internal static class UploadsBenchmark
             With(Samples.Regulation(pages, isNumbered), (api, file) => api.CompareRegulationAsync(file, ++number));
 
         static Func<HttpClient, Task> With<T>(T file, Func<HttpClient, T, Task> send) => api => send(api, file);
+    }
+
+    private static async Task PreviewRatingsAsync(HttpClient browser, byte[] file)
+    {
+        var address = new Uri("/members/import", UriKind.Relative);
+        var fields = PageForm.With("kind", await browser.GetStringAsync(address));
+        fields["kind"] = "rating-of-member";
+        using var form = new MultipartFormDataContent { { new ByteArrayContent(file), "file", "xep-loai.csv" } };
+        foreach (var (name, value) in fields)
+            form.Add(new StringContent(value), name);
+        using var response = await browser.PostAsync(address, form);
+        if (
+            (await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync()).Contains(
+                "errors-title",
+                StringComparison.Ordinal
+            )
+        )
+            throw new HttpRequestException("The page refuses the ratings.");
     }
 
     /// <summary>The approval, with further copies of its examination in a row.</summary>

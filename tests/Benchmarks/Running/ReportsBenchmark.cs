@@ -1,3 +1,4 @@
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Benchmarks.Everything;
 using static Procedures.Api.Storage.Database.Column;
@@ -10,7 +11,10 @@ namespace Procedures.Benchmarks.Running;
 /// </summary>
 internal static class ReportsBenchmark
 {
-    private const int Rounds = 10;
+    private const int Rounds = 40;
+    private const double TimesHomePage = 3;
+    private const double TimesAtTenfold = 1.5;
+    private const string Home = "/";
     private const string Province = "bithu.tinh";
     private const string Commune = "bithu.xa01";
     private const string Report = "/statistics?procedure=admission";
@@ -41,7 +45,8 @@ internal static class ReportsBenchmark
     ];
 
     /// <summary>Compares the province with the small demo, or with the same province in an earlier build.</summary>
-    public static async Task RunAsync(Databases databases, Options options)
+    /// <returns>whether each page kept its limits</returns>
+    public static async Task<bool> RunAsync(Databases databases, Options options)
     {
         var sides = await Sides.PrepareAsync(databases, options.EarlierProgramFolder);
         var cases = options.Cases ?? 150_000;
@@ -50,13 +55,14 @@ internal static class ReportsBenchmark
         {
             await side.SettleAsync();
             if (side == sides.Measured || options.EarlierProgramFolder is not null)
-                await CopyAsync(side.Database, cases);
+                await CopyAsync(side.Database, first: 0, cases, withCommune: true);
             await databases.SettleAsync(side.Database);
             await using var program = await side.StartAsync();
             await program.IdleAsync();
             foreach (var user in new[] { Province, Commune })
-                await VisitAsync(side, program, user);
+                await VisitAsync(side, program, user, Pages);
             memory.Add($"{Table.Size(program.Resident)} ({side.Name})");
+            await VisitAsync(side, program, Province, [Home]);
             using var client = await program.ClientAsync(Province);
             var list = new
             {
@@ -70,17 +76,39 @@ internal static class ReportsBenchmark
         }
         Timing.Print($"Reports on {Table.Count(cases)} admissions, {databases.Name}", sides, sides.Timings);
         Console.WriteLine($"\nAfter the visits, the host holds {string.Join(", and ", memory)}.");
+
+        var measured = sides.Measured;
+        var isQuick = Pages.All(page => Median(page, Province) <= TimesHomePage * Median(Home, Province));
+        return await IsCommuneSteadyAsync(databases, measured, cases) && isQuick;
+
+        double Median(string page, string user) => measured.Times[(page, user)].LaterMs;
     }
 
-    private static async Task VisitAsync(Side side, PublishedProgram program, string user)
+    /// <summary>A commune's report must not grow slower with the cases of other communes.</summary>
+    private static async Task<bool> IsCommuneSteadyAsync(Databases databases, Side side, int cases)
+    {
+        await CopyAsync(side.Database, first: cases, 9 * cases, withCommune: false);
+        await databases.SettleAsync(side.Database);
+        var tenfold = new Side("tenfold", side.Folder, side.Database);
+        await using (var program = await tenfold.StartAsync())
+        {
+            await program.IdleAsync();
+            await VisitAsync(tenfold, program, Commune, Pages);
+        }
+        var sides = new Sides(side, tenfold);
+        Timing.Print($"The same commune among {Table.Count(10 * cases)} admissions", sides, sides.Timings);
+        return sides.Timings.All(timing => timing.Ratio <= TimesAtTenfold);
+    }
+
+    private static async Task VisitAsync(Side side, PublishedProgram program, string user, string[] pages)
     {
         using var browser = await program.BrowserAsync(user, opensFirstPage: false);
         for (var round = 0; round < Rounds; round++)
-            foreach (var page in Pages)
+            foreach (var page in pages)
                 await side.TimeAsync(page, user, () => browser.GetStringAsync(new Uri(page, UriKind.Relative)));
     }
 
-    private static async Task CopyAsync(Database database, int count)
+    private static async Task CopyAsync(Database database, int first, int count, bool withCommune)
     {
         await using var store = database.Open();
         var originals = await store.ListAsync(
@@ -93,12 +121,14 @@ internal static class ReportsBenchmark
             new Statement("select distinct cell, unit_path from persons order by cell").With(),
             row => (Id: row.Organisation(0), Path: row.Text(1))
         );
+        if (!withCommune)
+            cells.RemoveAll(cell => cell.Path.Contains($"/{DemoProvince.Commune}/", StringComparison.Ordinal));
         await ExecuteAsync(
             store,
             "create table report_copies as select id, id as original, number, organisation, unit_path from cases where 1 = 0"
         );
         string[] columns = ["id", "original", "number", "organisation", "unit_path"];
-        var rows = Enumerable.Range(0, count).Select(RowOf);
+        var rows = Enumerable.Range(first, count).Select(RowOf);
         await store.ImportAsync([new ImportTable("report_copies", columns, [Case, Case, Str, Int, Str], rows)]);
         await ExecuteAsync(store, CopySql);
 
