@@ -76,6 +76,19 @@ public sealed class DescriptorTests(AHost host)
     };
 
     [Theory]
+    [InlineData("/elsa/api/descriptors/activities", true)]
+    [InlineData("/elsa/api/workflow-definitions/by-definition-id/admission", true)]
+    [InlineData("/api/designer/vocabulary", true)]
+    [InlineData("/api/me", false)]
+    public async Task Only_the_designers_large_answers_are_compressed(string address, bool isCompressed)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, address);
+        request.Headers.AcceptEncoding.ParseAdd("gzip");
+        using var response = await (await host.AdministratorAsync()).SendAsync(request);
+        response.EnsureSuccessStatusCode().Content.Headers.ContentEncoding.Contains("gzip").ShouldBe(isCompressed);
+    }
+
+    [Theory]
     [InlineData("/elsa/api/descriptors/activities")]
     [InlineData("/api/designer/vocabulary")]
     public async Task An_unchanged_resource_returns_not_modified(string address)

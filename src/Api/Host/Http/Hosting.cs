@@ -22,6 +22,13 @@ internal static class Hosting
     /// <summary>An ordinary body is small; files have a limit of their own.</summary>
     private const long MaxBodyBytes = 2 * 1024 * 1024;
 
+    private static readonly string[] DesignerData =
+    [
+        "/api/designer/vocabulary",
+        "/elsa/api/descriptors/activities",
+        "/elsa/api/workflow-definitions/by-definition-id",
+    ];
+
     public static void AddHost(this WebApplicationBuilder builder)
     {
         var demo = DemoMode.Of(builder.Configuration);
@@ -46,6 +53,7 @@ internal static class Hosting
         });
         builder.WebHost.ConfigureKestrel(UseSiteCertificate);
         builder.Services.AddDataProtection().SetApplicationName("procedures").AddKeysFromStorage();
+        builder.Services.AddResponseCompression(options => options.EnableForHttps = true);
         builder.Services.AddSystemd();
         builder.Services.AddProxies(builder.Configuration);
         builder.Services.AddHsts(options => options.MaxAge = TimeSpan.FromDays(365));
@@ -62,6 +70,13 @@ internal static class Hosting
             options.SerializerOptions.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower));
         });
     }
+
+    /// <summary>
+    /// Only these large answers are compressed. They hold no secret, whereas the compressed size of a page could give one away (BREACH).
+    /// </summary>
+    private static bool IsDesignerData(HttpContext context) =>
+        HttpMethods.IsGet(context.Request.Method)
+        && DesignerData.Any(path => context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase));
 
     private static void UseSiteCertificate(KestrelServerOptions server)
     {
@@ -80,6 +95,7 @@ internal static class Hosting
         app.UseForwardedHeaders();
         app.UseHsts();
         app.UseSecurityHeaders();
+        app.UseWhen(IsDesignerData, designer => designer.UseResponseCompression());
         app.UseProblems("/status/500");
         app.UseEntryGuards();
         app.UseAuthentication();
