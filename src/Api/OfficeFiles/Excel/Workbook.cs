@@ -9,6 +9,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
 {
     public const string ContentType = SheetTypes + ".sheet";
 
+    internal const string XmlDeclaration = """<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""";
     internal const string Namespace = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
     private const string SheetTypes = "application/vnd.openxmlformats-officedocument.spreadsheetml";
     private const string Relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -86,7 +87,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
     private void WritePart(string entry, string xml)
     {
         using var part = new StreamWriter(zip.CreateEntry(entry).Open(), new UTF8Encoding(false));
-        part.Write("""<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""");
+        part.Write(XmlDeclaration);
         part.Write(xml);
     }
 

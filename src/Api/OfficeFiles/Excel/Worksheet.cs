@@ -18,9 +18,10 @@ public sealed record SheetSetup(IReadOnlyList<double> Widths, int HeaderRow)
 public sealed partial class Worksheet
 {
     private const int MaxTextLength = 32_767;
+    private const int BufferLength = 16_384;
 
     private readonly Workbook book;
-    private readonly XmlWriter xml;
+    private readonly StreamWriter xml;
     private readonly SheetSetup setup;
     private readonly string[] letters;
     private readonly char[] tagBuffer = new char[128];
@@ -33,17 +34,16 @@ public sealed partial class Worksheet
         this.setup = setup;
         Name = name;
         letters = [.. setup.Widths.Select((_, column) => XlsxFile.ColumnLetters(column))];
-        xml = XmlWriter.Create(to, new XmlWriterSettings { Encoding = new UTF8Encoding(false), CloseOutput = true });
-        xml.WriteStartElement("worksheet", Workbook.Namespace);
-        xml.WriteRaw("""<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView workbookViewId="0">""");
-        xml.WriteRaw(
+        xml = new StreamWriter(to, new UTF8Encoding(false), BufferLength);
+        xml.Write($"""{Workbook.XmlDeclaration}<worksheet xmlns="{Workbook.Namespace}">""");
+        xml.Write("""<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView workbookViewId="0">""");
+        xml.Write(
             $"""<pane ySplit="{setup.HeaderRow}" topLeftCell="A{setup.HeaderRow + 1}" activePane="bottomLeft" state="frozen"/>"""
         );
-        xml.WriteRaw("""</sheetView></sheetViews><sheetFormatPr defaultRowHeight="15"/><cols>""");
+        xml.Write("""</sheetView></sheetViews><sheetFormatPr defaultRowHeight="15"/><cols>""");
         foreach (var (i, width) in setup.Widths.Index())
-            xml.WriteRaw(Invariant($"""<col min="{i + 1}" max="{i + 1}" width="{width}" customWidth="1"/>"""));
-        xml.WriteRaw("</cols>");
-        xml.WriteStartElement("sheetData");
+            xml.Write(Invariant($"""<col min="{i + 1}" max="{i + 1}" width="{width}" customWidth="1"/>"""));
+        xml.Write("</cols><sheetData>");
     }
 
     internal string Name { get; }
@@ -52,14 +52,10 @@ public sealed partial class Worksheet
     public void BeginRow(double? height = null)
     {
         if (row++ > 0)
-            xml.WriteEndElement();
-        xml.WriteStartElement("row");
+            xml.Write("</row>");
         // the format allows a row without its number, but some readers need it
-        xml.WriteAttributeString("r", XmlConvert.ToString(row));
-        if (height is null)
-            return;
-        xml.WriteAttributeString("ht", XmlConvert.ToString(height.Value));
-        xml.WriteAttributeString("customHeight", "1");
+        xml.Write(Invariant($"<row r=\"{row}\""));
+        xml.Write(height is null ? ">" : Invariant($" ht=\"{height}\" customHeight=\"1\">"));
     }
 
     /// <summary>Writes a cell. An empty one still shows its border and its background.</summary>
@@ -97,17 +93,16 @@ public sealed partial class Worksheet
 
     internal void End()
     {
-        xml.WriteEndElement();
-        xml.WriteEndElement();
+        xml.Write(row > 0 ? "</row></sheetData>" : "</sheetData>");
         if (setup.IsList)
-            xml.WriteRaw($"""<autoFilter ref="A{setup.HeaderRow}:{letters[^1]}{row}"/>""");
+            xml.Write($"""<autoFilter ref="A{setup.HeaderRow}:{letters[^1]}{row}"/>""");
         if (merged.Count > 0)
-            xml.WriteRaw($"<mergeCells>{string.Concat(merged)}</mergeCells>");
+            xml.Write($"<mergeCells>{string.Concat(merged)}</mergeCells>");
         var (left, orientation) = setup.IsList ? ("0.4", "landscape") : ("0.8", "portrait");
-        xml.WriteRaw($"""<pageMargins left="{left}" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/>""");
-        xml.WriteRaw($"""<pageSetup paperSize="9" orientation="{orientation}" fitToHeight="0"/>""");
-        xml.WriteRaw("<headerFooter><oddFooter>&amp;C&amp;P/&amp;N</oddFooter></headerFooter>");
-        xml.WriteEndElement();
+        xml.Write($"""<pageMargins left="{left}" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/>""");
+        xml.Write($"""<pageSetup paperSize="9" orientation="{orientation}" fitToHeight="0"/>""");
+        xml.Write("<headerFooter><oddFooter>&amp;C&amp;P/&amp;N</oddFooter></headerFooter>");
+        xml.Write("</worksheet>");
         xml.Dispose();
     }
 
@@ -126,7 +121,7 @@ public sealed partial class Worksheet
 
     private string Letters(int column) => column < letters.Length ? letters[column] : XlsxFile.ColumnLetters(column);
 
-    /// <summary>There are millions of cells, so the tags are written as raw XML, and only the content is escaped.</summary>
+    /// <summary>There are millions of cells, so the tags are written as text, and only the content is escaped.</summary>
     private void Write(int column, int style, string opening, string content, string closing)
     {
         tagBuffer
@@ -136,9 +131,9 @@ public sealed partial class Worksheet
                 $"<c r=\"{Letters(column)}{row}\" s=\"{style}\"{opening}",
                 out var length
             );
-        xml.WriteRaw(tagBuffer, 0, length);
-        xml.WriteString(content);
-        xml.WriteRaw(closing);
+        xml.Write(tagBuffer, 0, length);
+        xml.Write(Workbook.EscapeXml(content));
+        xml.Write(closing);
     }
 
     /// <summary>

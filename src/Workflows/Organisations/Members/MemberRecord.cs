@@ -54,6 +54,11 @@ public sealed record MemberRecord(
     DetailValues Details = default
 )
 {
+    /// <summary>JSON is read much faster through the properties than through the long constructor.</summary>
+    [JsonConstructor]
+    private MemberRecord()
+        : this(default, null!, null, null!, null!, null!, default) { }
+
     /// <summary>The date of birth as far as it is known; printed "1961" or "4/1988".</summary>
     [JsonIgnore]
     public KnownDay? Born => BirthDate is { } first ? new KnownDay(first, BirthKnown) : null;
