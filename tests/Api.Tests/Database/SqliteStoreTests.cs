@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Access.Secrecy;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cases.Running;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema;
 using Procedures.Running;
 using Procedures.Tests;
 using static Procedures.Api.Tests.Database.StoreUnderTest;
@@ -83,6 +84,29 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
             )
         );
         known.ShouldBeGreaterThanOrEqualTo(500);
+    }
+
+    [Fact]
+    public async Task An_upgrade_leaves_statistics_for_the_planner()
+    {
+        using var folder = TemporaryFolder.OnDisk();
+        var file = folder.File("earlier.db");
+        await using (var connection = new SqliteConnection($"Data Source={file};Pooling=False"))
+        {
+            await connection.OpenAsync();
+            await SqlMigrations.Sqlite.ApplyAsync(connection, count: SqlMigrations.Sqlite.Ids.Length - 1);
+        }
+        await using var upgraded = new SqliteStore(file);
+        await upgraded.WriteAsync(
+            [new Statement("insert into case_numbers (prefix, year, last) values ('KN', 2026, 1)").With()],
+            default
+        );
+
+        await upgraded.MigrateAsync(default);
+
+        (
+            await upgraded.AnyAsync(new Statement("select 1 from sqlite_stat1 where tbl = 'case_numbers'").With())
+        ).ShouldBeTrue();
     }
 
     [Fact]

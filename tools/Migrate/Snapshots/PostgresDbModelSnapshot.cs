@@ -919,12 +919,12 @@ partial class PostgresDbModelSnapshot : ModelSnapshot
                 b.HasIndex("UnitPath", "OpenedAt", "Number")
                     .HasDatabaseName("ix_cases_unit_path_opened_at_number");
 
-                b.HasIndex("Procedure", "Status", "OpenedAt", "Number")
-                    .HasDatabaseName("ix_cases_procedure_status_opened_at_number");
-
                 b.HasIndex("Procedure", "Period", "UnitPath", "Outcome", "Class")
                     .HasDatabaseName("ix_cases_procedure_period_unit_path_outcome_class")
                     .HasFilter("period is not null");
+
+                b.HasIndex("Procedure", "Status", "OpenedAt", "Number", "Class")
+                    .HasDatabaseName("ix_cases_procedure_status_opened_at_number_class");
 
                 b.ToTable("cases");
 

@@ -820,6 +820,9 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                     .IsUnique()
                     .HasDatabaseName("ix_cases_number");
 
+                b.HasIndex("Organisation")
+                    .HasDatabaseName("ix_cases_organisation");
+
                 b.HasIndex("Parent")
                     .HasDatabaseName("ix_cases_parent")
                     .HasFilter("parent is not null");
@@ -844,12 +847,12 @@ partial class SqliteDbModelSnapshot : ModelSnapshot
                 b.HasIndex("UnitPath", "OpenedAt", "Number")
                     .HasDatabaseName("ix_cases_unit_path_opened_at_number");
 
-                b.HasIndex("Procedure", "Status", "OpenedAt", "Number")
-                    .HasDatabaseName("ix_cases_procedure_status_opened_at_number");
-
                 b.HasIndex("Procedure", "Period", "UnitPath", "Outcome", "Class")
                     .HasDatabaseName("ix_cases_procedure_period_unit_path_outcome_class")
                     .HasFilter("period is not null");
+
+                b.HasIndex("Procedure", "Status", "OpenedAt", "Number", "Class")
+                    .HasDatabaseName("ix_cases_procedure_status_opened_at_number_class");
 
                 b.ToTable("cases");
             });

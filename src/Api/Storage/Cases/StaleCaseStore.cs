@@ -45,11 +45,13 @@ public sealed class StaleCaseStore(IDatabase database)
         $"{StaleWithin} and c.parent in ($keys:case) order by c.opened_at, c.number limit $6:int"
     );
 
-    private static readonly Statement ReadProcedures = new(
-        $"""
-        select c.procedure, max(c.definition_version) from {CaseRows.ForAnybody} c
-        where {IsOpen} and c.unit_path >= $1:text and c.unit_path < $2:text group by c.procedure
-        """
+    private static readonly string OpenCases =
+        $"from {CaseRows.ForSystem} c where {IsOpen} and c.{ByClass.Unrestricted}";
+
+    // the procedures come from an index, and only one case of each is looked up
+    private static readonly UnitStatement ReadProcedures = new("c.unit_path", isWithin =>
+        $"select p.procedure, (select c.definition_version {OpenCases} and c.procedure = p.procedure limit 1) "
+        + $"from (select distinct c.procedure {OpenCases} and {isWithin}) p"
     );
 
     private static readonly ManyStatement CountOpenSubCases = new(
@@ -86,10 +88,7 @@ public sealed class StaleCaseStore(IDatabase database)
     }
 
     public Task<List<OpenProcedure>> ProceduresAsync(string path) =>
-        database.ListAsync(ReadProcedures.With(path, UnitPaths.EndOf(path)), row => new OpenProcedure(
-            row.Text(0),
-            row.Text(1)
-        ));
+        database.ListAsync(ReadProcedures.With(path), row => new OpenProcedure(row.Text(0), row.Text(1)));
 
     /// <summary>Counts the open sub-cases of each of these cases that has some.</summary>
     public async Task<Dictionary<CaseId, int>> OpenSubCasesAsync(IEnumerable<CaseId> parents)

@@ -120,7 +120,9 @@ public sealed class YearCaseStore(IDatabase database, ReferenceDataCache referen
     )
     {
         await using var db = database.Open();
-        return await Within(db, scope, path)
+        // the unit is wide, so the database must begin with the open cases of the procedures, and not with the path
+        return await Unrestricted(db, scope)
+            .Where(Gate.Within<CaseRow>(path, row => row.UnitPath + ""))
             .Where(row => procedures.Contains(row.Procedure) && row.UnitPath != path)
             .Where(row => row.Status == CaseStatus.Running || row.Status == CaseStatus.Suspended)
             .Select(row => new YearCase(row.Procedure, row.Organisation, row.Period, row.Outcome)

@@ -14,6 +14,9 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 internal sealed class SqliteStore : IStore
 {
+    /// <summary>Updates the statistics of the tables that have grown tenfold, or have an index without any.</summary>
+    private const string Optimise = "pragma optimize = 0x10002";
+
     private readonly string connectionString,
         pooledConnectionString;
     private readonly ICommandWatch? watch;
@@ -158,6 +161,9 @@ internal sealed class SqliteStore : IStore
         await using var useLog = new SqliteCommand("pragma journal_mode = wal", connection);
         await useLog.ExecuteNonQueryAsync(cancel);
         await SqlMigrations.Sqlite.ApplyAsync(connection, cancel: cancel);
+        // a new index has no statistics, and would be chosen or passed over blindly until the night
+        await using var analyse = new SqliteCommand(Optimise, connection) { CommandTimeout = 0 };
+        await analyse.ExecuteNonQueryAsync(cancel);
     }
 
     public Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel) =>
@@ -219,8 +225,7 @@ internal sealed class SqliteStore : IStore
             await hostLock.DisposeAsync();
     }
 
-    /// <summary>Updates the statistics of tables that have grown tenfold.</summary>
-    public Task MaintainAsync(CancellationToken cancel) => AnalyseAsync("pragma optimize = 0x10002");
+    public Task MaintainAsync(CancellationToken cancel) => AnalyseAsync(Optimise);
 
     private async Task AnalyseAsync(params IEnumerable<string> statements)
     {

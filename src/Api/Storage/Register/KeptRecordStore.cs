@@ -24,7 +24,7 @@ public sealed class KeptRecordStore(IDatabase database)
         CancellationToken cancel
     )
     {
-        var call = KeptRecordQueries.ReadWithin.With(query.Kind, query.Since, query.Path, UnitPaths.EndOf(query.Path));
+        var call = KeptRecordQueries.ReadWithin.With(query.Path, query.Kind, query.Since);
         return KeptRecordQueries.ReadAsync(database.Reader(cancel), call, query.EndedBy, on, now);
     }
 }

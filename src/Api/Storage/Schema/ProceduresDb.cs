@@ -54,8 +54,7 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
         // Room on the page, so that the row of a case is rewritten in place.
         modelBuilder.Entity<CaseRow>().HasStorageParameter("fillfactor", 80);
 
-        // These spare a large installation a scan of all its years. At the size of a SQLite file they would cost more than they save.
-        modelBuilder.Entity<CaseRow>().HasIndex(row => row.Organisation).HasDatabaseName("ix_cases_organisation");
+        // This spares a large installation a scan of all its years. SQLite has no such small index.
         modelBuilder
             .Entity<CaseEventRow>()
             .HasIndex(row => row.At)

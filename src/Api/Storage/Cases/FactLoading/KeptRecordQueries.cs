@@ -19,8 +19,10 @@ internal static class KeptRecordQueries
     private static readonly Statement ReadKept = new(
         $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.data like $2:text"
     );
-    public static readonly Statement ReadWithin = new(
-        $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and r.unit_path >= $3:text and r.unit_path < $4:text"
+    public static readonly UnitStatement ReadWithin = new(
+        "r.unit_path",
+        isWithin => $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and {isWithin}",
+        otherParameters: 2
     );
     private static readonly ManyStatement ReadOfPeople = new($"{OfKind} and r.person in ($keys:int)");
     private static readonly ManyStatement ReadOfPlaces = new($"{OfKind} and r.organisation in ($keys:int)");

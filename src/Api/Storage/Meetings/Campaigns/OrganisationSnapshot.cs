@@ -13,8 +13,8 @@ public sealed class OrganisationSnapshot
         and unit_path >= $2:text and unit_path < $3:text and id not in (select replaces from records where replaces is not null and organisation is not null) order by id
         """
     );
-    private static readonly Statement ReadMembers = new(
-        "select cell, state, count(*) from persons where state in ('official', 'probationary') and unit_path >= $1:text and unit_path < $2:text group by cell, state"
+    private static readonly UnitStatement ReadMembers = new("unit_path", isWithin =>
+        $"select cell, state, count(*) from persons where (state || '') in ('official', 'probationary') and {isWithin} group by cell, state"
     );
 
     private readonly Dictionary<(OrganisationId, string), Value> recordValues = [];
@@ -29,7 +29,7 @@ public sealed class OrganisationSnapshot
     )
     {
         var snapshot = await OfRecordsAsync(database, on, cancel, path);
-        await database.ReadAsync(cancel, new Query(ReadMembers.With(path, UnitPaths.EndOf(path)), snapshot.AddCount));
+        await database.ReadAsync(cancel, new Query(ReadMembers.With(path), snapshot.AddCount));
         return snapshot;
     }
 

@@ -70,8 +70,11 @@ internal sealed class CaseRow
                 row.Status,
                 row.OpenedAt,
                 row.Number,
+                // so that open cases are counted from the index alone
+                row.Class,
             });
             builder.HasIndex(row => row.SubjectPerson);
+            builder.HasIndex(row => row.Organisation);
             // a search of the whole province reads the words of the cases that do not recur
             builder.HasIndex(row => new { row.Search, row.Id }).HasFilter("period is null");
             builder.HasIndex(row => new { row.Status, row.OpenedAt }).HasFilter("status <> 'running'");
