@@ -4,16 +4,10 @@ namespace Procedures.Figures;
 
 /// <summary>
 /// The register's data about a person over a range of days, as far as figures need it. It is flat and small, so a whole province fits into
-/// memory and can be scanned in milliseconds.
+/// memory.
 /// </summary>
 /// <param name="To">the last day; <see cref="DateOnly.MaxValue"/>: it still holds</param>
-public readonly record struct CountedMember(
-    PersonId Person,
-    DateOnly From,
-    DateOnly To,
-    string State,
-    OrganisationId Cell
-)
+public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, string State, OrganisationId Cell)
 {
     public string Sex { get; init; } = "";
     public string Ethnicity { get; init; } = "";

@@ -57,16 +57,8 @@ public sealed class MemberBook
     }
 
     /// <summary>Everybody who is a member on a day, once.</summary>
-    public IEnumerable<CountedMember> On(DateOnly day)
-    {
-        // a stretch is large, so it is copied only if it counts
-        for (var at = 0; at < settled.Length; at++)
-            if (CountsOn(settled.ItemRef(at), day) && (changed.IsEmpty || !changed.Contains(settled[at].Person)))
-                yield return settled[at];
-        foreach (var stretch in newer)
-            if (CountsOn(stretch, day))
-                yield return stretch;
-    }
+    public IEnumerable<CountedMember> On(DateOnly day) =>
+        Stretches().Where(stretch => stretch.Covers(day) && stretch.Counts);
 
     /// <summary>What happened in a period, and what there is at its end.</summary>
     public PeriodMembers In(FigurePeriod period)
@@ -125,10 +117,10 @@ public sealed class MemberBook
     /// <summary>Returns the probationary members who became full members in the period, as they were from that day.</summary>
     public IEnumerable<CountedMember> MadeFull(FigurePeriod period)
     {
-        var before = default(CountedMember);
+        CountedMember? before = null;
         foreach (var stretch in Stretches())
         {
-            var wasProbationary = before.Person == stretch.Person && before.State == MemberStates.Probationary;
+            var wasProbationary = before?.Person == stretch.Person && before.State == MemberStates.Probationary;
             if (
                 wasProbationary
                 && stretch is { State: MemberStates.Official, Counts: true }
@@ -138,8 +130,6 @@ public sealed class MemberBook
             before = stretch;
         }
     }
-
-    private static bool CountsOn(in CountedMember stretch, DateOnly day) => stretch.Covers(day) && stretch.Counts;
 
     private IEnumerable<CountedMember> Stretches() =>
         changed.IsEmpty ? settled : settled.Where(member => !changed.Contains(member.Person)).Concat(newer);
@@ -187,7 +177,7 @@ public sealed class MemberBook
         for (var at = 0; at < history.Length; at++)
         {
             var current = history[at];
-            var before = at > 0 ? history[at - 1] : (CountedMember?)null;
+            var before = at > 0 ? history[at - 1] : null;
             if (current.Counts)
             {
                 if (last is not { } previous || previous.JoinDate != current.JoinDate && before?.Counts == false)
@@ -197,7 +187,7 @@ public sealed class MemberBook
                         new(
                             current,
                             current.From,
-                            MemberStates.HasEnded(before.Value.State) || before.Value.State == MemberStates.Out
+                            MemberStates.HasEnded(before.State) || before.State == MemberStates.Out
                                 ? MemberMoves.Restored
                                 : MemberMoves.Arrived,
                             null,

@@ -57,7 +57,9 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
             .ToHashSet();
         var users = await store.UsersWithoutEmailAsync();
         var following = new List<Contact>();
-        var people = officials.Union(users).Where(person => person.Value > (after ?? 0)).Order();
+        // an official with an account and no address is among those users
+        var candidates = onlyMissing ? officials.Where(directory.WithoutAccount.Contains) : officials;
+        var people = candidates.Union(users).Where(person => person.Value > (after ?? 0)).Order();
         foreach (var block in people.Chunk(BlockSize).TakeWhile(_ => following.Count <= PageSize))
             following.AddRange(
                 (await store.OfAsync(block))

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Shared.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings.Ratings;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Reminders.Timers;
 using Procedures.Organisations;
@@ -22,6 +23,27 @@ public sealed class RatingGroupsTests
         Str,
         Long
     );
+
+    [Fact]
+    public async Task The_counts_of_ratings_follow_a_cell_that_has_moved()
+    {
+        await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
+        var member = TimersHost.Demo.Members().First(row => row.Cell == DemoProvince.MainCell).Person;
+        var pathBefore = $"/9/{DemoProvince.MainCell}/";
+        const string Rating = """{"year":2026,"object":"member","grade":"good"}""";
+        await host.Get<IStore>()
+            .WriteAsync([
+                new Statement("update persons set unit_path = $2:text where id = $1:int").With(member, pathBefore),
+                InsertRating.With(member, pathBefore, new DateOnly(2026, 12, 11), host.Clock.Now, Rating, null),
+            ]);
+        var ratings = host.Get<RatingStore>();
+        (await ratings.CountAsync(2026)).All.ShouldHaveSingleItem().Path.ShouldBe(pathBefore);
+
+        await host.Get<UnitPathStore>().RewriteAsync(host.Clock.Today);
+
+        var pathNow = host.Get<ReferenceDataCache>().Current.Directory.PathAt(DemoProvince.MainCell, host.Clock.Today);
+        (await ratings.CountAsync(2026)).All.ShouldHaveSingleItem().Path.ShouldBe(pathNow);
+    }
 
     [Fact]
     public async Task A_review_may_exceed_the_quota_of_a_group_and_the_figures_show_it()

@@ -136,7 +136,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
         (await Create<RolloutCommands>(host).ChangeAsync(ActingUser.Of(administrator), change)).ShouldBeNull();
     }
 
-    private static Task<List<OverdueItem>> LateAsync(TimersHost host) =>
+    private static Task<IReadOnlyList<OverdueItem>> LateAsync(TimersHost host) =>
         host.Get<OverdueTaskStore>().WithinAsync(OrganisationDirectory.Everywhere, host.Clock.Today);
 
     private static Task<List<T>> ReadAsync<T>(TimersHost host, string sql, Func<Row, T> read) =>

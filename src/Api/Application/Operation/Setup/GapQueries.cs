@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases.History;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Reports.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
@@ -19,14 +20,18 @@ public sealed class GapQueries(ReferenceDataCache referenceData, AccountStore ac
         }
     );
 
+    private static readonly PageCache<DateOnly, Gap[]> GapsOfPage = new();
+
     /// <summary>The gaps of the procedures that are in use today.</summary>
     public async Task<GapView[]> ListAsync(Language language) => ViewsOf(await TodayAsync(), language);
 
-    internal async Task<Gap[]> TodayAsync()
+    internal Task<Gap[]> TodayAsync()
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        return await FindAsync(NeedsInUse.Get(current.Directory, today, current), current, today);
+        return GapsOfPage.GetAsync(today, () =>
+            FindAsync(NeedsInUse.Get(current.Directory, today, current), current, today)
+        );
     }
 
     /// <summary>The gaps that the chosen procedures would meet at the chosen organisations.</summary>

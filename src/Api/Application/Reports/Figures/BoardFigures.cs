@@ -93,22 +93,20 @@ public sealed class BoardFigures(
     {
         var current = referenceData.Current;
         var on = period.Until(clock.Today).Last;
-        return await WithReportedFactsAsync(
-            new(
-                await members.CurrentAsync(cancel),
-                current.Directory,
-                FrozenDictionary<OrganisationId, CellProfile>.Empty
-            )
-            {
-                LeastOfficials = current.Rules.TryAt(LeastOfficials, on, out var least, current.Province)
-                    ? least.Count
-                    : 0,
-            },
-            unit,
-            on,
-            cancel
-        );
+        var register = await MembersAsync(cancel) with
+        {
+            LeastOfficials = current.Rules.TryAt(LeastOfficials, on, out var least, current.Province) ? least.Count : 0,
+        };
+        return await WithReportedFactsAsync(register, unit, on, cancel);
     }
+
+    /// <summary>Returns only the members and the tree. They tell since when the register knows a unit.</summary>
+    public async Task<RegisterFigures> MembersAsync(CancellationToken cancel) =>
+        new(
+            await members.CurrentAsync(cancel),
+            referenceData.Current.Directory,
+            FrozenDictionary<OrganisationId, CellProfile>.Empty
+        );
 
     private async Task<RegisterFigures> WithReportedFactsAsync(
         RegisterFigures register,

@@ -140,11 +140,11 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
 
     /// <summary>Whether the register covers the members of a unit in a period. If not, their numbers are typed in.</summary>
     public async Task<bool> IsKnownAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
-        (await board.RegisterAsync(unit, period, cancel)).IsKnown(unit, period);
+        (await board.MembersAsync(cancel)).IsKnown(unit, period);
 
     /// <inheritdoc cref="RegisterFigures.PartialNote"/>
     public async Task<Text?> PartialNoteAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
-        (await board.RegisterAsync(unit, period, cancel)).PartialNote(unit, period);
+        (await board.MembersAsync(cancel)).PartialNote(unit, period);
 
     /// <summary>
     /// Hides a kind without cells, and figures for which the unit has no data. Below the province, also hides discipline from viewers who

@@ -11,14 +11,12 @@ namespace Procedures.Api.Application.Reports.Leading;
 
 /// <summary>The regular meetings that cells had to hold in the last twelve months.</summary>
 internal sealed class MeetingMetrics(
-    IReadOnlyCollection<OwedMeeting> owed,
+    Dictionary<string, ByUnit<OwedMeeting>> byMonth,
     IReadOnlyList<Period> months,
     ReferenceData referenceData,
     DateOnly today
 )
 {
-    private readonly Dictionary<string, ByUnit<OwedMeeting>> byMonth = owed.GroupBy(meeting => meeting.Month.Id)
-        .ToDictionary(month => month.Key, month => new ByUnit<OwedMeeting>(month, meeting => meeting.CellPath));
     private readonly Period[] closedMonths =
     [
         .. months.Where(month => MeetingPeriods.IsOver(month, referenceData, today)),
@@ -60,9 +58,7 @@ internal sealed class MeetingMetrics(
         {
             Direction = 1,
             Period = month.Id,
-            Note = meetings.Any(meeting => meeting.Outcome is null)
-                ? new Text("còn đang ghi", "still being entered")
-                : null,
+            Note = meetings.Any(meeting => meeting.IsOpen) ? new Text("còn đang ghi", "still being entered") : null,
         };
     }
 
@@ -102,10 +98,8 @@ internal sealed class MeetingMetrics(
     public Period? NotMetSince(OrganisationId cell) =>
         months
             .Reverse()
-            .SelectMany(month => Owed(cell, month))
-            .TakeWhile(meeting => !meeting.IsHeld)
-            .LastOrDefault(meeting => meeting.IsMissedOrOverdue)
-            ?.Month;
+            .TakeWhile(month => !Owed(cell, month).Any(meeting => meeting.IsHeld))
+            .LastOrDefault(month => Owed(cell, month).Any(meeting => meeting.IsMissedOrOverdue));
 
     /// <summary>Cells without a meeting in each of the two latest months that are over.</summary>
     public IEnumerable<OrganisationId> Paused(OrganisationId unit) =>

@@ -164,8 +164,9 @@ public sealed class UnitQueries(
     internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context) =>
         await OverviewsOfPage.GetAsync(unit, async () =>
         {
-            var readingLate = late.ReadAsync(unit);
-            return new Overview(unit, await metricsReader.ReadAsync(unit), await readingLate, context);
+            // first, because the figures of meetings then find it read
+            var overdue = await late.ReadAsync(unit);
+            return new Overview(unit, await metricsReader.ReadAsync(unit), overdue, context);
         }) with
         {
             Context = context,

@@ -40,7 +40,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
     internal async Task<DateOnly?> BeginsAsync(OrganisationId unit, DateOnly today, CancellationToken cancel)
     {
         var days = FigurePeriod.YearTo(today);
-        return (await board.RegisterAsync(unit, days, cancel)).Begins(unit, days);
+        return (await board.MembersAsync(cancel)).Begins(unit, days);
     }
 
     internal async Task<Fields> OfAsync(

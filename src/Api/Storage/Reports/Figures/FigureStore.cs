@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings;
+using Procedures.Api.Storage.Reports.Leading;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
@@ -21,18 +22,31 @@ public sealed record CellMeetingCounts(FigureNumber Keeping)
     public ImmutableArray<(OrganisationId Cell, bool Keeps)> Owing { get; init; } = [];
 }
 
-/// <summary>The regular meeting that a cell owed for a month.</summary>
-/// <param name="Outcome">null: it may still be entered</param>
-public sealed record OwedMeeting(string CellPath, Period Month, string? Outcome)
+/// <summary>What became of a meeting that a cell owed.</summary>
+public enum OwedState
 {
-    public bool IsHeld => Outcome == PeriodMeeting.Held;
-
-    public bool IsMissed => Outcome is PeriodEnds.NotHeld or PeriodEnds.NoEntry or ClosingReasons.Lapsed;
+    /// <summary>It can still be entered.</summary>
+    Open,
 
     /// <summary>It can still be entered, but its deadline has passed.</summary>
-    public bool IsOverdue { get; init; }
+    Overdue,
+    Held,
+    Missed,
 
-    public bool IsMissedOrOverdue => IsMissed || IsOverdue;
+    /// <summary>Its case ended in another way, which does not count against the cell.</summary>
+    Ended,
+}
+
+/// <summary>The regular meeting that a cell owed for a month.</summary>
+public sealed record OwedMeeting(string CellPath, OwedState State)
+{
+    public bool IsHeld => State is OwedState.Held;
+
+    public bool IsMissed => State is OwedState.Missed;
+
+    public bool IsOpen => State is OwedState.Open or OwedState.Overdue;
+
+    public bool IsMissedOrOverdue => State is OwedState.Missed or OwedState.Overdue;
 }
 
 /// <summary>The organisations' profiles on a date, and the number of seats that their congresses had set.</summary>
@@ -42,7 +56,7 @@ public sealed record OrganisationProfiles(
 );
 
 /// <summary>Counts a unit's cases and records in the database. Restricted cases are never counted.</summary>
-public sealed class FigureStore(IDatabase database, ReferenceDataCache referenceData)
+public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTasks, ReferenceDataCache referenceData)
 {
     // forces the index of periods: with a plain unit_path the database would use that column's index and read every case
     private const string UnindexedPath = "(unit_path || '')";
@@ -55,22 +69,19 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         $"select {UnindexedPath}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {UnindexedPath}"
     );
     private static readonly ManyStatement ReadPeriods = new($"select distinct period {Meetings}");
-    private const string OfMonth =
-        "procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text";
 
-    // The first half reads only the index by period, and gives the cells of each outcome in one row, which is much quicker.
-    // The second half gives each open case that is late, with its step.
+    // Reads only the index by period. One row for the whole month is much quicker than one for each cell:
+    // it holds the cells' paths, and one digit for the state of each.
     private static readonly Statement ReadMonth = new(
         $"""
-        select string_agg(unit_path, ' '), outcome, null, null from {CaseRows.ForAnybody} c
-        where {OfMonth} and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}') group by outcome
-        union all
-        select c.unit_path, null, c.definition_version, min(d."of")
-        from (select id, unit_path, definition_version from {CaseRows.ForAnybody} c where {OfMonth} and outcome is null and (status || '') = 'running') c
-        cross join deadlines d
-        where d.case_id = c.id and d.due < $5:day and {DeadlineRow.IsNotExcusedOn("$5")} and d.{ByClass.Unrestricted}
-            and not d.is_span and not d.is_wait and not d.is_reminder and not d.resting
-        group by c.id, c.unit_path, c.definition_version
+        select string_agg(unit_path, ' '), string_agg(case
+            when outcome = '{PeriodMeeting.Held}' then '{OwedState.Held:D}'
+            when outcome is null then '{OwedState.Open:D}'
+            when outcome in ('{PeriodEnds.NotHeld}', '{PeriodEnds.NoEntry}', '{ClosingReasons.Lapsed}') then '{OwedState.Missed:D}'
+            else '{OwedState.Ended:D}' end, '')
+        from {CaseRows.ForAnybody} c
+        where procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text
+            and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')
         """
     )
     {
@@ -177,42 +188,60 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         bool IsOver(Period meetingPeriod) => MeetingPeriods.IsOver(meetingPeriod, referenceData.Current, today);
     }
 
-    /// <summary>Returns one meeting for each cell and month that has a case. If there are two cases, the held meeting counts.</summary>
-    public async Task<IReadOnlyCollection<OwedMeeting>> OwedAsync(
+    /// <summary>
+    /// Returns one meeting for each cell that has a case, by the id of the month. If there are two cases, the held meeting counts.
+    /// </summary>
+    public async Task<Dictionary<string, ByUnit<OwedMeeting>>> OwedAsync(
         string path,
         IEnumerable<Period> months,
         DateOnly today
     )
     {
-        var definitions = referenceData.Current.Definitions;
-        var byMonth = months.ToDictionary(month => month, _ => new Dictionary<string, OwedMeeting>());
+        var regular = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings);
+        var byMonth = months.ToDictionary(month => month.Id, _ => new Dictionary<string, OwedState>());
         var queries =
-            from procedure in definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
-            from month in byMonth.Keys
-            select new Query(ReadMonth.With(procedure, month.Id, path, UnitPaths.EndOf(path), today), row =>
-                Add(row, month)
+            from procedure in regular
+            from month in byMonth
+            select new Query(ReadMonth.With(procedure, month.Key, path, UnitPaths.EndOf(path)), row =>
+                AddStates(row, month.Value)
             );
         await database.ReadAllAsync(queries);
-        return [.. byMonth.Values.SelectMany(byCell => byCell.Values)];
-
-        void Add(Row row, Period month)
-        {
-            var byCell = byMonth[month];
-            var (outcome, isOverdue) = (row.TextOrNull(1), IsLateAtMeeting(row));
-            foreach (var cell in row.Text(0).Split(' '))
-                if (
-                    outcome == PeriodMeeting.Held
-                    || !byCell.TryGetValue(cell, out var known)
-                    || (isOverdue && known.Outcome is null)
-                )
-                    byCell[cell] = new(cell, month, outcome) { IsOverdue = isOverdue };
-        }
-
-        // A cell that is late only with the papers after its meeting has met.
-        bool IsLateAtMeeting(Row row) =>
-            row.TextOrNull(3) is { } lateStep
-            && definitions.Find(row.Text(2))?.Nodes.GetValueOrDefault(lateStep) is Meeting;
+        foreach (var late in await overdueTasks.WithinAsync(path, today))
+            if (
+                regular.Contains(late.Procedure)
+                && IsAtMeeting(late)
+                && byMonth.TryGetValue(late.Period ?? "", out var byCell)
+                && byCell.TryGetValue(late.UnitPath, out var state)
+                && state is OwedState.Open
+            )
+                byCell[late.UnitPath] = OwedState.Overdue;
+        return byMonth.ToDictionary(
+            month => month.Key,
+            month => new ByUnit<OwedMeeting>(
+                month.Value.Select(cell => new OwedMeeting(cell.Key, cell.Value)),
+                meeting => meeting.CellPath
+            )
+        );
     }
+
+    private static void AddStates(Row row, Dictionary<string, OwedState> byCell)
+    {
+        if (row.IsNull(0))
+            return;
+        var (cells, digits) = (row.Text(0).Split(' '), row.Text(1));
+        byCell.EnsureCapacity(cells.Length);
+        for (var at = 0; at < cells.Length; at++)
+        {
+            var state = (OwedState)(digits[at] - '0');
+            if (!byCell.TryAdd(cells[at], state) && state is OwedState.Held)
+                byCell[cells[at]] = state;
+        }
+    }
+
+    /// <summary>A cell that is late only with the papers after its meeting has met.</summary>
+    private bool IsAtMeeting(OverdueItem late) =>
+        referenceData.Current.Definitions.Find(late.Case.DefinitionVersion)?.Nodes.GetValueOrDefault(late.Of)
+        is Meeting;
 
     /// <summary>The whole months, or quarters, of a period that have begun.</summary>
     private static IEnumerable<Period> PeriodsIn(FigurePeriod period, int months, DateOnly today)

@@ -37,6 +37,9 @@ public sealed record OverdueItem(
 
     public required string UnitPath { get; init; }
 
+    /// <summary>The id of the period for which a recurring case was opened.</summary>
+    public string? Period { get; init; }
+
     /// <summary>The person whom the case is about.</summary>
     public PersonId? Subject { get; init; }
 
@@ -86,13 +89,14 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
     private static readonly ManyStatement ReadOfCases = new(Select("d.case_id in ($keys:case)"));
     private static readonly Statement ReadStatutoryAhead = new(Select("d.due >= $1 and d.statutory"));
 
+    private static readonly PageCache<(string Path, DateOnly Day), IReadOnlyList<OverdueItem>> OverdueOfPage = new();
+
     /// <summary>What is overdue in the cases of a unit and below it, the oldest first.</summary>
-    public async Task<List<OverdueItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default)
-    {
-        var areFew = database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
-        var read = areFew ? FromFewLate : await LateWithin.StatementAsync(database, path, today);
-        return await ReadAsync([read.With(today, path, UnitPaths.EndOf(path))], today, allowsCatchUp: true, cancel);
-    }
+    public Task<IReadOnlyList<OverdueItem>> WithinAsync(
+        string path,
+        DateOnly today,
+        CancellationToken cancel = default
+    ) => OverdueOfPage.GetAsync((path, today), () => ReadWithinAsync(path, today, cancel));
 
     /// <summary>Returns the work of a follow-up that is still open.</summary>
     public Task<List<OverdueItem>> FollowedUpAsync(FollowUp followUp, DateOnly today) =>
@@ -106,12 +110,23 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
     public Task<List<OverdueItem>> StatutoryAheadAsync(DateOnly today) =>
         ReadAsync([ReadStatutoryAhead.With(today)], today);
 
+    private async Task<IReadOnlyList<OverdueItem>> ReadWithinAsync(
+        string path,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var areFew = database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
+        var read = areFew ? FromFewLate : await LateWithin.StatementAsync(database, path, today);
+        return await ReadAsync([read.With(today, path, UnitPaths.EndOf(path))], today, allowsCatchUp: true, cancel);
+    }
+
     private static string Select(string condition) =>
         $"""
             select c.id, c.number, c.subject_name, c.definition_version, c.organisation,
                 c.procedure, d.unit_path, c.subject_person, c.parent,
                 d.deadline, d."of", d.due, d.is_span, a.person, a.role, a.organisation, a.item,
-                coalesce((select name from persons where id = a.person), ''), w.opened_at, w.step, d.statutory, w.due
+                coalesce((select name from persons where id = a.person), ''), w.opened_at, w.step, d.statutory, w.due, c.period
             from deadlines d
             join {CaseRows.ForAnybody} c on c.id = d.case_id
             left join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Unrestricted}
@@ -179,6 +194,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         {
             Procedure = row.Text(5),
             UnitPath = row.Text(6),
+            Period = row.TextOrNull(22),
             Subject = row.PersonOrNull(7),
             Parent = row.CaseOrNull(8),
             IsStatutory = row.Flag(20),

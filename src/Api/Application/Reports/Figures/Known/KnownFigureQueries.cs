@@ -173,10 +173,11 @@ public sealed class KnownFigureQueries(
         var tree = context.Organisations;
         var today = context.Today;
         var owed = await figureStore.OwedAsync(tree.ReachAt(top, today), PeriodsIn(period, months: 1), today);
-        var byPath = new ByUnit<OwedMeeting>(owed, meeting => meeting.CellPath);
         return (_, unit) =>
             FigureNumber.Sum(
-                byPath[tree.PathAt(unit, today)].Select(meeting => new FigureNumber(meeting.IsHeld ? 1 : 0, 1))
+                from month in owed.Values
+                from meeting in month[tree.PathAt(unit, today)]
+                select new FigureNumber(meeting.IsHeld ? 1 : 0, 1)
             );
     }
 
