@@ -9,8 +9,8 @@ public sealed partial class Workbook(Stream to) : IDisposable
 {
     public const string ContentType = SheetTypes + ".sheet";
 
-    internal const string XmlDeclaration = """<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""";
     internal const string Namespace = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+    private const int BufferLength = 16_384;
     private const string SheetTypes = "application/vnd.openxmlformats-officedocument.spreadsheetml";
     private const string Relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private const string Package = "http://schemas.openxmlformats.org/package/2006";
@@ -23,8 +23,8 @@ public sealed partial class Workbook(Stream to) : IDisposable
     public Worksheet Add(string name, SheetSetup setup)
     {
         sheets.LastOrDefault()?.End();
-        var entry = zip.CreateEntry($"xl/worksheets/sheet{sheets.Count + 1}.xml", CompressionLevel.Fastest);
-        sheets.Add(new Worksheet(this, entry.Open(), ValidSheetName(name), setup));
+        var part = BeginPart($"xl/worksheets/sheet{sheets.Count + 1}.xml");
+        sheets.Add(new Worksheet(this, part, ValidSheetName(name), setup));
         return sheets[^1];
     }
 
@@ -86,9 +86,16 @@ public sealed partial class Workbook(Stream to) : IDisposable
 
     private void WritePart(string entry, string xml)
     {
-        using var part = new StreamWriter(zip.CreateEntry(entry).Open(), new UTF8Encoding(false));
-        part.Write(XmlDeclaration);
+        using var part = BeginPart(entry);
         part.Write(xml);
+    }
+
+    private StreamWriter BeginPart(string entry)
+    {
+        var bytes = zip.CreateEntry(entry, CompressionLevel.Fastest).Open();
+        var part = new StreamWriter(bytes, new UTF8Encoding(false), BufferLength);
+        part.Write("""<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""");
+        return part;
     }
 
     /// <summary>Excel refuses a name that is empty, too long, or begins or ends with an apostrophe.</summary>

@@ -18,24 +18,23 @@ public sealed record SheetSetup(IReadOnlyList<double> Widths, int HeaderRow)
 public sealed partial class Worksheet
 {
     private const int MaxTextLength = 32_767;
-    private const int BufferLength = 16_384;
 
     private readonly Workbook book;
-    private readonly StreamWriter xml;
+    private readonly TextWriter xml;
     private readonly SheetSetup setup;
     private readonly string[] letters;
     private readonly char[] tagBuffer = new char[128];
     private readonly List<string> merged = [];
     private int row;
 
-    internal Worksheet(Workbook book, Stream to, string name, SheetSetup setup)
+    internal Worksheet(Workbook book, TextWriter xml, string name, SheetSetup setup)
     {
         this.book = book;
+        this.xml = xml;
         this.setup = setup;
         Name = name;
         letters = [.. setup.Widths.Select((_, column) => XlsxFile.ColumnLetters(column))];
-        xml = new StreamWriter(to, new UTF8Encoding(false), BufferLength);
-        xml.Write($"""{Workbook.XmlDeclaration}<worksheet xmlns="{Workbook.Namespace}">""");
+        xml.Write($"""<worksheet xmlns="{Workbook.Namespace}">""");
         xml.Write("""<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView workbookViewId="0">""");
         xml.Write(
             $"""<pane ySplit="{setup.HeaderRow}" topLeftCell="A{setup.HeaderRow + 1}" activePane="bottomLeft" state="frozen"/>"""
