@@ -64,18 +64,17 @@ public sealed class OverridePreviews(
             ? itemAfter?.On(last.AddDays(1))
             : itemAfter?.Laid.FirstOrDefault(period => period.From > entry.From);
         var procedures = await uses.OfAsync(itemKind, entry.Key, cancel);
+        string[] procedureIds = [.. procedures.Select(use => use.Definition.Id)];
         var (cases, casesAtStep) = procedures.IsEmpty
             ? ([], 0)
             : await impact.CasesAsync(
                 viewer.ForReads(),
-                [.. procedures.Select(use => use.Definition.Id)],
+                procedureIds,
                 [.. procedures.SelectMany(use => use.Steps.Select(step => $"{use.Definition.Id}/{step}"))],
                 MaxCases,
                 cancel
             );
-        var running = procedures.IsEmpty
-            ? ImmutableDictionary<string, int>.Empty
-            : await impact.RunningAsync(viewer.ForReads(), cancel);
+        var running = await impact.RunningAsync(viewer.ForReads(), procedureIds, cancel);
         var moves = itemKind.CountsBy(entry.Key) is { } rule
             ? (await impact.MovesAsync(after, [rule], entry.From, clock.Today, cancel))
                 .Where(move => !move.IsHidden)

@@ -99,10 +99,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             if (found.Count > PageSize)
                 break;
         }
-        var running =
-            found.Count == 0
-                ? ImmutableDictionary<string, int>.Empty
-                : await impact.RunningAsync(viewer.ForReads(), cancel);
+        var running = await RunningAsync(viewer, found.Take(PageSize), cancel);
         var items = new List<OverrideItemView>();
         foreach (var item in found.Take(PageSize))
             items.Add(await ItemAsync(item, viewer.Today, running, language, cancel));
@@ -122,7 +119,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         if (OwnKinds.Find(kind) is not { } itemKind || context.Find(itemKind, key) is not { } item)
             return null;
         return new(
-            await ItemAsync(item, viewer.Today, await impact.RunningAsync(viewer.ForReads(), cancel), language, cancel),
+            await ItemAsync(item, viewer.Today, await RunningAsync(viewer, [item], cancel), language, cancel),
             [.. item.Laid.Reverse().Select(period => PeriodView(item, period, context, language))],
             [
                 .. context
@@ -206,6 +203,19 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         var summary = item.Kind.Short(item.Key, shown.Content)?.In(language);
         var text = Folded.Of($"{item.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
+    }
+
+    /// <summary>Counts the running cases of the procedures that use these items.</summary>
+    private async Task<IReadOnlyDictionary<string, int>> RunningAsync(
+        Viewer viewer,
+        IEnumerable<OwnThing> items,
+        CancellationToken cancel
+    )
+    {
+        var procedures = new HashSet<string>();
+        foreach (var item in items)
+            procedures.UnionWith((await uses.OfAsync(item.Kind, item.Key, cancel)).Select(use => use.Definition.Id));
+        return await impact.RunningAsync(viewer.ForReads(), [.. procedures], cancel);
     }
 
     private async Task<OverrideItemView> ItemAsync(

@@ -45,14 +45,15 @@ public sealed class StaleCaseStore(IDatabase database)
         $"{StaleWithin} and c.parent in ($keys:case) order by c.opened_at, c.number limit $6:int"
     );
 
-    private static readonly string OpenCases =
-        $"from {CaseRows.ForSystem} c where {IsOpen} and c.{ByClass.Unrestricted}";
-
-    // the procedures come from an index, and only one case of each is looked up
-    private static readonly UnitStatement ReadProcedures = new("c.unit_path", isWithin =>
-        $"select p.procedure, (select c.definition_version {OpenCases} and c.procedure = p.procedure limit 1) "
-        + $"from (select distinct c.procedure {OpenCases} and {isWithin}) p"
-    );
+    // the procedures come from an index, and only the latest case of each is looked up
+    private static readonly UnitStatement ReadProcedures = new("c.unit_path", isWithin => $"""
+            select p.procedure, (
+                select c.definition_version from {CaseRows.ForSystem} c
+                where c.procedure = p.procedure and c.status = p.status and c.opened_at = p.opened_at limit 1)
+            from (
+                select c.procedure, c.status, max(c.opened_at) as opened_at from {CaseRows.ForSystem} c
+                where {IsOpen} and c.{ByClass.Unrestricted} and {isWithin} group by c.procedure, c.status) p
+            """);
 
     private static readonly ManyStatement CountOpenSubCases = new(
         $"select c.parent, count(*) from {CaseRows.ForAnybody} c where c.parent in ($keys:case) and {IsOpen} group by c.parent"

@@ -29,15 +29,18 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
 {
     private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];
 
-    /// <summary>Counts the running cases of each procedure that the reader may see.</summary>
+    /// <summary>Counts the running cases of these procedures that the reader may see.</summary>
     public async Task<IReadOnlyDictionary<string, int>> RunningAsync(
         ReadScope scope,
+        string[] procedures,
         CancellationToken cancel = default
     )
     {
+        if (procedures is [])
+            return ImmutableDictionary<string, int>.Empty;
         await using var db = database.Open();
         return await db.CasesVisibleTo(scope)
-            .Where(row => Open.Contains(row.Status))
+            .Where(row => Open.Contains(row.Status) && procedures.Contains(row.Procedure))
             .GroupBy(row => row.Procedure)
             .Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
