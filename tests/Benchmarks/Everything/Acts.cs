@@ -38,7 +38,7 @@ internal sealed class Acts(Side side, PublishedProgram program) : IDisposable
         var subject = new
         {
             kind = "applicant",
-            name = "Mẫu Văn Thử",
+            name = $"Mẫu Văn {Samples.GivenNames[round]}",
             birthDate = $"{1990 + round}-01-01",
         };
         var admission = new

@@ -8,7 +8,7 @@ internal static class Samples
 {
     private const int ArticlesOnPage = 4;
 
-    private static readonly string[] GivenNames = ["An", "Bình", "Cường", "Dũng", "Hải", "Khang", "Lâm"];
+    public static readonly string[] GivenNames = ["An", "Bình", "Cường", "Dũng", "Hải", "Khang", "Lâm"];
 
     private static readonly string[] Clauses =
     [

@@ -360,8 +360,9 @@ public sealed class CaseStore(
         {
             var before = new Instant(opened);
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
+            // the first comparison lets the database begin at the cursor, and not read all earlier pages again
             rows = rows.Where(row =>
-                row.OpenedAt < before || (row.OpenedAt == before && string.Compare(row.Number, number) < 0)
+                row.OpenedAt <= before && (row.OpenedAt < before || string.Compare(row.Number, number) < 0)
             );
 #pragma warning restore CA1309
         }
