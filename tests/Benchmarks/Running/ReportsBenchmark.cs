@@ -93,6 +93,9 @@ internal static class ReportsBenchmark
         await using (var program = await tenfold.StartAsync())
         {
             await program.IdleAsync();
+            // the other host had optimised its code on the province's visits
+            await VisitAsync(new("warming up", side.Folder, side.Database), program, Commune, Pages);
+            await program.IdleAsync();
             await VisitAsync(tenfold, program, Commune, Pages);
         }
         var sides = new Sides(side, tenfold);
