@@ -3,8 +3,7 @@ using Procedures.Organisations;
 namespace Procedures.Figures;
 
 /// <summary>
-/// The register's data about a person over a range of days, as far as figures need it. It is flat and small, so a whole province fits into
-/// memory.
+/// The register's data about a person over a range of days, as far as figures need it. A whole province fits into memory.
 /// </summary>
 /// <param name="To">the last day; <see cref="DateOnly.MaxValue"/>: it still holds</param>
 public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, string State, OrganisationId Cell)

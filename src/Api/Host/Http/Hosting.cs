@@ -72,7 +72,7 @@ internal static class Hosting
     }
 
     /// <summary>
-    /// Only these large answers are compressed. They hold no secret, whereas the compressed size of a page could give one away (BREACH).
+    /// The host compresses only these large answers. They repeat no input, so their size gives nothing away (BREACH).
     /// </summary>
     private static bool IsDesignerData(HttpContext context) =>
         HttpMethods.IsGet(context.Request.Method)
