@@ -35,10 +35,13 @@ internal sealed class BusyOffice(Databases databases, Database database, IStore 
         var crowd = await Crowd.PrepareAsync(store, Host.Province);
         var smtp = await SmtpPeer.StartAsync("no-tls");
         var office = new BusyOffice(databases, database, store, crowd, smtp);
+        // without an address, emails would wait
+        var settings = new Dictionary<string, string?>(smtp.OpenSettings("None"))
+        {
+            ["Public:Url"] = "http://localhost",
+        };
         while (office.hosts.Count < hosts)
-            office.hosts.Add(
-                await PublishedProgram.StartLiveAsync(database, office.Now, smtp.OpenSettings("None"), earlierProgram)
-            );
+            office.hosts.Add(await PublishedProgram.StartLiveAsync(database, office.Now, settings, earlierProgram));
         crowd.Hosts = [.. office.hosts.Select(host => host.Url)];
         return office;
     }
