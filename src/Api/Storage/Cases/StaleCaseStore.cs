@@ -49,7 +49,8 @@ public sealed class StaleCaseStore(IDatabase database)
     private static readonly UnitStatement ReadProcedures = new("c.unit_path", isWithin => $"""
             select p.procedure, (
                 select c.definition_version from {CaseRows.ForSystem} c
-                where c.procedure = p.procedure and c.status = p.status and c.opened_at = p.opened_at limit 1)
+                where c.procedure = p.procedure and c.status = p.status and c.opened_at = p.opened_at
+                    and c.{ByClass.Unrestricted} limit 1)
             from (
                 select c.procedure, c.status, max(c.opened_at) as opened_at from {CaseRows.ForSystem} c
                 where {IsOpen} and c.{ByClass.Unrestricted} and {isWithin} group by c.procedure, c.status) p
