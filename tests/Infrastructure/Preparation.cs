@@ -23,7 +23,7 @@ internal sealed class Preparation(IServiceProvider services)
     private DateOnly Today => Get<CaseClock>().Today;
 
     public Viewer Viewer(PersonId person) =>
-        Api.Application.Shared.Viewing.Viewer.Of("", person, "", Tree.NameOf(person) ?? "", Tree, Today);
+        Api.Application.Shared.Viewing.Viewer.Create("", person, "", Tree.NameOf(person) ?? "", Tree, Today);
 
     public PersonId Holder(string role, OrganisationId at) => Tree.Holders(role, at, Today)[0].Person;
 
@@ -132,7 +132,7 @@ internal sealed class Preparation(IServiceProvider services)
     }
 
     private static void ShouldBeDone(CommandResult result) =>
-        result.Refusal.ShouldBeNull(result.Refusal is { } refusal ? ItemResult.Of(refusal).Note?.En : null);
+        result.Refusal.ShouldBeNull(result.Refusal is { } refusal ? ItemResult.From(refusal).Note?.En : null);
 
     private T Get<T>()
         where T : notnull => services.GetRequiredService<T>();

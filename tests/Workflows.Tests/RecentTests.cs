@@ -12,7 +12,7 @@ public sealed class RecentTests
             return number * 2;
         });
 
-        ((int[])[1, 2, 1, 5, 2, 1, -3]).Select(recent.Of).ToArray().ShouldBe([2, 4, 2, 10, 4, 2, -6]);
+        ((int[])[1, 2, 1, 5, 2, 1, -3]).Select(recent.Get).ToArray().ShouldBe([2, 4, 2, 10, 4, 2, -6]);
         asked.ShouldBe([1, 2, 5, 1, -3], "5 has taken the place of 1");
     }
 
@@ -24,6 +24,6 @@ public sealed class RecentTests
             number => -number,
             EqualityComparer<int>.Create((left, right) => left == right, _ => 0)
         );
-        ParallelEnumerable.Range(0, 200_000).Count(number => recent.Of(number % 3) != -(number % 3)).ShouldBe(0);
+        ParallelEnumerable.Range(0, 200_000).Count(number => recent.Get(number % 3) != -(number % 3)).ShouldBe(0);
     }
 }

@@ -13,7 +13,7 @@ public sealed class SpellingTests
     [InlineData("𝐐𝐃 12", "𝐐𝐃 12")]
     [InlineData("Cell 1", "Cell 1")]
     public void Lookalike_letters_are_normalised_and_control_characters_removed(string typed, string kept) =>
-        Spelling.Of(typed).ShouldBe(kept);
+        Spelling.Normalize(typed).ShouldBe(kept);
 
     [Theory]
     [InlineData("\uF0B7\tMột\n\uF0D8 Hai \uF0E0 ba", "•\tMột\n➢ Hai → ba")]
@@ -21,10 +21,10 @@ public sealed class SpellingTests
     [InlineData("\uF0A3 Đồng ý \uF0A3 2. Không \uF0A3", "☐ Đồng ý ☐ 2. Không ☐")]
     [InlineData("\uF0C9", "\uF0C9")]
     public void A_symbol_pasted_from_Word_becomes_its_Unicode_equivalent(string pasted, string kept) =>
-        Spelling.Of(pasted).ShouldBe(kept);
+        Spelling.Normalize(pasted).ShouldBe(kept);
 
     [Fact]
-    public void A_lone_surrogate_is_dropped() => Spelling.Of("x" + '\uD835' + " y").ShouldBe("x y");
+    public void A_lone_surrogate_is_dropped() => Spelling.Normalize("x" + '\uD835' + " y").ShouldBe("x y");
 
     [Theory]
     [InlineData("Biên bản", 4, "Biên")]
@@ -45,7 +45,7 @@ public sealed class SpellingTests
     [InlineData("Nhà\vvăn hóa", "Nhà\nvăn hóa")]
     [InlineData("chi ủy\fBáo cáo", "chi ủy\nBáo cáo")]
     public void A_break_pasted_from_Word_keeps_two_words_apart(string pasted, string kept) =>
-        Spelling.Of(pasted).ShouldBe(kept);
+        Spelling.Normalize(pasted).ShouldBe(kept);
 
     [Theory]
     [InlineData("Lê Thị Thúy", "LÊ THỊ THUÝ", true)]

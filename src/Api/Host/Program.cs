@@ -55,7 +55,7 @@ try
         return 0;
     }
     if (line.Command == CommandList.Check)
-        return CheckCommand.Of(line).Run(Console.Out);
+        return CheckCommand.Parse(line).Run(Console.Out);
     var builder = WebApplication.CreateBuilder(line.Options);
     if (line.Command is not null)
         builder.Configuration.RemoveDatabaseTimeout();

@@ -143,7 +143,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         if (refusal is null)
             Go(address);
         else
-            Refuse(FormErrors.Of(refusal, Language));
+            Refuse(FormErrors.From(refusal, Language));
     }
 
     /// <summary>Redirects, and reports to a device's outbox that the task is complete.</summary>

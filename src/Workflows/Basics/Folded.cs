@@ -9,7 +9,7 @@ namespace Procedures;
 /// </summary>
 public static class Folded
 {
-    public static string Of(string? text)
+    public static string Fold(string? text)
     {
         if (string.IsNullOrWhiteSpace(text))
             return "";
@@ -36,7 +36,7 @@ public static class Folded
             is not (UnicodeCategory.NonSpacingMark or UnicodeCategory.Control or UnicodeCategory.Format);
 
     private static char Plain(char sign) =>
-        Spelling.Of(sign) switch
+        Spelling.Normalize(sign) switch
         {
             'đ' or 'Đ' => 'd',
             'ƀ' or 'Ƀ' => 'b',

@@ -13,7 +13,7 @@ public static class MoneyInWords
     private static readonly (int Size, string Name)[] Groups = [(1_000_000, "triệu"), (1_000, "nghìn"), (1, "")];
 
     /// <summary>2,105,000 is "Hai triệu một trăm linh năm nghìn đồng".</summary>
-    public static string Of(long amount)
+    public static string Format(long amount)
     {
         var words = amount == 0 ? [Digits[0]] : WordsOf(Math.Abs(amount));
         var sign = amount < 0 ? "âm " : "";

@@ -7,10 +7,10 @@ namespace Procedures;
 public static class Percent
 {
     /// <summary>Formats as "0,57 %", or without decimals if there are none: "50 %". Throws if the whole is zero.</summary>
-    public static string Of(decimal part, decimal whole) => Of(part, whole, Language.Vietnamese);
+    public static string Format(decimal part, decimal whole) => Format(part, whole, Language.Vietnamese);
 
     /// <summary>The same in a language. English has "0.57%".</summary>
-    public static string Of(decimal part, decimal whole, Language language)
+    public static string Format(decimal part, decimal whole, Language language)
     {
         var cut = Cut(part, whole);
         return Print(cut, cut == decimal.Truncate(cut) ? "#,0" : "#,0.00", language);
@@ -24,13 +24,13 @@ public static class Percent
     {
         var rounded = decimal.Round(part * 100 / whole, 2, MidpointRounding.AwayFromZero);
         var passesThird = decimal.Floor(rounded * 3 / 100) > decimal.Floor(part * 3 / whole);
-        return passesThird || decimal.IsInteger(rounded) ? Of(part, whole) : Of(rounded, 100);
+        return passesThird || decimal.IsInteger(rounded) ? Format(part, whole) : Format(rounded, 100);
     }
 
     /// <summary>Formats with two decimals always, for columns: "50,00 %".</summary>
-    public static string InFull(decimal part, decimal whole) => InFull(part, whole, Language.Vietnamese);
+    public static string FormatInFull(decimal part, decimal whole) => FormatInFull(part, whole, Language.Vietnamese);
 
-    public static string InFull(decimal part, decimal whole, Language language) =>
+    public static string FormatInFull(decimal part, decimal whole, Language language) =>
         Print(Cut(part, whole), "#,0.00", language);
 
     /// <summary>Returns the percentage as a number: 0.57. Throws if the whole is zero.</summary>

@@ -5,7 +5,7 @@ public static class Plural
 {
     /// <summary>"1 case", "1,950 cases"; with both forms, "1 task is" and "2 tasks are".</summary>
     /// <param name="plural">by default, the singular with an "s"</param>
-    public static string Of(decimal count, string singular, string? plural = null) =>
+    public static string Format(decimal count, string singular, string? plural = null) =>
         $"{Language.English.Number(count)} {Word(count, singular, plural)}";
 
     /// <summary>The word without the count.</summary>

@@ -11,7 +11,7 @@ public sealed class Recent<TKey, TValue>(int places, Func<TKey, TValue> answer, 
     private readonly IEqualityComparer<TKey> same = same ?? EqualityComparer<TKey>.Default;
     private readonly Entry?[] entries = new Entry?[places];
 
-    public TValue Of(TKey key)
+    public TValue Get(TKey key)
     {
         var hash = same.GetHashCode(key);
         ref var slot = ref entries[(uint)hash % entries.Length];

@@ -21,7 +21,7 @@ public static class Spelling
                 char.IsSurrogate(letter)
                 || char.IsControl(letter) && letter is not ('\n' or '\r' or '\t')
                 || Breaks.Contains(letter, StringComparison.Ordinal)
-                || Of(letter) != letter
+                || Normalize(letter) != letter
             ),
     ]);
 
@@ -30,7 +30,7 @@ public static class Spelling
     /// characters except line ends and tabs, because databases refuse some of them. Half a surrogate pair is dropped. Signs pasted from Word
     /// become their Unicode signs (<see cref="PastedSigns"/>).
     /// </summary>
-    public static string Of(string text)
+    public static string Normalize(string text)
     {
         text = PastedSigns.Replace(text);
         if (!text.AsSpan().ContainsAny(SpecialCharacters))
@@ -45,7 +45,7 @@ public static class Spelling
             )
                 continue;
             if (rune.IsBmp)
-                cleaned.Append(Of((char)rune.Value));
+                cleaned.Append(Normalize((char)rune.Value));
             else
                 cleaned.Append(rune);
         }
@@ -64,7 +64,7 @@ public static class Spelling
     {
         const char First = '\uFF01',
             Last = '\uFF5E';
-        var text = Of(typed ?? "").Trim();
+        var text = Normalize(typed ?? "").Trim();
         return text.AsSpan().ContainsAnyInRange(First, Last)
             ? string.Concat(
                 text.Select(letter => letter is >= First and <= Last ? (char)(letter - First + '!') : letter)
@@ -73,7 +73,7 @@ public static class Spelling
     }
 
     /// <summary>Replaces the look-alikes Ð (U+00D0) and Ɖ (U+0189) with Đ (U+0110), and their lower-case forms with đ.</summary>
-    public static char Of(char letter) =>
+    public static char Normalize(char letter) =>
         letter switch
         {
             '\u00D0' or '\u0189' => 'Đ',

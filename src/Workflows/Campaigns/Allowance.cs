@@ -7,7 +7,7 @@ public static class Allowance
 {
     /// <param name="sizes">for each group, how many sub-cases have one of the results from which the cap is calculated</param>
     /// <param name="order">the order in which small groups are merged; groups that are not listed follow by name</param>
-    public static int Of(CapRule cap, IReadOnlyDictionary<string, int> sizes, IReadOnlyList<string> order)
+    public static int Compute(CapRule cap, IReadOnlyDictionary<string, int> sizes, IReadOnlyList<string> order)
     {
         int[] ordered =
         [

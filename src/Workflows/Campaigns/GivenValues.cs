@@ -14,10 +14,10 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
         );
 
     /// <returns>null if no value was given for the path</returns>
-    internal static Value? At(ImmutableSortedDictionary<string, JsonElement>? given, string path) =>
-        given is null or { IsEmpty: true } ? null : Cache.Of(given).GetValueOrDefault(path);
+    internal static Value? GetValue(ImmutableSortedDictionary<string, JsonElement>? given, string path) =>
+        given is null or { IsEmpty: true } ? null : Cache.Get(given).GetValueOrDefault(path);
 
-    public Value At(string path) => At(given, path) ?? own.At(path);
+    public Value GetValue(string path) => GetValue(given, path) ?? own.GetValue(path);
 
     public Value Rule(string id) => own.Rule(id);
 
@@ -25,7 +25,7 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
 
     public Text? NameOf(string path) => own.NameOf(path);
 
-    public Text InWords(string path, Value value) => own.InWords(path, value);
+    public Text Describe(string path, Value value) => own.Describe(path, value);
 
     public DateOnly AddWorkingDays(DateOnly from, int days) => own.AddWorkingDays(from, days);
 
@@ -42,7 +42,7 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
 
     public Value Latest(ImmutableArray<string> paths) =>
         paths.Any(given.ContainsKey)
-            ? paths.Reverse().Select(At).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty
+            ? paths.Reverse().Select(GetValue).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty
             : own.Latest(paths);
 
     public IValues InRow(ObjectValue row) => new GivenValues(own.InRow(row), given);
@@ -60,7 +60,7 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
     /// <summary>
     /// Returns the current values of the referenced paths, except empty ones and excluded ones.
     /// </summary>
-    internal static ImmutableSortedDictionary<string, JsonElement> Of(
+    internal static ImmutableSortedDictionary<string, JsonElement> Collect(
         IEnumerable<Reference> references,
         Func<string, bool> isExcluded,
         IValues values
@@ -70,7 +70,7 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
         foreach (
             var path in references.Where(reference => !reference.IsRule).Select(reference => reference.Name).Distinct()
         )
-            if (!isExcluded(path) && values.At(path).ToJson() is { } value)
+            if (!isExcluded(path) && values.GetValue(path).ToJson() is { } value)
                 given[path] = JsonSerializer.SerializeToElement(value);
         return given.ToImmutable();
     }

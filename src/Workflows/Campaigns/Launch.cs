@@ -29,7 +29,7 @@ internal static class Launch
     ];
 
     /// <param name="label">the label of the launching step; it names the campaign if the case has no name</param>
-    public static CampaignLaunched Of(
+    public static CampaignLaunched Create(
         string step,
         Text label,
         Campaign campaign,
@@ -47,8 +47,8 @@ internal static class Launch
         return new CampaignLaunched(
             step,
             NameOf(@case) ?? $"{label.Vi} {@case.Number}",
-            campaign.On?.Of(values).Day ?? today,
-            GivenValues.Of(references, path => IsResolvedBySubCase(campaign, path, facts), values),
+            campaign.On?.Evaluate(values).Day ?? today,
+            GivenValues.Collect(references, path => IsResolvedBySubCase(campaign, path, facts), values),
             [.. campaign.Opens.Select(opens => ValuesOf(opens.Data, values))],
             [.. campaign.Opens.SelectMany((opens, index) => RowsOf(opens, index, values, facts, today))]
         )
@@ -72,7 +72,7 @@ internal static class Launch
             && milestone.Due.References.All(reference =>
                 reference.IsRule || !IsResolvedBySubCase(campaign, reference.Name, facts)
             )
-        let due = milestone.Due!.Of(values).Day
+        let due = milestone.Due!.Evaluate(values).Day
         where due is not null
         select (milestone, due.Value);
 
@@ -93,7 +93,7 @@ internal static class Launch
     private static string? NameOf(CaseState @case) =>
         @case
             .Visits.Values.OrderBy(visit => visit.Number)
-            .Select(visit => Value.At(visit.Data, "name").Print())
+            .Select(visit => Value.GetValue(visit.Data, "name").Print())
             .FirstOrDefault(name => name.Length > 0);
 
     private static bool IsResolvedBySubCase(Campaign campaign, string path, Facts facts)
@@ -101,7 +101,7 @@ internal static class Launch
         var (head, tail) = path.Split('.', 2) is [var first, var second] ? (first, second) : (path, "");
         return SubCaseRoots.Contains(head)
             || campaign.Opens.Any(opens =>
-                (opens.Drawn ?? facts.LatestDrawing?.Invoke(opens.Procedure)) is { } definition
+                (opens.Drawn ?? facts.FindLatestVersion?.Invoke(opens.Procedure)) is { } definition
                 && (head == "terms" ? definition.Terms.ContainsKey(tail) : definition.Nodes.ContainsKey(head))
             );
     }
@@ -110,7 +110,7 @@ internal static class Launch
     internal static JsonElement ValuesOf(ImmutableSortedDictionary<string, Term> terms, IValues values) =>
         JsonSerializer.SerializeToElement(
             terms
-                .Select(field => (field.Key, Value: field.Value.Of(values).ToJson()))
+                .Select(field => (field.Key, Value: field.Value.Evaluate(values).ToJson()))
                 .Where(field => field.Value is not null)
                 .ToDictionary(field => field.Key, field => field.Value)
         );
@@ -119,17 +119,17 @@ internal static class Launch
     {
         if (opens.For is not RowsAt rows)
             yield break;
-        foreach (var (number, item) in values.At(rows.Path).Items.Index())
+        foreach (var (number, item) in values.GetValue(rows.Path).Items.Index())
         {
             // a multiple choice gives persons or organisations, a repeat names them in a field
             var row =
                 item as ObjectValue
                 ?? new ObjectValue(JsonSerializer.SerializeToElement(new { member = item.ToJson() }));
-            var person = (Value.At(row.Json, "member").Number ?? Value.At(row.Json, "person").Number) is { } id
+            var person = (Value.GetValue(row.Json, "member").Number ?? Value.GetValue(row.Json, "person").Number) is { } id
                 ? new PersonId((int)id)
                 : (PersonId?)null;
             var organisation =
-                Value.At(row.Json, "organisation").Number is { } at ? new OrganisationId((int)at)
+                Value.GetValue(row.Json, "organisation").Number is { } at ? new OrganisationId((int)at)
                 : person is { } member ? facts.Member(member, today)?.Cell
                 : null;
             if (organisation is { } place)

@@ -75,5 +75,5 @@ public readonly record struct ScopeKey(int Opens, int Id)
 {
     public long Row => ((long)Opens << 32) | (uint)Id;
 
-    public static ScopeKey Of(long row) => new((int)(row >> 32), (int)(row & uint.MaxValue));
+    public static ScopeKey From(long row) => new((int)(row >> 32), (int)(row & uint.MaxValue));
 }

@@ -5,7 +5,7 @@ public static class ResultKey
 {
     public const char Separator = '@';
 
-    public static string Of(string result, string? group) =>
+    public static string Create(string result, string? group) =>
         string.IsNullOrEmpty(group) ? result : $"{result}{Separator}{group}";
 
     public static (string Result, string Group) Read(string key) =>

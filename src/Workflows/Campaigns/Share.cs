@@ -13,7 +13,7 @@ public readonly record struct Share(int Part, int Whole)
     public string Fraction => FractionIn(Language.Vietnamese);
 
     /// <summary>The percentage in the given language.</summary>
-    public string PercentIn(Language language) => Whole == 0 ? "" : Procedures.Percent.Of(Part, Whole, language);
+    public string PercentIn(Language language) => Whole == 0 ? "" : Procedures.Percent.Format(Part, Whole, language);
 
     /// <summary>The fraction in the given language.</summary>
     public string FractionIn(Language language) => $"{language.Number(Part)}/{language.Number(Whole)}";

@@ -14,7 +14,7 @@ public static class StructureMark
 
     private const int BitsPerCount = 7;
 
-    internal static int Of(ImmutableArray<Named> structure, Func<Condition, bool> holds, Func<Term, int> count)
+    internal static int Compute(ImmutableArray<Named> structure, Func<Condition, bool> holds, Func<Term, int> count)
     {
         var mark = 0;
         var bitOffset = Campaign.MaxStructureConditions;

@@ -11,7 +11,7 @@ internal static class SubCaseMeter
     /// <param name="before">what the campaign has counted so far</param>
     /// <param name="secret">steps of the sub-case that are restricted</param>
     /// <param name="completed">the step that has just been completed; null: none was</param>
-    public static SubCaseProgress Of(
+    public static SubCaseProgress Measure(
         Campaign campaign,
         CaseState @case,
         SubCaseProgress? before,
@@ -20,15 +20,15 @@ internal static class SubCaseMeter
         string? completed
     )
     {
-        var closing = ClosingReasons.Of(@case);
-        var answer = campaign.CollectsAnswers ? RequestAnswer.Of(@case) : null;
+        var closing = ClosingReasons.Find(@case);
+        var answer = campaign.CollectsAnswers ? RequestAnswer.FromCase(@case) : null;
         var meetsGoal = answer?.IsSent
             ?? (campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished);
         // Bulk closing does not make a case done, but a case that was already done stays done.
         var done = closing is null ? meetsGoal : before?.Done is not null;
         ImmutableArray<MilestoneDay> days =
         [
-            .. campaign.Milestones.Select(milestone => Applies(milestone) ? Of(milestone, @case, values) : default),
+            .. campaign.Milestones.Select(milestone => Applies(milestone) ? Measure(milestone, @case, values) : default),
         ];
         return new SubCaseProgress(
             days.All(day => day == default) ? [] : days,
@@ -37,8 +37,8 @@ internal static class SubCaseMeter
         )
         {
             Structure = done
-                ? StructureMark.Of(campaign.Structure, Holds, people =>
-                    ReadsSecret(people.References) ? 0 : people.Of(values).Whole ?? 0
+                ? StructureMark.Compute(campaign.Structure, Holds, people =>
+                    ReadsSecret(people.References) ? 0 : people.Evaluate(values).Whole ?? 0
                 )
                 : 0,
             UndoneBy = done ? null : UndoneBy(),
@@ -46,7 +46,7 @@ internal static class SubCaseMeter
                 ? answer?.ToShown()
                 : Shown(
                     [.. (campaign.Table?.Columns ?? []).Where(column => !column.IsOfRegister), .. campaign.Told],
-                    path => IsSecret(path) ? Value.Empty : values.At(path)
+                    path => IsSecret(path) ? Value.Empty : values.GetValue(path)
                 ),
         };
 
@@ -75,11 +75,11 @@ internal static class SubCaseMeter
             var result = campaign.Results.FirstOrDefault(candidate =>
                 Campaign.IsOf(candidate.Of, @case.Procedure) && Holds(candidate.When)
             );
-            return result is null ? null : ResultKey.Of(result.Id, Group());
+            return result is null ? null : ResultKey.Create(result.Id, Group());
         }
 
         string? Group() =>
-            campaign.Group is { } group && !ReadsSecret(group.References) ? group.Of(values).Print() : null;
+            campaign.Group is { } group && !ReadsSecret(group.References) ? group.Evaluate(values).Print() : null;
 
         bool IsSecret(string path) =>
             !secret.IsEmpty
@@ -101,7 +101,7 @@ internal static class SubCaseMeter
         return shown.Count == 0 ? null : JsonSerializer.SerializeToElement(shown, CaseJson.Options);
     }
 
-    private static MilestoneDay Of(Milestone milestone, CaseState @case, IValues values)
+    private static MilestoneDay Measure(Milestone milestone, CaseState @case, IValues values)
     {
         DateOnly? reached = null;
         foreach (var target in milestone.Reached)
@@ -109,7 +109,7 @@ internal static class SubCaseMeter
                 reached = day;
         // A closed case cannot become late any more. A lapsed case keeps its missed due dates,
         // so that closing it improves no figure.
-        var isReleased = @case.IsClosed && ClosingReasons.Of(@case) != ClosingReasons.Lapsed;
+        var isReleased = @case.IsClosed && ClosingReasons.Find(@case) != ClosingReasons.Lapsed;
         return new(reached is null && isReleased ? null : DueOf(milestone, values), reached);
     }
 
@@ -117,7 +117,7 @@ internal static class SubCaseMeter
     {
         try
         {
-            return milestone.Due?.Of(values).Day;
+            return milestone.Due?.Evaluate(values).Day;
         }
         catch (RuleFaultException)
         {
@@ -129,7 +129,7 @@ internal static class SubCaseMeter
     private static DateOnly? ReachedOn(string reached, CaseState @case, IValues values)
     {
         if (reached.StartsWith(Milestone.Opened, StringComparison.Ordinal))
-            return values.At(reached).Day;
+            return values.GetValue(reached).Day;
         var dot = reached.IndexOf('.', StringComparison.Ordinal);
         var visit = @case.Visits.GetValueOrDefault(dot < 0 ? reached : reached[..dot]);
         return visit is { Lapsed: false } && (dot < 0 || visit.Outcome == reached[(dot + 1)..])

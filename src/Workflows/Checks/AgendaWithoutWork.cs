@@ -18,8 +18,8 @@ internal sealed class AgendaWithoutWork() : WarningCheck("agenda-without-work")
             yield return Warning(
                 step.Id,
                 "lines",
-                $"{At(step).Vi}: không bước nào nằm trên phiếu chung “{step.Agenda}”.",
-                $"{At(step).En}: no step uses the shared sheet “{step.Agenda}”."
+                $"{DescribePlace(step).Vi}: không bước nào nằm trên phiếu chung “{step.Agenda}”.",
+                $"{DescribePlace(step).En}: no step uses the shared sheet “{step.Agenda}”."
             );
     }
 }

@@ -18,8 +18,8 @@ internal sealed class AssumedRule() : WarningCheck("assumed-rule")
                 Warning(
                     use.Node,
                     use.Path,
-                    $"{At(drawing, use.Node).Vi} dùng giá trị giả định, chờ xác nhận: {use.Value!.Vi}.",
-                    $"{At(drawing, use.Node).En} uses an assumed value, to be confirmed: {use.Value.En}."
+                    $"{DescribePlace(drawing, use.Node).Vi} dùng giá trị giả định, chờ xác nhận: {use.Value!.Vi}.",
+                    $"{DescribePlace(drawing, use.Node).En} uses an assumed value, to be confirmed: {use.Value.En}."
                 )
             );
 }

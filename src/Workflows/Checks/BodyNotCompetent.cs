@@ -32,8 +32,8 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{At(node).Vi}: theo bảng thẩm quyền, {drawing.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
-                    $"{At(node).En}: under the competence table, the "
+                    $"{DescribePlace(node).Vi}: theo bảng thẩm quyền, {drawing.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
+                    $"{DescribePlace(node).En}: under the competence table, the "
                         + $"{drawing.Facts.Known.Bodies.LabelOf(body.Kind).En.ToLowerInvariant()} at this level "
                         + $"cannot propose or decide in this procedure ({parties[0].Basis})."
                 );
@@ -45,15 +45,15 @@ internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{At(node).Vi} lấy tỷ lệ theo bảng thẩm quyền, nhưng tập thể biểu quyết không lấy theo bảng.",
-                    $"{At(node).En} takes its threshold from the competence table, but not its voting body."
+                    $"{DescribePlace(node).Vi} lấy tỷ lệ theo bảng thẩm quyền, nhưng tập thể biểu quyết không lấy theo bảng.",
+                    $"{DescribePlace(node).En} takes its threshold from the competence table, but not its voting body."
                 );
             else if (use is DecisionUse && !IsDecided(drawing, node.Id))
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{At(node).Vi} ban hành quyết định, nhưng có đường tới đây mà tập thể có thẩm quyền chưa biểu quyết đạt.",
-                    $"{At(node).En} issues a decision, but can be reached without a successful vote by the competent body."
+                    $"{DescribePlace(node).Vi} ban hành quyết định, nhưng có đường tới đây mà tập thể có thẩm quyền chưa biểu quyết đạt.",
+                    $"{DescribePlace(node).En} issues a decision, but can be reached without a successful vote by the competent body."
                 );
 
         bool HasPart(VotingBody body) =>

@@ -22,7 +22,7 @@ internal sealed class ClaimedEvent() : WarningCheck("claimed-event")
     private static (string Property, IEnumerable<string> Claims) TextOf(PrintedPaper paper, CheckFacts facts) =>
         paper switch
         {
-            { Wording: { } wording } => ("wording.text", EventClaims.In(wording.Body)),
+            { Wording: { } wording } => ("wording.text", EventClaims.Find(wording.Body)),
             { Html: { } html } => ("html", ClaimsOf(PaperTemplate.Read(html), facts, [])),
             _ => ("template", ClaimsOf(paper.Template ?? TemplateTexts.Plain, facts, [])),
         };

@@ -14,8 +14,8 @@ internal sealed class ClosesBeforeOpening() : ErrorCheck("closes-before-opening"
         {
             var values = new SampleValues(drawing.Facts, today, null, null);
             values = new(drawing.Facts, today, opening.Every?.On(today, values), null);
-            values = new(drawing.Facts, today, values.Period, opening.Planned?.Of(values).Day);
-            if (opening.Closes?.Of(values).Day is { } closes && opening.On.Of(values).Day is { } on && closes < on)
+            values = new(drawing.Facts, today, values.Period, opening.Planned?.Evaluate(values).Day);
+            if (opening.Closes?.Evaluate(values).Day is { } closes && opening.On.Evaluate(values).Day is { } on && closes < on)
                 yield return Error(
                     null,
                     $"start.openings[#{index}].closes",
@@ -30,7 +30,7 @@ internal sealed class ClosesBeforeOpening() : ErrorCheck("closes-before-opening"
     {
         public Period? Period => period;
 
-        public Value At(string path) =>
+        public Value GetValue(string path) =>
             path switch
             {
                 "today" or "case.today" or "case.openedOn" => Value.Of(today),

@@ -30,8 +30,8 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                     yield return Error(
                         mention.Node,
                         mention.Path,
-                        $"{At(drawing, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.",
-                        $"{At(drawing, mention.Node).En}: the condition refers to the outcome “{word}”, which "
+                        $"{DescribePlace(drawing, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.",
+                        $"{DescribePlace(drawing, mention.Node).En}: the condition refers to the outcome “{word}”, which "
                             + "does not exist."
                     );
                 continue;
@@ -42,8 +42,8 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                 yield return Warning(
                     mention.Node,
                     mention.Path,
-                    $"{At(drawing, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
-                    $"{At(drawing, mention.Node).En}: “{field.Label.En}” is a free-text field, so the "
+                    $"{DescribePlace(drawing, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
+                    $"{DescribePlace(drawing, mention.Node).En}: “{field.Label.En}” is a free-text field, so the "
                         + $"condition is met only if the user types exactly “{words[0]}”. Change it to a "
                         + "single-choice field."
                 );
@@ -52,8 +52,8 @@ internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
                     yield return Error(
                         mention.Node,
                         mention.Path,
-                        $"{At(drawing, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{word}”.",
-                        $"{At(drawing, mention.Node).En}: “{field.Label.En}” has no option “{word}”."
+                        $"{DescribePlace(drawing, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{word}”.",
+                        $"{DescribePlace(drawing, mention.Node).En}: “{field.Label.En}” has no option “{word}”."
                     );
         }
     }

@@ -18,8 +18,8 @@ internal sealed class DeadlineMissing() : WarningCheck("deadline-missing")
                 Warning(
                     step.Id,
                     "deadline",
-                    $"{At(step).Vi} không có thời hạn nào; không ai được nhắc khi việc để lâu.",
-                    $"{At(step).En} has no deadline, so nobody is reminded if it is delayed."
+                    $"{DescribePlace(step).Vi} không có thời hạn nào; không ai được nhắc khi việc để lâu.",
+                    $"{DescribePlace(step).En} has no deadline, so nobody is reminded if it is delayed."
                 )
             );
 

@@ -23,15 +23,15 @@ internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-sho
             var early = schedule
                 .Rungs.Where(rung => rung.Offset < 0)
                 .Select(rung => new Duration(-rung.Offset, rung.Unit))
-                .Where(before => WorkingDays.Of(before) >= WorkingDays.Of(allowed))
-                .MinBy(WorkingDays.Of);
+                .Where(before => WorkingDays.Count(before) >= WorkingDays.Count(allowed))
+                .MinBy(WorkingDays.Count);
             if (early is null)
                 continue;
             yield return Warning(
                 step.Id,
                 deadline.Lasts.IsEmpty ? "deadline.rule" : "deadline.lasts",
-                $"{At(step).Vi}: thời hạn {allowed.Vi} không dài hơn mốc nhắc trước {early.Vi}, nên lần nhắc đó không đến.",
-                $"{At(step).En}: the deadline is only {allowed.En}, so the reminder {early.En} before it will "
+                $"{DescribePlace(step).Vi}: thời hạn {allowed.Vi} không dài hơn mốc nhắc trước {early.Vi}, nên lần nhắc đó không đến.",
+                $"{DescribePlace(step).En}: the deadline is only {allowed.En}, so the reminder {early.En} before it will "
                     + "not be sent."
             );
         }
@@ -40,5 +40,5 @@ internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-sho
     private static Duration? ShortestOf(Drawing drawing, StepDeadline deadline) =>
         deadline.Lasts.IsEmpty
             ? (drawing.Facts.Rule(deadline.Rule)?.Content as DurationRule)?.Duration
-            : deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Of);
+            : deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Count);
 }

@@ -14,8 +14,8 @@ internal sealed class DecidesBlind() : WarningCheck("decides-blind")
                 yield return Warning(
                     step.Id,
                     "fields",
-                    $"{At(step).Vi}: người được hỏi không thấy hỏi về việc gì. Ghi câu hỏi, hoặc thêm mục chỉ đọc lấy từ hồ sơ.",
-                    $"{At(step).En}: respondents cannot see what they are being asked. Enter a question, or "
+                    $"{DescribePlace(step).Vi}: người được hỏi không thấy hỏi về việc gì. Ghi câu hỏi, hoặc thêm mục chỉ đọc lấy từ hồ sơ.",
+                    $"{DescribePlace(step).En}: respondents cannot see what they are being asked. Enter a question, or "
                         + "add a read-only field from the case."
                 );
             if (
@@ -27,8 +27,8 @@ internal sealed class DecidesBlind() : WarningCheck("decides-blind")
                 yield return Warning(
                     step.Id,
                     "fields",
-                    $"{At(step).Vi}: người quyết định không có gì để xem. Thêm mục nhập vào một bước trước đó.",
-                    $"{At(step).En}: the decision maker has nothing to review. Add a field to an earlier step."
+                    $"{DescribePlace(step).Vi}: người quyết định không có gì để xem. Thêm mục nhập vào một bước trước đó.",
+                    $"{DescribePlace(step).En}: the decision maker has nothing to review. Add a field to an earlier step."
                 );
         }
     }

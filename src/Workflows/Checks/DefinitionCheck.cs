@@ -38,12 +38,12 @@ public abstract class DefinitionCheck
         };
 
     /// <summary>Names the location of a problem, for the start of a sentence: "Bước “Thẩm định”".</summary>
-    private protected static Text At(Drawing drawing, string? node) =>
+    private protected static Text DescribePlace(Drawing drawing, string? node) =>
         node is not null && drawing.Definition.Nodes.TryGetValue(node, out var found)
-            ? At(found)
+            ? DescribePlace(found)
             : new("Phần chung", "The procedure");
 
-    private protected static Text At(Node node) => new($"Bước “{node.Label.Vi}”", $"Step “{node.Label.En}”");
+    private protected static Text DescribePlace(Node node) => new($"Bước “{node.Label.Vi}”", $"Step “{node.Label.En}”");
 }
 
 /// <summary>A check that can report errors, which block publishing. It may also report warnings.</summary>

@@ -43,10 +43,10 @@ public sealed class Drawing
         [
             .. Definition.Nodes.Values.SelectMany(node =>
                 node.AllUses.Concat(node is HumanStep step ? Use.Scores("fields", step.Fields) : [])
-                    .Select(use => (node, use is EitherUse either ? either.In(Definition) : use))
+                    .Select(use => (node, use is EitherUse either ? either.Choose(Definition) : use))
             ),
         ];
-        Schedules = [.. InlineSchedule.In(Definition)];
+        Schedules = [.. InlineSchedule.List(Definition)];
         Mentions = [.. Checks.Mentions.All(this)];
     }
 
@@ -78,7 +78,7 @@ public sealed class Drawing
 
     internal ForwardOrder Order => field ??= new(Definition);
 
-    internal ParallelPaths[] Parallels => field ??= [.. ParallelPaths.In(Definition)];
+    internal ParallelPaths[] Parallels => field ??= [.. ParallelPaths.List(Definition)];
 
     internal HashSet<string> IndependentForks =>
         field ??= [

@@ -19,8 +19,8 @@ internal sealed class DueInThePast() : WarningCheck("due-in-the-past")
                 yield return Warning(
                     step.Id,
                     "deadline",
-                    $"{At(step).Vi}: hạn tính theo “{field.Label.Vi}”, mà trường này không nhận ngày trong tương lai. Việc vừa giao đã hết hạn.",
-                    $"{At(step).En}: the deadline depends on “{field.Label.En}”, which does not allow future "
+                    $"{DescribePlace(step).Vi}: hạn tính theo “{field.Label.Vi}”, mà trường này không nhận ngày trong tương lai. Việc vừa giao đã hết hạn.",
+                    $"{DescribePlace(step).En}: the deadline depends on “{field.Label.En}”, which does not allow future "
                         + "dates. The task will be due as soon as it is assigned."
                 );
         }

@@ -14,22 +14,22 @@ internal sealed class EmptyMail() : ErrorCheck("empty-mail")
                 yield return Error(
                     node.Id,
                     mail.ToPath,
-                    $"{At(node).Vi}: thư chưa có người nhận.",
-                    $"{At(node).En}: the email has no recipients."
+                    $"{DescribePlace(node).Vi}: thư chưa có người nhận.",
+                    $"{DescribePlace(node).En}: the email has no recipients."
                 );
             if (MailUse.IsBlank(mail.Subject))
                 yield return Error(
                     node.Id,
                     $"{mail.Path}.subject",
-                    $"{At(node).Vi}: thư chưa có tiêu đề.",
-                    $"{At(node).En}: the email has no subject."
+                    $"{DescribePlace(node).Vi}: thư chưa có tiêu đề.",
+                    $"{DescribePlace(node).En}: the email has no subject."
                 );
             if (MailUse.IsBlank(mail.Words))
                 yield return Error(
                     node.Id,
                     $"{mail.Path}.text",
-                    $"{At(node).Vi}: thư chưa có nội dung.",
-                    $"{At(node).En}: the email has no message."
+                    $"{DescribePlace(node).Vi}: thư chưa có nội dung.",
+                    $"{DescribePlace(node).En}: the email has no message."
                 );
         }
         foreach (var (index, opening) in drawing.Definition.Start.Openings.Index())

@@ -22,8 +22,8 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
                 yield return Warning(
                     node.Id,
                     path,
-                    $"{At(node).Vi}: “{Label(drawing.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
-                    $"{At(node).En}: “{Label(drawing.Definition, name).En}” will be blank in the email if the "
+                    $"{DescribePlace(node).Vi}: “{Label(drawing.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
+                    $"{DescribePlace(node).En}: “{Label(drawing.Definition, name).En}” will be blank in the email if the "
                         + $"case skips “{step.En}” or no value is entered there."
                 );
         foreach (
@@ -151,7 +151,7 @@ internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
             sources.Select(source => $"{source.Step}.{source.Field?.Id}").Order(StringComparer.Ordinal)
         );
         if (!reachableCache.TryGetValue(key, out var reachableUnfilled))
-            reachableCache[key] = reachableUnfilled = NodesReachableBefore.Of(drawing, (step, outcome) =>
+            reachableCache[key] = reachableUnfilled = NodesReachableBefore.Compute(drawing, (step, outcome) =>
                 sources.Any(source =>
                     source.Step == step && Fills(drawing.Definition.Step(step), source.Field, outcome)
                 )

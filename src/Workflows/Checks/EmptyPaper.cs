@@ -14,8 +14,8 @@ internal sealed class EmptyPaper() : WarningCheck("empty-paper")
                 Warning(
                     step.Id,
                     "document",
-                    $"{At(step).Vi}: văn bản in ra sẽ không có nội dung. Đề nghị soạn nội dung, chọn mẫu văn bản, hoặc thêm trường vào biểu mẫu của bước.",
-                    $"{At(step).En}: the printed paper will have no content. Write its text, choose a template, or add fields to the step's form."
+                    $"{DescribePlace(step).Vi}: văn bản in ra sẽ không có nội dung. Đề nghị soạn nội dung, chọn mẫu văn bản, hoặc thêm trường vào biểu mẫu của bước.",
+                    $"{DescribePlace(step).En}: the printed paper will have no content. Write its text, choose a template, or add fields to the step's form."
                 )
             );
 

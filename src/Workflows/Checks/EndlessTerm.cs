@@ -39,7 +39,7 @@ internal sealed class EndlessTerm() : ErrorCheck("endless-term")
                 $"terms.{name}",
                 $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MaxDepth} tầng, {MaxTerms} lượt).",
                 $"The named value “{name}” depends on too many others. The limit is {MaxDepth} levels and "
-                    + $"{Numbers.Of(MaxTerms).En} references."
+                    + $"{Numbers.Format(MaxTerms).En} references."
             );
         }
     }

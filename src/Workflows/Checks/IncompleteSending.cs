@@ -13,7 +13,7 @@ internal sealed class IncompleteSending() : ErrorCheck("incomplete-sending")
 
     private IEnumerable<DefinitionProblem> Find(Drawing drawing, Node node, Sending sending)
     {
-        var at = At(node);
+        var at = DescribePlace(node);
         if (!Sending.IsConnectionId(sending.Connection))
             yield return Error(
                 node.Id,

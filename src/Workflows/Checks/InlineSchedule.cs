@@ -43,7 +43,7 @@ internal sealed record InlineSchedule(string? Node, string Path, Text Name, Immu
             .. RecipientFields.Select(named => new Mention(Node, named.Path, [Reference.Path(named.Field)], [])),
         ];
 
-    public static IEnumerable<InlineSchedule> In(Definition definition)
+    public static IEnumerable<InlineSchedule> List(Definition definition)
     {
         foreach (var step in definition.HumanSteps)
         {

@@ -28,9 +28,9 @@ internal static class Mentions
 {
     public static IEnumerable<Mention> All(Drawing drawing) =>
         [
-            .. OfSettings(drawing.Definition),
+            .. ListInSettings(drawing.Definition),
             .. drawing.Schedules.SelectMany(schedule => schedule.Mentions),
-            .. OfInterrupts(drawing.Definition),
+            .. ListInInterrupts(drawing.Definition),
             .. drawing
                 .UsesOf<RuleUse>()
                 .Select(use => new Mention(
@@ -40,15 +40,15 @@ internal static class Mentions
                     use.Node is HumanStep step ? step.Fields : []
                 ))
                 .Where(mention => !mention.References.IsEmpty),
-            .. drawing.Definition.Nodes.Values.SelectMany(OfNode),
-            .. drawing.Uses.SelectMany(use => OfUse(use.Node.Id, use.Use)),
+            .. drawing.Definition.Nodes.Values.SelectMany(ListInNode),
+            .. drawing.Uses.SelectMany(use => ListInUse(use.Node.Id, use.Use)),
         ];
 
     /// <summary>Returns what the definition itself reads, without what its rules and reminders read.</summary>
-    public static IEnumerable<Mention> In(Definition definition) =>
-        [.. OfSettings(definition), .. OfInterrupts(definition), .. definition.Nodes.Values.SelectMany(Of)];
+    public static IEnumerable<Mention> ListInDefinition(Definition definition) =>
+        [.. ListInSettings(definition), .. ListInInterrupts(definition), .. definition.Nodes.Values.SelectMany(List)];
 
-    private static IEnumerable<Mention> OfSettings(Definition definition)
+    private static IEnumerable<Mention> ListInSettings(Definition definition)
     {
         // Many steps can use a term, so it may name a field of any step without naming the step.
         ImmutableArray<Field> allFields = [.. definition.HumanSteps.SelectMany(step => step.Fields)];
@@ -62,46 +62,46 @@ internal static class Mentions
             )),
             .. definition
                 .RulesOn.Index()
-                .SelectMany(bound => Of(null, $"rulesOn[#{bound.Index}].on", bound.Item.On, allFields)),
+                .SelectMany(bound => List(null, $"rulesOn[#{bound.Index}].on", bound.Item.On, allFields)),
             .. definition
                 .Dossier.Index()
-                .SelectMany(line => Of(null, $"dossier[#{line.Index}].when", line.Item.When, [])),
-            .. OfValueAt(null, "title", definition.Title),
-            .. OfValueAt(null, "matterAt", definition.MatterAt),
-            .. definition.Circle is { } circle ? OfCircle(circle) : [],
+                .SelectMany(line => List(null, $"dossier[#{line.Index}].when", line.Item.When, [])),
+            .. ListInValueAt(null, "title", definition.Title),
+            .. ListInValueAt(null, "matterAt", definition.MatterAt),
+            .. definition.Circle is { } circle ? ListInAccessPolicy(circle) : [],
             .. Posts(null, "start.who", definition.Start.Who),
             .. definition.Start.Daily is { } daily
-                ? Of(null, "start.daily.members", daily.Members, []).Concat(Of(null, "start.daily.on", daily.On, []))
+                ? List(null, "start.daily.members", daily.Members, []).Concat(List(null, "start.daily.on", daily.On, []))
                 : [],
             .. definition
                 .Start.Openings.Index()
-                .SelectMany(opening => OfOpening(opening.Item, $"start.openings[#{opening.Index}]")),
-            .. OfSpans(definition),
+                .SelectMany(opening => ListInOpening(opening.Item, $"start.openings[#{opening.Index}]")),
+            .. ListInSpans(definition),
         ];
     }
 
-    private static IEnumerable<Mention> OfInterrupts(Definition definition) =>
+    private static IEnumerable<Mention> ListInInterrupts(Definition definition) =>
         definition
             .Interrupts.Index()
-            .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]"));
+            .SelectMany(interrupt => ListInInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]"));
 
     /// <summary>Returns everything that one node reads.</summary>
-    public static IEnumerable<Mention> Of(Node node) =>
-        OfNode(node).Concat(node.AllUses.SelectMany(use => OfUse(node.Id, use)));
+    public static IEnumerable<Mention> List(Node node) =>
+        ListInNode(node).Concat(node.AllUses.SelectMany(use => ListInUse(node.Id, use)));
 
-    public static IEnumerable<Mention> OfSpans(Definition definition)
+    public static IEnumerable<Mention> ListInSpans(Definition definition)
     {
         foreach (var (index, span) in definition.Spans.Index())
         {
             var fields = StepFields(definition, span.StartsAt);
-            foreach (var mention in Of(null, $"spans[#{index}].from", span.From, fields))
+            foreach (var mention in List(null, $"spans[#{index}].from", span.From, fields))
                 yield return mention;
-            foreach (var mention in Of(null, $"spans[#{index}].due", span.Due, fields))
+            foreach (var mention in List(null, $"spans[#{index}].due", span.Due, fields))
                 yield return mention;
         }
     }
 
-    private static IEnumerable<Mention> OfCircle(Circle circle) =>
+    private static IEnumerable<Mention> ListInAccessPolicy(Circle circle) =>
         circle
             .Never.Select(person => ("circle.never", person))
             .Concat(circle.Knows.SelectMany(known => known.Value).Select(person => ("circle.knows", person)))
@@ -112,21 +112,21 @@ internal static class Mentions
             ? human.Fields
             : [];
 
-    private static IEnumerable<Mention> OfOpening(Opening opening, string path) =>
+    private static IEnumerable<Mention> ListInOpening(Opening opening, string path) =>
         [
-            .. Of(null, $"{path}.{(opening.OfOrganisations ? "organisations" : "members")}", opening.Scope, []),
-            .. OfRecordKind(null, $"{path}.records", opening.Records),
-            .. Of(null, $"{path}.planned", opening.Planned, []),
-            .. Of(null, $"{path}.on", opening.On, []),
-            .. Of(null, $"{path}.closes", opening.Closes, []),
-            .. opening.Once.Index().SelectMany(once => Of(null, $"{path}.once[#{once.Index}]", once.Item, [])),
+            .. List(null, $"{path}.{(opening.OfOrganisations ? "organisations" : "members")}", opening.Scope, []),
+            .. ListInRecordKind(null, $"{path}.records", opening.Records),
+            .. List(null, $"{path}.planned", opening.Planned, []),
+            .. List(null, $"{path}.on", opening.On, []),
+            .. List(null, $"{path}.closes", opening.Closes, []),
+            .. opening.Once.Index().SelectMany(once => List(null, $"{path}.once[#{once.Index}]", once.Item, [])),
             .. Posts(null, $"{path}.alert.to", opening.AlertTo),
             .. opening.Suggest is { } suggest
                 ?
                 [
                     new Mention(null, $"{path}.suggest", [.. Merge.References(suggest.Words)], []),
                     .. Posts(null, $"{path}.suggest.to", suggest.To),
-                    .. suggest.Data.SelectMany(entry => Of(null, $"{path}.suggest.data.{entry.Key}", entry.Value, [])),
+                    .. suggest.Data.SelectMany(entry => List(null, $"{path}.suggest.data.{entry.Key}", entry.Value, [])),
                 ]
                 : Array.Empty<Mention>(),
         ];
@@ -151,25 +151,25 @@ internal static class Mentions
                     .SelectMany(interrupt => FieldsOf(interrupt)),
             ];
 
-    private static IEnumerable<Mention> OfInterrupt(Interrupt interrupt, string path)
+    private static IEnumerable<Mention> ListInInterrupt(Interrupt interrupt, string path)
     {
         var fields = FieldsOf(interrupt);
         return
         [
-            .. Of(null, $"{path}.when", interrupt.When, fields),
-            .. Of(null, $"{path}.suspendsUntil", interrupt.SuspendsUntil, fields),
+            .. List(null, $"{path}.when", interrupt.When, fields),
+            .. List(null, $"{path}.suspendsUntil", interrupt.SuspendsUntil, fields),
             .. Sequels(null, $"{path}.opens", interrupt.Opens, fields),
             .. Posts(null, $"{path}.who", interrupt.Who),
             .. Effects(null, $"{path}.effects", interrupt.Effects, fields),
             .. Form(null, $"{path}.fields", interrupt.Fields, fields),
             .. interrupt.Checks.SelectMany(check =>
-                Of(null, $"{path}.checks[{check.Id}].that", check.That, fields)
-                    .Append(OfText(null, $"{path}.checks[{check.Id}].vi", check.Sentence, WithRowFields(fields)))
+                List(null, $"{path}.checks[{check.Id}].that", check.That, fields)
+                    .Append(ListInText(null, $"{path}.checks[{check.Id}].vi", check.Sentence, WithRowFields(fields)))
             ),
         ];
     }
 
-    private static IEnumerable<Mention> OfNode(Node node) =>
+    private static IEnumerable<Mention> ListInNode(Node node) =>
         node switch
         {
             HumanStep step =>
@@ -177,31 +177,31 @@ internal static class Mentions
                 .. Form(step.Id, "fields", step.Fields, step.Fields),
                 .. Posts(step.Id, "who", step.Who),
                 .. step.Outcomes.SelectMany(outcome =>
-                    Of(step.Id, $"outcomes[{outcome.Id}].when", outcome.When, step.Fields)
-                        .Concat(Of(step.Id, $"outcomes[{outcome.Id}].extendsHost", outcome.ExtendsHost, step.Fields))
+                    List(step.Id, $"outcomes[{outcome.Id}].when", outcome.When, step.Fields)
+                        .Concat(List(step.Id, $"outcomes[{outcome.Id}].extendsHost", outcome.ExtendsHost, step.Fields))
                         .Concat(
-                            Of(step.Id, $"outcomes[{outcome.Id}].suspendsUntil", outcome.SuspendsUntil, step.Fields)
+                            List(step.Id, $"outcomes[{outcome.Id}].suspendsUntil", outcome.SuspendsUntil, step.Fields)
                         )
-                        .Concat(Of(step.Id, $"outcomes[{outcome.Id}].byItself", outcome.ByItself, step.Fields))
+                        .Concat(List(step.Id, $"outcomes[{outcome.Id}].byItself", outcome.ByItself, step.Fields))
                         .Concat(Sequels(step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens, step.Fields))
                 ),
                 .. step.Checks.SelectMany(check =>
-                    Of(step.Id, $"checks[{check.Id}].that", check.That, step.Fields)
-                        .Append(OfText(step.Id, $"checks[{check.Id}].vi", check.Sentence, WithRowFields(step.Fields)))
+                    List(step.Id, $"checks[{check.Id}].that", check.That, step.Fields)
+                        .Append(ListInText(step.Id, $"checks[{check.Id}].vi", check.Sentence, WithRowFields(step.Fields)))
                 ),
-                .. step.Deadline is { } deadline ? OfDeadline(step, deadline) : [],
-                .. Of(step.Id, "together.when", step.Together?.When, []),
-                .. Of(step.Id, "together.group", step.Together?.Group, []),
-                .. Of(step.Id, "together.order", step.Together?.Order, []),
+                .. step.Deadline is { } deadline ? ListInDeadline(step, deadline) : [],
+                .. List(step.Id, "together.when", step.Together?.When, []),
+                .. List(step.Id, "together.group", step.Together?.Group, []),
+                .. List(step.Id, "together.order", step.Together?.Order, []),
                 .. (step.Together?.Same ?? [])
                     .Index()
                     .SelectMany(same =>
                         same.Item.Set.SelectMany(pair =>
-                            Of(step.Id, $"together.same[#{same.Index}].set.{pair.Key}", pair.Value, step.Fields)
+                            List(step.Id, $"together.same[#{same.Index}].set.{pair.Key}", pair.Value, step.Fields)
                         )
                     ),
                 .. (step.Together?.Marks ?? []).SelectMany(mark =>
-                    Of(step.Id, $"together.marks[{mark.Id}].when", mark.When, step.Fields)
+                    List(step.Id, $"together.marks[{mark.Id}].when", mark.When, step.Fields)
                 ),
                 .. Effects(step.Id, "effects", step.Effects, step.Fields),
                 .. step.Reminders.Select(reminder => new Mention(
@@ -214,11 +214,11 @@ internal static class Mentions
                     new[]
                     {
                         InRow(
-                            OfText(step.Id, $"reminders[{reminder.Id}].mail.subject", reminder.Subject, step.Fields),
+                            ListInText(step.Id, $"reminders[{reminder.Id}].mail.subject", reminder.Subject, step.Fields),
                             reminder.Rows
                         ),
                         InRow(
-                            OfText(step.Id, $"reminders[{reminder.Id}].mail.text", reminder.Body, step.Fields),
+                            ListInText(step.Id, $"reminders[{reminder.Id}].mail.text", reminder.Body, step.Fields),
                             reminder.Rows
                         ),
                     }
@@ -227,22 +227,22 @@ internal static class Mentions
             _ => [],
         };
 
-    private static IEnumerable<Mention> OfDeadline(HumanStep step, StepDeadline deadline) =>
+    private static IEnumerable<Mention> ListInDeadline(HumanStep step, StepDeadline deadline) =>
         [
-            .. Of(step.Id, "deadline.from", deadline.From, step.Fields),
-            .. Of(step.Id, "deadline.due", deadline.Due, step.Fields),
+            .. List(step.Id, "deadline.from", deadline.From, step.Fields),
+            .. List(step.Id, "deadline.due", deadline.Due, step.Fields),
             .. deadline.When.SelectMany(
                 (start, index) =>
-                    Of(step.Id, $"deadline.when[#{index}].when", start.When, step.Fields)
-                        .Concat(Of(step.Id, $"deadline.when[#{index}].from", start.From, step.Fields))
+                    List(step.Id, $"deadline.when[#{index}].when", start.When, step.Fields)
+                        .Concat(List(step.Id, $"deadline.when[#{index}].from", start.From, step.Fields))
             ),
             .. deadline.Lasts.SelectMany(
-                (length, index) => Of(step.Id, $"deadline.lasts[#{index}].when", length.When, step.Fields)
+                (length, index) => List(step.Id, $"deadline.lasts[#{index}].when", length.When, step.Fields)
             ),
         ];
 
     /// <summary>Returns what the properties of the step's kind read.</summary>
-    private static IEnumerable<Mention> OfUse(string node, Use use) =>
+    private static IEnumerable<Mention> ListInUse(string node, Use use) =>
         use switch
         {
             LookUse read => [new Mention(node, read.Path, read.References, read.Beside) { Condition = read.Asks }],
@@ -262,7 +262,7 @@ internal static class Mentions
             Rows = mention.Rows.Insert(0, repeat),
         };
 
-    private static Mention OfText(string? node, string path, Text? text, ImmutableArray<Field> fields) =>
+    private static Mention ListInText(string? node, string path, Text? text, ImmutableArray<Field> fields) =>
         new(node, path, [.. text is null ? [] : Merge.References(text)], fields);
 
     private static IEnumerable<Mention> Form(
@@ -274,13 +274,13 @@ internal static class Mentions
         fields.SelectMany(field =>
             (IEnumerable<Mention>)
                 [
-                    .. Of(node, $"{path}[{field.Id}].requiredWhen", field.RequiredWhen, form),
-                    .. Of(node, $"{path}[{field.Id}].shownWhen", field.ShownWhen, form),
-                    .. Of(node, $"{path}[{field.Id}].prefill", field.Prefill, form),
-                    .. Of(node, $"{path}[{field.Id}].example", field.Example, form),
-                    .. Of(node, $"{path}[{field.Id}].totalEquals", field.TotalEquals, form),
-                    .. field.NotBefore.SelectMany(term => Of(node, $"{path}[{field.Id}].notBefore", term, form)),
-                    .. field.NotAfter.SelectMany(term => Of(node, $"{path}[{field.Id}].notAfter", term, form)),
+                    .. List(node, $"{path}[{field.Id}].requiredWhen", field.RequiredWhen, form),
+                    .. List(node, $"{path}[{field.Id}].shownWhen", field.ShownWhen, form),
+                    .. List(node, $"{path}[{field.Id}].prefill", field.Prefill, form),
+                    .. List(node, $"{path}[{field.Id}].example", field.Example, form),
+                    .. List(node, $"{path}[{field.Id}].totalEquals", field.TotalEquals, form),
+                    .. field.NotBefore.SelectMany(term => List(node, $"{path}[{field.Id}].notBefore", term, form)),
+                    .. field.NotAfter.SelectMany(term => List(node, $"{path}[{field.Id}].notAfter", term, form)),
                     .. field.OptionsFrom is { } from && from.Contains('.', StringComparison.Ordinal)
                         ?
                         [
@@ -307,10 +307,10 @@ internal static class Mentions
             .SelectMany(effect =>
                 effect
                     .Item.Values.SelectMany(value =>
-                        Of(node, $"{path}[#{effect.Index}].{value.Key}", value.Value, fields)
+                        List(node, $"{path}[#{effect.Index}].{value.Key}", value.Value, fields)
                     )
-                    .Concat(Of(node, $"{path}[#{effect.Index}].when", effect.Item.When, fields))
-                    .Concat(OfRecordKind(node, $"{path}[#{effect.Index}].record", OfficeKindOf(effect.Item)))
+                    .Concat(List(node, $"{path}[#{effect.Index}].when", effect.Item.When, fields))
+                    .Concat(ListInRecordKind(node, $"{path}[#{effect.Index}].record", OfficeKindOf(effect.Item)))
                     .Select(mention => effect.Item.Each is { } rows ? InRow(mention, rows) : mention)
             );
 
@@ -320,10 +320,10 @@ internal static class Mentions
         return kind is null || RecordKinds.Find(kind) is not null ? null : kind;
     }
 
-    private static IEnumerable<Mention> OfValueAt(string? node, string path, string? valuePath) =>
+    private static IEnumerable<Mention> ListInValueAt(string? node, string path, string? valuePath) =>
         valuePath is null ? [] : [new Mention(node, path, [Reference.Path(valuePath)], [])];
 
-    private static IEnumerable<Mention> OfRecordKind(string? node, string path, string? kind) =>
+    private static IEnumerable<Mention> ListInRecordKind(string? node, string path, string? kind) =>
         kind is null ? [] : [new Mention(node, path, [Reference.Rule(OfficeRecords.RuleOf(kind))], [])];
 
     private static IEnumerable<Mention> Sequels(
@@ -334,11 +334,11 @@ internal static class Mentions
     ) =>
         all.Index()
             .SelectMany(indexed =>
-                Of(node, $"{path}[#{indexed.Index}].when", indexed.Item.When, fields)
-                    .Concat(Of(node, $"{path}[#{indexed.Index}].of", indexed.Item.Of, fields))
+                List(node, $"{path}[#{indexed.Index}].when", indexed.Item.When, fields)
+                    .Concat(List(node, $"{path}[#{indexed.Index}].of", indexed.Item.Of, fields))
                     .Concat(
                         indexed.Item.Data.SelectMany(entry =>
-                            Of(node, $"{path}[#{indexed.Index}].data.{entry.Key}", entry.Value, fields)
+                            List(node, $"{path}[#{indexed.Index}].data.{entry.Key}", entry.Value, fields)
                         )
                     )
                     .Select(mention => indexed.Item.Each is { } rows ? InRow(mention, rows) : mention)
@@ -349,16 +349,16 @@ internal static class Mentions
 
     private static IEnumerable<Mention> Posts(string? node, string path, Who who) =>
         [
-            .. OfValueAt(node, $"{path}.person", who.Person),
-            .. who.Of is { } of && Places.IsPath(of) ? OfValueAt(node, $"{path}.of", of) : [],
-            .. Of(node, $"{path}.when", who.When, []),
+            .. ListInValueAt(node, $"{path}.person", who.Person),
+            .. who.Of is { } of && Places.IsPath(of) ? ListInValueAt(node, $"{path}.of", of) : [],
+            .. List(node, $"{path}.when", who.When, []),
             .. who.OrElse is { } other ? Posts(node, $"{path}.orElse", other) : [],
         ];
 
-    private static IEnumerable<Mention> Of(string? node, string path, Term? term, ImmutableArray<Field> fields) =>
+    private static IEnumerable<Mention> List(string? node, string path, Term? term, ImmutableArray<Field> fields) =>
         term is null ? [] : [new Mention(node, path, [.. term.References], fields)];
 
-    private static IEnumerable<Mention> Of(
+    private static IEnumerable<Mention> List(
         string? node,
         string path,
         Condition? condition,

@@ -10,7 +10,7 @@ internal static class NodesReachableBefore
     private const int MaxStates = 5_000;
 
     /// <param name="isDone">true for the steps and outcomes that count as done</param>
-    public static IReadOnlySet<string> Of(Drawing drawing, Func<string, string, bool> isDone)
+    public static IReadOnlySet<string> Compute(Drawing drawing, Func<string, string, bool> isDone)
     {
         var definition = drawing.Definition;
         if (!definition.Nodes.ContainsKey(definition.First))

@@ -14,8 +14,8 @@ internal sealed class NotAPerson() : ErrorCheck("not-a-person")
                 Error(
                     entry.Node.Id,
                     entry.Use.Path,
-                    $"{At(entry.Node).Vi}: “{entry.Use.Of}” không phải là một đảng viên.",
-                    $"{At(entry.Node).En}: “{entry.Use.Of}” does not refer to a member."
+                    $"{DescribePlace(entry.Node).Vi}: “{entry.Use.Of}” không phải là một đảng viên.",
+                    $"{DescribePlace(entry.Node).En}: “{entry.Use.Of}” does not refer to a member."
                 )
             );
 

@@ -25,21 +25,21 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var file = new Source(JsonSerializer.SerializeToElement(drawing.Document.Json), "", []);
-        var ofSteps = file["root"]["activities"].Items.SelectMany(step => InPart(drawing, step["id"].Text, step));
+        var ofSteps = file["root"]["activities"].Items.SelectMany(step => CheckPart(drawing, step["id"].Text, step));
         var ofRows = drawing.Steps.SelectMany(step => TooManyRows(step, "fields", step.Fields, outerRows: 1));
-        return [.. InPart(drawing, null, file["customProperties"]["procedure"]), .. ofSteps, .. ofRows];
+        return [.. CheckPart(drawing, null, file["customProperties"]["procedure"]), .. ofSteps, .. ofRows];
     }
 
-    private IEnumerable<DefinitionProblem> InPart(Drawing drawing, string? node, Source part) =>
+    private IEnumerable<DefinitionProblem> CheckPart(Drawing drawing, string? node, Source part) =>
         from property in part.Properties
         where property.Name is not ("metadata" or "customProperties")
         from found in TooLarge(property.Value.Input, FieldConversion.MaxNumber)
-        let limit = Numbers.Of(found.Limit)
+        let limit = Numbers.Format(found.Limit)
         select Error(
             node,
             property.Name,
-            $"{At(drawing, node).Vi}: số {found.Number} lớn quá. Ở đây nhiều nhất là {limit.Vi}.",
-            $"{At(drawing, node).En}: the number {found.Number} is too large. The limit here is {limit.En}."
+            $"{DescribePlace(drawing, node).Vi}: số {found.Number} lớn quá. Ở đây nhiều nhất là {limit.Vi}.",
+            $"{DescribePlace(drawing, node).En}: the number {found.Number} is too large. The limit here is {limit.En}."
         );
 
     private static IEnumerable<(string Number, decimal Limit)> TooLarge(Source value, decimal limit) =>
@@ -82,8 +82,8 @@ internal sealed class NumberOutOfRange() : ErrorCheck("number-out-of-range")
             yield return Error(
                 step.Id,
                 $"{pathOfTable}.minItems",
-                $"{At(step).Vi}: số dòng tối thiểu và số dòng mẫu của “{table.Label.Vi}” phải từ 0 đến {MaxRequiredRows}.",
-                $"{At(step).En}: “{table.Label.En}” can have 0 to {MaxRequiredRows} required or example rows."
+                $"{DescribePlace(step).Vi}: số dòng tối thiểu và số dòng mẫu của “{table.Label.Vi}” phải từ 0 đến {MaxRequiredRows}.",
+                $"{DescribePlace(step).En}: “{table.Label.En}” can have 0 to {MaxRequiredRows} required or example rows."
             );
         }
     }

@@ -54,8 +54,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
         Error(
             node,
             path,
-            $"{At(drawing, node).Vi}: quy trình “{procedure}” chưa được công bố.",
-            $"{At(drawing, node).En}: the procedure “{procedure}” is not published."
+            $"{DescribePlace(drawing, node).Vi}: quy trình “{procedure}” chưa được công bố.",
+            $"{DescribePlace(drawing, node).En}: the procedure “{procedure}” is not published."
         );
 
     /// <summary>Reports values that are passed to fields which the first form does not have.</summary>
@@ -74,8 +74,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                     Error(
                         node,
                         $"{path}.data.{field}",
-                        $"{At(drawing, node).Vi}: biểu mẫu đầu của “{target.Name.Vi}” không có mục “{field}”.",
-                        $"{At(drawing, node).En}: the first form of “{target.Name.En}” has no field “{field}”."
+                        $"{DescribePlace(drawing, node).Vi}: biểu mẫu đầu của “{target.Name.Vi}” không có mục “{field}”.",
+                        $"{DescribePlace(drawing, node).En}: the first form of “{target.Name.En}” has no field “{field}”."
                     )
                 );
 
@@ -85,8 +85,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
             yield return Warning(
                 node.Id,
                 "until",
-                $"{At(node).Vi} chờ tất cả mà không có ngày kết thúc; một hồ sơ bỏ quên sẽ giữ lại cả đợt.",
-                $"{At(node).En} waits for all sub-cases and has no end date. One forgotten case will hold up "
+                $"{DescribePlace(node).Vi} chờ tất cả mà không có ngày kết thúc; một hồ sơ bỏ quên sẽ giữ lại cả đợt.",
+                $"{DescribePlace(node).En} waits for all sub-cases and has no end date. One forgotten case will hold up "
                     + "the whole campaign."
             );
         foreach (
@@ -98,8 +98,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 yield return Error(
                     node.Id,
                     path,
-                    $"{At(node).Vi} không mở quy trình “{of}”.",
-                    $"{At(node).En} does not open “{of}”."
+                    $"{DescribePlace(node).Vi} không mở quy trình “{of}”.",
+                    $"{DescribePlace(node).En} does not open “{of}”."
                 );
         if (
             campaign.Noted is { } noted
@@ -108,8 +108,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
             yield return Error(
                 node.Id,
                 "noted",
-                $"{At(node).Vi}: loại ghi nhận “{noted.Record}” không có giá trị “{noted.Reason}”.",
-                $"{At(node).En}: the record type “{noted.Record}” has no field “{noted.Reason}”."
+                $"{DescribePlace(node).Vi}: loại ghi nhận “{noted.Record}” không có giá trị “{noted.Reason}”.",
+                $"{DescribePlace(node).En}: the record type “{noted.Record}” has no field “{noted.Reason}”."
             );
         if (drawing.Facts.Procedures is not { } latest)
             yield break;
@@ -120,8 +120,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 yield return Error(
                     node.Id,
                     $"opens[#{index}].procedure",
-                    $"{At(node).Vi} mở chính quy trình này.",
-                    $"{At(node).En} opens the procedure it belongs to."
+                    $"{DescribePlace(node).Vi} mở chính quy trình này.",
+                    $"{DescribePlace(node).En} opens the procedure it belongs to."
                 );
                 continue;
             }
@@ -145,8 +145,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 yield return Error(
                     node.Id,
                     $"table.columns[{column.Id}].{(path == column.Of ? "of" : "typed")}",
-                    $"{At(node).Vi}: “{target.Name.Vi}” không có “{path}”.",
-                    $"{At(node).En}: “{target.Name.En}” has no “{path}”."
+                    $"{DescribePlace(node).Vi}: “{target.Name.Vi}” không có “{path}”.",
+                    $"{DescribePlace(node).En}: “{target.Name.En}” has no “{path}”."
                 );
         }
     }
@@ -160,8 +160,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 yield return Error(
                     node.Id,
                     $"milestones[{milestone.Id}].reached",
-                    $"{At(node).Vi}: “{target.Name.Vi}” không có bước “{reached}”.",
-                    $"{At(node).En}: “{target.Name.En}” has no step “{reached}”."
+                    $"{DescribePlace(node).Vi}: “{target.Name.Vi}” không có bước “{reached}”.",
+                    $"{DescribePlace(node).En}: “{target.Name.En}” has no step “{reached}”."
                 );
             if (
                 milestone.Reached.Select(reached => reached.Split('.')[0]).FirstOrDefault(target.Nodes.ContainsKey)
@@ -177,8 +177,8 @@ internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
                 yield return Warning(
                     node.Id,
                     $"milestones[{milestone.Id}]",
-                    $"{At(node).Vi}: mốc “{milestone.Label.Vi}” đạt trước mốc đứng trên nó.",
-                    $"{At(node).En}: “{milestone.Label.En}” is reached before the milestone above it."
+                    $"{DescribePlace(node).Vi}: mốc “{milestone.Label.Vi}” đạt trước mốc đứng trên nó.",
+                    $"{DescribePlace(node).En}: “{milestone.Label.En}” is reached before the milestone above it."
                 );
             before = step;
         }

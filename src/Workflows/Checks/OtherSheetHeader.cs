@@ -26,8 +26,8 @@ internal sealed class OtherSheetHeader() : ErrorCheck("other-sheet-header")
             yield return Error(
                 step.Id,
                 "together.header",
-                $"{At(step).Vi}: phần ghi một lần của phiếu chung “{together.Sheet}” phải giống các bước khác ({string.Join(", ", header[together.Sheet])}).",
-                $"{At(step).En}: the common fields of the shared sheet “{together.Sheet}” must match those of "
+                $"{DescribePlace(step).Vi}: phần ghi một lần của phiếu chung “{together.Sheet}” phải giống các bước khác ({string.Join(", ", header[together.Sheet])}).",
+                $"{DescribePlace(step).En}: the common fields of the shared sheet “{together.Sheet}” must match those of "
                     + $"its other steps ({string.Join(", ", header[together.Sheet])})."
             );
         }

@@ -25,9 +25,9 @@ internal sealed class PaperNotAllowed() : ErrorCheck("paper-not-allowed")
             if (allowed.Contains(type))
                 continue;
             var vi =
-                $"{At(step).Vi}: loại văn bản “{type}” không thuộc các loại mà nơi này được ban hành ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "giả định, chờ xác nhận" : rule.Basis.ToString())}.";
+                $"{DescribePlace(step).Vi}: loại văn bản “{type}” không thuộc các loại mà nơi này được ban hành ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "giả định, chờ xác nhận" : rule.Basis.ToString())}.";
             var en =
-                $"{At(step).En}: this body cannot issue papers of type “{type}” (allowed: "
+                $"{DescribePlace(step).En}: this body cannot issue papers of type “{type}” (allowed: "
                 + $"{string.Join(", ", allowed)}) – "
                 + $"{(rule.Basis is null ? "assumed, to be confirmed" : rule.Basis.ToString())}.";
             // An unconfirmed rule gives only a warning, so it does not block publishing.

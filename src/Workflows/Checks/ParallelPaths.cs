@@ -62,7 +62,7 @@ internal sealed class ParallelPaths
         }
     }
 
-    public static IEnumerable<ParallelPaths> In(Definition definition)
+    public static IEnumerable<ParallelPaths> List(Definition definition)
     {
         foreach (var node in definition.Nodes.Values.Where(node => definition.Forks.Opens(node.Id)))
         {

@@ -31,7 +31,7 @@ internal sealed class PersonNotReached() : WarningCheck("person-not-reached")
         {
             if (who.Person is null || Obstacle(drawing.Definition, node, path, who) is not { } why)
                 continue;
-            var place = At(drawing, node);
+            var place = DescribePlace(drawing, node);
             yield return Warning(node, $"{path}.person", $"{place.Vi}: {why.Vi}.", $"{place.En}: {why.En}.");
         }
     }

@@ -29,8 +29,8 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
                 yield return Warning(
                     node,
                     path,
-                    $"{At(drawing, node).Vi}: {vacancy.Vi}",
-                    $"{At(drawing, node).En}: {vacancy.En}"
+                    $"{DescribePlace(drawing, node).Vi}: {vacancy.Vi}",
+                    $"{DescribePlace(drawing, node).En}: {vacancy.En}"
                 );
         }
     }
@@ -45,7 +45,7 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
     {
         var matter = drawing.Definition.Matter;
         var competence = drawing.Facts.Competence;
-        var coverage = PostCoverage.Of(role, place, matter, directory, competence, today);
+        var coverage = PostCoverage.Compute(role, place, matter, directory, competence, today);
         if (coverage is not { Without: > 0 and var without, Units: var units })
             return null;
         var standIns = PostCoverage.StandIns(role, place, matter, directory, competence, today);
@@ -59,9 +59,9 @@ internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
                     $"the {string.Join(" or the ", inEnglish)} will complete the task on their behalf"
                 );
         return new(
-            $"ở {Numbers.Of(without).Vi}/{Numbers.Of(units).Vi} đơn vị hôm nay không ai giữ chức danh {Vietnamese(role)}; {result.Vi}.",
-            $"the post of {English(role)} is currently vacant in {Numbers.Of(without).En} of "
-                + $"{Plural.Of(units, "unit")}; {result.En}."
+            $"ở {Numbers.Format(without).Vi}/{Numbers.Format(units).Vi} đơn vị hôm nay không ai giữ chức danh {Vietnamese(role)}; {result.Vi}.",
+            $"the post of {English(role)} is currently vacant in {Numbers.Format(without).En} of "
+                + $"{Plural.Format(units, "unit")}; {result.En}."
         );
 
         string Vietnamese(string post) => directory.Roles.NameOf(post).ToLowerInvariant();

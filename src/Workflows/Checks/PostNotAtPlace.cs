@@ -24,8 +24,8 @@ internal sealed class PostNotAtPlace() : WarningCheck("post-not-at-place")
             yield return Warning(
                 step.Id,
                 "who[#0].of",
-                $"{At(step).Vi}: “{place.Vi}” không có chức danh “{post.Vi}”, nên việc sẽ đến “{roles.NameOf(standIn)}”. Đề nghị chọn lại nơi.",
-                $"{At(step).En}: “{place.En}” has no post “{post.Name.En}”, so the task will go to "
+                $"{DescribePlace(step).Vi}: “{place.Vi}” không có chức danh “{post.Vi}”, nên việc sẽ đến “{roles.NameOf(standIn)}”. Đề nghị chọn lại nơi.",
+                $"{DescribePlace(step).En}: “{place.En}” has no post “{post.Name.En}”, so the task will go to "
                     + $"“{roles.LabelOf(standIn).En}”. Choose another level."
             );
         }

@@ -12,9 +12,9 @@ internal sealed class PrefilledAnswer() : WarningCheck("prefilled-answer")
         select Warning(
             step.Id,
             $"{guess.Path}.prefill",
-            $"{At(step).Vi}: mục “{guess.Field.Label.Vi}” được điền sẵn câu trả lời, nên hồ sơ có thể ghi điều không ai nhập. "
+            $"{DescribePlace(step).Vi}: mục “{guess.Field.Label.Vi}” được điền sẵn câu trả lời, nên hồ sơ có thể ghi điều không ai nhập. "
                 + "Nên để người làm tự trả lời.",
-            $"{At(step).En}: the answer to “{guess.Field.Label.En}” is prefilled, so the case may record something that "
+            $"{DescribePlace(step).En}: the answer to “{guess.Field.Label.En}” is prefilled, so the case may record something that "
                 + "nobody entered. Remove the initial value."
         );
 

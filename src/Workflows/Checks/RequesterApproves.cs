@@ -13,8 +13,8 @@ internal sealed class RequesterApproves() : WarningCheck("requester-approves")
         select Warning(
             step.Id,
             "who",
-            $"{At(step).Vi}: người làm bước “{request.Vi}” sẽ tự duyệt đề nghị của mình. Đề nghị giao cho chức danh khác.",
-            $"{At(step).En}: whoever does “{request.En}” would approve their own request. Assign it to another post."
+            $"{DescribePlace(step).Vi}: người làm bước “{request.Vi}” sẽ tự duyệt đề nghị của mình. Đề nghị giao cho chức danh khác.",
+            $"{DescribePlace(step).En}: whoever does “{request.En}” would approve their own request. Assign it to another post."
         );
 
     /// <summary>An approval that has only other outcomes appraises or sums up, and grants nothing.</summary>

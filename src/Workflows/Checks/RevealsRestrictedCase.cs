@@ -53,8 +53,8 @@ internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
                 yield return Warning(
                     node,
                     path,
-                    $"{At(drawing, node).Vi}: mốc nhắc “{id}” báo cả người không xử lý; hồ sơ này chỉ nhắc người xử lý.",
-                    $"{At(drawing, node).En}: the reminder schedule “{id}” includes other recipients, but in "
+                    $"{DescribePlace(drawing, node).Vi}: mốc nhắc “{id}” báo cả người không xử lý; hồ sơ này chỉ nhắc người xử lý.",
+                    $"{DescribePlace(drawing, node).En}: the reminder schedule “{id}” includes other recipients, but in "
                         + "a restricted case only the assignee is reminded."
                 );
 
@@ -74,8 +74,8 @@ internal sealed class RevealsRestrictedCase() : WarningCheck("leaves-circle")
                 yield return Warning(
                     notice.Id,
                     $"to[#{index}]",
-                    $"{At(notice).Vi}: thư gửi cho người không có việc trong hồ sơ, nên sẽ không được gửi.",
-                    $"{At(notice).En}: the email will not be sent, because the recipient has no task in the case."
+                    $"{DescribePlace(notice).Vi}: thư gửi cho người không có việc trong hồ sơ, nên sẽ không được gửi.",
+                    $"{DescribePlace(notice).En}: the email will not be sent, because the recipient has no task in the case."
                 );
     }
 

@@ -11,7 +11,7 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        foreach (var problem in drawing.Schedules.SelectMany(schedule => InReminders(drawing.Definition, schedule)))
+        foreach (var problem in drawing.Schedules.SelectMany(schedule => CheckReminders(drawing.Definition, schedule)))
             yield return problem;
         // The emails of a case that is itself restricted name its number and nothing else.
         if (drawing.Definition.Class.IsNeedToKnow())
@@ -32,12 +32,12 @@ internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
                 yield return Error(
                     node.Id,
                     path,
-                    $"{At(node).Vi}: thư nêu “{mergeField.Name}”, {why.Vi}.",
-                    $"{At(node).En}: the email reveals “{mergeField.Name}”, {why.En}."
+                    $"{DescribePlace(node).Vi}: thư nêu “{mergeField.Name}”, {why.Vi}.",
+                    $"{DescribePlace(node).En}: the email reveals “{mergeField.Name}”, {why.En}."
                 );
     }
 
-    private IEnumerable<DefinitionProblem> InReminders(Definition definition, InlineSchedule schedule)
+    private IEnumerable<DefinitionProblem> CheckReminders(Definition definition, InlineSchedule schedule)
     {
         // the history names the recipients, so an unrestricted reminder must not take them from a restricted field
         var mentions = schedule.Mentions.Where(mention =>

@@ -48,7 +48,7 @@ internal sealed class Soundness() : ErrorCheck("soundness")
                 null,
                 "",
                 $"Quy trình có quá nhiều cách đi: đã thử {MaxStates:#,0} trạng thái đầu, phần còn lại chưa thử.",
-                $"The workflow has too many possible paths. Only the first {Numbers.Of(MaxStates).En} states "
+                $"The workflow has too many possible paths. Only the first {Numbers.Format(MaxStates).En} states "
                     + "were checked."
             );
             yield break;

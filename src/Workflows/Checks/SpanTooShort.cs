@@ -13,7 +13,7 @@ internal sealed class SpanTooShort() : WarningCheck("span-too-short")
         {
             if (span.StartsAt is not { } start || !drawing.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty)
                 continue;
-            var allowed = LengthOf(drawing, span.Rule) is { } length ? WorkingDays.Of(length) : 0;
+            var allowed = LengthOf(drawing, span.Rule) is { } length ? WorkingDays.Count(length) : 0;
             if (allowed <= 0)
                 continue;
             var paths = new SpanPaths(drawing.Definition, span, rule => LengthOf(drawing, rule));
@@ -22,9 +22,9 @@ internal sealed class SpanTooShort() : WarningCheck("span-too-short")
                 yield return Warning(
                     null,
                     $"spans[#{index}].rule",
-                    $"Thời hạn “{span.Name}” là {Numbers.Of(allowed).Vi} ngày làm việc, nhưng các bước trong đó cộng lại {Numbers.Of(sum).Vi}.",
-                    $"The deadline “{span.Name.En}” is {Plural.Of(allowed, "working day")}, but its steps add "
-                        + $"up to {Numbers.Of(sum).En}."
+                    $"Thời hạn “{span.Name}” là {Numbers.Format(allowed).Vi} ngày làm việc, nhưng các bước trong đó cộng lại {Numbers.Format(sum).Vi}.",
+                    $"The deadline “{span.Name.En}” is {Plural.Format(allowed, "working day")}, but its steps add "
+                        + $"up to {Numbers.Format(sum).En}."
                 );
         }
     }

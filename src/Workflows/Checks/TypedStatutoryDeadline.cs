@@ -12,8 +12,8 @@ internal sealed class TypedStatutoryDeadline() : WarningCheck("typed-statutory-d
                 Warning(
                     step.Id,
                     "deadline.lasts",
-                    $"{At(step).Vi}: thời hạn pháp định được nhập bằng số; nên lấy từ quy định để khi văn bản thay đổi thì hạn đổi theo.",
-                    $"{At(step).En}: the statutory deadline is a fixed number. Use a rule, so that it is "
+                    $"{DescribePlace(step).Vi}: thời hạn pháp định được nhập bằng số; nên lấy từ quy định để khi văn bản thay đổi thì hạn đổi theo.",
+                    $"{DescribePlace(step).En}: the statutory deadline is a fixed number. Use a rule, so that it is "
                         + "updated when the regulation changes."
                 )
             );

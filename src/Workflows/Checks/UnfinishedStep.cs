@@ -22,8 +22,8 @@ internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
         select Error(
             mention.Node,
             mention.Path,
-            $"{At(drawing, mention.Node).Vi}: điều kiện chưa có giá trị để so sánh.",
-            $"{At(drawing, mention.Node).En}: enter the value to compare with."
+            $"{DescribePlace(drawing, mention.Node).Vi}: điều kiện chưa có giá trị để so sánh.",
+            $"{DescribePlace(drawing, mention.Node).En}: enter the value to compare with."
         );
 
     private DefinitionProblem? ProblemOf(Node node) =>
@@ -32,8 +32,8 @@ internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
             Vote { Quorum: "" } => Error(
                 node.Id,
                 "quorum",
-                $"{At(node).Vi}: đề nghị chọn “{VoteInputs.Quorum.Label.Vi}”. Thiếu mục này thì không nhập được kết quả biểu quyết.",
-                $"{At(node).En}: choose the quorum. Without it nobody can enter the vote."
+                $"{DescribePlace(node).Vi}: đề nghị chọn “{VoteInputs.Quorum.Label.Vi}”. Thiếu mục này thì không nhập được kết quả biểu quyết.",
+                $"{DescribePlace(node).En}: choose the quorum. Without it nobody can enter the vote."
             ),
             FlowDecision { Condition: All { Conditions.IsEmpty: true } } => WarningAt(
                 node,
@@ -63,5 +63,5 @@ internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
         };
 
     private DefinitionProblem WarningAt(Node node, string path, string vi, string en) =>
-        Warning(node.Id, path, $"{At(node).Vi}: {vi}", $"{At(node).En}: {en}");
+        Warning(node.Id, path, $"{DescribePlace(node).Vi}: {vi}", $"{DescribePlace(node).En}: {en}");
 }

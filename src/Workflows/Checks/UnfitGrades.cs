@@ -26,8 +26,8 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
                         yield return Error(
                             node.Id,
                             ballot.Path,
-                            $"{At(node).Vi}: đề nghị “{grade.Vi}” cần ít phiếu hơn là quyết định mức đó.",
-                            $"{At(node).En}: “{grade.En}” needs fewer votes to be proposed than to be decided."
+                            $"{DescribePlace(node).Vi}: đề nghị “{grade.Vi}” cần ít phiếu hơn là quyết định mức đó.",
+                            $"{DescribePlace(node).En}: “{grade.En}” needs fewer votes to be proposed than to be decided."
                         );
             if (
                 drawing.Facts.Competence?.Parties(drawing.Definition.Matter, drawing.Facts.Today)
@@ -42,8 +42,8 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
                     yield return Error(
                         node.Id,
                         ballot.Path,
-                        $"{At(node).Vi}: theo bảng thẩm quyền, không tập thể nào được quyết định “{grade.Vi}”.",
-                        $"{At(node).En}: the competence table does not allow any body to decide on “{grade.En}”."
+                        $"{DescribePlace(node).Vi}: theo bảng thẩm quyền, không tập thể nào được quyết định “{grade.Vi}”.",
+                        $"{DescribePlace(node).En}: the competence table does not allow any body to decide on “{grade.En}”."
                     );
             if (
                 !ballot.AsksFirst
@@ -53,8 +53,8 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
                 yield return Error(
                     node.Id,
                     $"outcomes[{Grade.None}]",
-                    $"{At(node).Vi}: không có mức “không áp dụng” và không có câu hỏi trước, nên kết quả này không bao giờ đến.",
-                    $"{At(node).En}: this outcome cannot occur without a “none” grade or a preliminary question."
+                    $"{DescribePlace(node).Vi}: không có mức “không áp dụng” và không có câu hỏi trước, nên kết quả này không bao giờ đến.",
+                    $"{DescribePlace(node).En}: this outcome cannot occur without a “none” grade or a preliminary question."
                 );
             if (
                 !ballot.AsksFirst
@@ -66,8 +66,8 @@ internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
                 yield return Error(
                     node.Id,
                     $"outcomes[{Grade.None}]",
-                    $"{At(node).Vi}: kết quả “{none.Vi}” chưa nối tới bước nào.",
-                    $"{At(node).En}: the outcome “{none.En}” is not connected."
+                    $"{DescribePlace(node).Vi}: kết quả “{none.Vi}” chưa nối tới bước nào.",
+                    $"{DescribePlace(node).En}: the outcome “{none.En}” is not connected."
                 );
         }
     }

@@ -17,8 +17,8 @@ internal sealed partial class UnknownBracket() : ErrorCheck("unknown-bracket")
         select Error(
             text.Node,
             text.Path,
-            $"{At(drawing, text.Node).Vi}: không có trường {name}. Đề nghị chọn lại bằng “Chèn trường”; chữ thường thì đặt trong ngoặc tròn.",
-            $"{At(drawing, text.Node).En}: there is no field {name}. Use “Insert a field”, or put ordinary "
+            $"{DescribePlace(drawing, text.Node).Vi}: không có trường {name}. Đề nghị chọn lại bằng “Chèn trường”; chữ thường thì đặt trong ngoặc tròn.",
+            $"{DescribePlace(drawing, text.Node).En}: there is no field {name}. Use “Insert a field”, or put ordinary "
                 + "text in round brackets."
         );
 

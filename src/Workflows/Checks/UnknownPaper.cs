@@ -39,8 +39,8 @@ internal sealed class UnknownPaper() : ErrorCheck("unknown-paper")
                 Error(
                     entry.Node,
                     entry.Path,
-                    $"{At(drawing, entry.Node).Vi}: không có giấy tờ, văn bản mã “{entry.Code}”.",
-                    $"{At(drawing, entry.Node).En}: there is no paper with the code “{entry.Code}”."
+                    $"{DescribePlace(drawing, entry.Node).Vi}: không có giấy tờ, văn bản mã “{entry.Code}”.",
+                    $"{DescribePlace(drawing, entry.Node).En}: there is no paper with the code “{entry.Code}”."
                 )
             );
     }

@@ -75,8 +75,8 @@ internal sealed class UnknownPath() : ErrorCheck("unknown-path")
                     Error(
                         mention.Node,
                         mention.Path,
-                        $"{At(drawing, mention.Node).Vi}: “{label.Vi}” không chỉ tới trường nào.",
-                        $"{At(drawing, mention.Node).En}: “{label.En}” does not refer to any field."
+                        $"{DescribePlace(drawing, mention.Node).Vi}: “{label.Vi}” không chỉ tới trường nào.",
+                        $"{DescribePlace(drawing, mention.Node).En}: “{label.En}” does not refer to any field."
                     )
                 )
         );

@@ -11,6 +11,6 @@ internal sealed class UnknownProperty() : ErrorCheck("unknown-property")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         UnknownProperties
-            .In(drawing.Document)
+            .List(drawing.Document)
             .Select(problem => JsonPaths.WithRelativePath(problem) with { Check = Id });
 }

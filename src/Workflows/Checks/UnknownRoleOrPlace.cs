@@ -9,9 +9,9 @@ namespace Procedures.Checks;
 internal sealed class UnknownRoleOrPlace() : ErrorCheck("unknown-role-or-place")
 {
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        InPosts(drawing).Concat(InStepsAndPapers(drawing));
+        CheckPosts(drawing).Concat(CheckStepsAndPapers(drawing));
 
-    private IEnumerable<DefinitionProblem> InPosts(Drawing drawing)
+    private IEnumerable<DefinitionProblem> CheckPosts(Drawing drawing)
     {
         var known = drawing.Facts.Known;
         foreach (var (node, path, who) in PostsIn(drawing))
@@ -27,16 +27,16 @@ internal sealed class UnknownRoleOrPlace() : ErrorCheck("unknown-role-or-place")
                     yield return Error(
                         node,
                         $"{path}.members",
-                        $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi đảng viên của một tổ chức.",
-                        $"{At(drawing, node).En}: only a notice can be sent to all members of an organisation."
+                        $"{DescribePlace(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi đảng viên của một tổ chức.",
+                        $"{DescribePlace(drawing, node).En}: only a notice can be sent to all members of an organisation."
                     );
             }
             if (who.Every && (who.Of is not (Places.Cell or Places.Grassroots) || !isNotice))
                 yield return Error(
                     node,
                     $"{path}.every",
-                    $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi chi bộ hoặc mọi đảng ủy cơ sở.",
-                    $"{At(drawing, node).En}: only a notice can be sent to every cell or every grassroots committee."
+                    $"{DescribePlace(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi chi bộ hoặc mọi đảng ủy cơ sở.",
+                    $"{DescribePlace(drawing, node).En}: only a notice can be sent to every cell or every grassroots committee."
                 );
             if (who.Under is { } under && !Places.IsKnown(under))
                 yield return UnknownPlace(drawing, node, $"{path}.under", under);
@@ -45,7 +45,7 @@ internal sealed class UnknownRoleOrPlace() : ErrorCheck("unknown-role-or-place")
         }
     }
 
-    private IEnumerable<DefinitionProblem> InStepsAndPapers(Drawing drawing)
+    private IEnumerable<DefinitionProblem> CheckStepsAndPapers(Drawing drawing)
     {
         var known = drawing.Facts.Known;
         foreach (var (node, use) in drawing.Uses)
@@ -58,8 +58,8 @@ internal sealed class UnknownRoleOrPlace() : ErrorCheck("unknown-role-or-place")
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{At(node).Vi}: không có tập thể {(votes ? "biểu quyết " : "")}“{body}”.",
-                    $"{At(node).En}: there is no {(votes ? "voting " : "")}body “{body}”."
+                    $"{DescribePlace(node).Vi}: không có tập thể {(votes ? "biểu quyết " : "")}“{body}”.",
+                    $"{DescribePlace(node).En}: there is no {(votes ? "voting " : "")}body “{body}”."
                 );
             else if (use is KindUse { OfPost: { } post } && !known.Roles.IsKnown(post))
                 yield return UnknownPost(drawing, node.Id, use.Path, post);
@@ -115,15 +115,15 @@ internal sealed class UnknownRoleOrPlace() : ErrorCheck("unknown-role-or-place")
         Error(
             node,
             path,
-            $"{At(drawing, node).Vi}: không có chức danh “{post}”.",
-            $"{At(drawing, node).En}: there is no post “{post}”."
+            $"{DescribePlace(drawing, node).Vi}: không có chức danh “{post}”.",
+            $"{DescribePlace(drawing, node).En}: there is no post “{post}”."
         );
 
     private DefinitionProblem UnknownPlace(Drawing drawing, string? node, string path, string place) =>
         Error(
             node,
             path,
-            $"{At(drawing, node).Vi}: không có nơi “{place}”.",
-            $"{At(drawing, node).En}: there is no level “{place}”."
+            $"{DescribePlace(drawing, node).Vi}: không có nơi “{place}”.",
+            $"{DescribePlace(drawing, node).En}: there is no level “{place}”."
         );
 }

@@ -15,16 +15,16 @@ internal sealed class UnknownRule() : ErrorCheck("unknown-rule")
             yield return Error(
                 node,
                 path,
-                $"{At(drawing, node).Vi}: không có quy định “{rule}”.",
-                $"{At(drawing, node).En}: there is no rule “{rule}”."
+                $"{DescribePlace(drawing, node).Vi}: không có quy định “{rule}”.",
+                $"{DescribePlace(drawing, node).En}: there is no rule “{rule}”."
             );
         foreach (var (node, use) in drawing.UsesOf<RuleUse>())
             if (drawing.Facts.Rule(use.Id) is { } value && !use.Content.IsInstanceOfType(value.Content))
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{At(node).Vi}: quy định “{use.Id}” có nội dung khác loại, không dùng được ở đây.",
-                    $"{At(node).En}: the rule “{use.Id}” is the wrong type for this setting."
+                    $"{DescribePlace(node).Vi}: quy định “{use.Id}” có nội dung khác loại, không dùng được ở đây.",
+                    $"{DescribePlace(node).En}: the rule “{use.Id}” is the wrong type for this setting."
                 );
     }
 

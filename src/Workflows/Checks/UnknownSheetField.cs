@@ -27,8 +27,8 @@ internal sealed class UnknownSheetField() : ErrorCheck("unknown-sheet-field")
                     yield return Error(
                         step.Id,
                         path,
-                        $"{At(step).Vi}: phiếu chung “{sheet.Sheet}” cần trường “{field}”, biểu mẫu không có.",
-                        $"{At(step).En}: the shared sheet “{sheet.Sheet}” needs the field “{field}”, which the form does not have."
+                        $"{DescribePlace(step).Vi}: phiếu chung “{sheet.Sheet}” cần trường “{field}”, biểu mẫu không có.",
+                        $"{DescribePlace(step).En}: the shared sheet “{sheet.Sheet}” needs the field “{field}”, which the form does not have."
                     );
         }
     }

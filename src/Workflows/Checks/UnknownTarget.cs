@@ -54,8 +54,8 @@ internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
                 yield return Error(
                     node,
                     path,
-                    $"{At(drawing, node).Vi}: không có bước “{target}”.",
-                    $"{At(drawing, node).En}: there is no step “{target}”."
+                    $"{DescribePlace(drawing, node).Vi}: không có bước “{target}”.",
+                    $"{DescribePlace(drawing, node).En}: there is no step “{target}”."
                 );
     }
 
@@ -71,8 +71,8 @@ internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
                 yield return Error(
                     node.Id,
                     use.Path,
-                    $"{At(drawing, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.",
-                    $"{At(drawing, node.Id).En}: the step “{other.Label.En}” is not of type “{kind.En}”."
+                    $"{DescribePlace(drawing, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.",
+                    $"{DescribePlace(drawing, node.Id).En}: the step “{other.Label.En}” is not of type “{kind.En}”."
                 );
     }
 
@@ -84,8 +84,8 @@ internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
                 yield return Error(
                     step.Id,
                     "foresees",
-                    $"{At(step).Vi}: không có bước “{later}”.",
-                    $"{At(step).En}: there is no step “{later}”."
+                    $"{DescribePlace(step).Vi}: không có bước “{later}”.",
+                    $"{DescribePlace(step).En}: there is no step “{later}”."
                 );
             IEnumerable<(string Path, string Outcome)> outcomes =
             [
@@ -105,8 +105,8 @@ internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
                     yield return Error(
                         step.Id,
                         path,
-                        $"{At(step).Vi} không có kết quả “{outcome}”.",
-                        $"{At(step).En} has no outcome “{outcome}”."
+                        $"{DescribePlace(step).Vi} không có kết quả “{outcome}”.",
+                        $"{DescribePlace(step).En} has no outcome “{outcome}”."
                     );
             foreach (
                 var (path, field) in step
@@ -118,8 +118,8 @@ internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
                     yield return Error(
                         step.Id,
                         path,
-                        $"{At(step).Vi} không có trường “{field}”.",
-                        $"{At(step).En} has no field “{field}”."
+                        $"{DescribePlace(step).Vi} không có trường “{field}”.",
+                        $"{DescribePlace(step).En} has no field “{field}”."
                     );
         }
     }

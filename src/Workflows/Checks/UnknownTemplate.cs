@@ -39,7 +39,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
             .. drawing
                 .Papers.Where(paper => paper.Paper is { Template: not null, Html: null })
                 .SelectMany(paper =>
-                    InTemplate(
+                    CheckTemplate(
                         drawing,
                         (paper.Node, $"{paper.Path}.template", paper.Paper),
                         paper.Paper.Template!,
@@ -48,10 +48,10 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                     )
                 ),
             .. drawing.Papers.SelectMany(paper =>
-                InWording(definition, paper.Node, $"{paper.Path}.wording.text", paper.Paper)
+                CheckWording(definition, paper.Node, $"{paper.Path}.wording.text", paper.Paper)
             ),
             .. drawing.Papers.SelectMany(paper =>
-                InHtml(drawing, (paper.Node, $"{paper.Path}.html", paper.Paper), templates)
+                CheckHtml(drawing, (paper.Node, $"{paper.Path}.html", paper.Paper), templates)
             ),
             .. drawing
                 .Papers.Where(paper => NeedsUnknownField(paper.Paper, definition))
@@ -97,7 +97,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                 yield return (null, $"interrupts[#{index}].document", interrupt.Id, interrupt.Id, code);
     }
 
-    private IEnumerable<DefinitionProblem> InWording(
+    private IEnumerable<DefinitionProblem> CheckWording(
         Definition definition,
         string? node,
         string path,
@@ -122,7 +122,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         return NamedField.LabelOf(definition, isOfOwnStep ? paper.Of[0] + path["step".Length..] : path);
     }
 
-    private IEnumerable<DefinitionProblem> InHtml(
+    private IEnumerable<DefinitionProblem> CheckHtml(
         Drawing drawing,
         (string? Node, string Path, PrintedPaper Paper) location,
         IReadOnlyDictionary<string, PaperTemplate> templates
@@ -146,14 +146,14 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
         return
         [
             .. template.Faults.Concat(TemplateHtml.Faults(html)).Concat(unknown).Select(ErrorOf),
-            .. template.Parts.SelectMany(part => InTemplate(drawing, location, part.Name, templates, [])),
+            .. template.Parts.SelectMany(part => CheckTemplate(drawing, location, part.Name, templates, [])),
         ];
 
         DefinitionProblem ErrorOf(TemplateFault fault) =>
             Error(node, path, $"Văn bản “{paper.Name.Vi}”: {fault.Vi}", $"The paper “{paper.Name.En}”: {fault.En}");
     }
 
-    private IEnumerable<DefinitionProblem> InTemplate(
+    private IEnumerable<DefinitionProblem> CheckTemplate(
         Drawing drawing,
         (string? Node, string Path, PrintedPaper Paper) location,
         string name,
@@ -201,7 +201,7 @@ internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
                 : Error(node, path, $"{vi} {Remedy.Vi}", $"{en} {Remedy.En}");
         }
         foreach (
-            var problem in template.Parts.SelectMany(part => InTemplate(drawing, location, part.Name, templates, seen))
+            var problem in template.Parts.SelectMany(part => CheckTemplate(drawing, location, part.Name, templates, seen))
         )
             yield return problem;
 

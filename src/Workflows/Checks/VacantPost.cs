@@ -16,7 +16,7 @@ public sealed record VacantPost(
 )
 {
     /// <summary>Returns each such post once, however many steps name it. The post with the most vacancies comes first.</summary>
-    public static ImmutableArray<VacantPost> In(
+    public static ImmutableArray<VacantPost> List(
         IEnumerable<Definition> drawings,
         OrganisationDirectory directory,
         CompetenceTable competence,
@@ -39,11 +39,11 @@ public sealed record VacantPost(
             // a cell has no organisation board, so nobody misses its head there
             where directory.Roles.Find(role)!.At.Contains(directory.TypeAt(organisation, day))
             group organisation by role;
-        var posts = needed.Select(places => Of(places.Key, [.. places.Distinct().Order()], directory, day));
+        var posts = needed.Select(places => From(places.Key, [.. places.Distinct().Order()], directory, day));
         return [.. posts.Where(post => !post.Without.IsEmpty).OrderByDescending(post => post.Without.Length)];
     }
 
-    private static VacantPost Of(string role, OrganisationId[] places, OrganisationDirectory directory, DateOnly day)
+    private static VacantPost From(string role, OrganisationId[] places, OrganisationDirectory directory, DateOnly day)
     {
         var vacant = places
             .Select(place => (Place: place, Holders: directory.Holders(role, place, day)))

@@ -7,7 +7,7 @@ namespace Procedures.Checks;
 /// </summary>
 internal static class WorkingDays
 {
-    public static decimal Of(Duration duration) =>
+    public static decimal Count(Duration duration) =>
         duration.Unit switch
         {
             DeadlineUnit.WorkingDays => duration.Amount,

@@ -25,7 +25,7 @@ internal static class CalendarFiles
             .RowsUntil(Steps.TypedDay.LastYear, holidays)
             .Where(row => !settled.Contains(row.Day.Year))
             .ExceptBy(rowsOfFiles.Select(row => row.Day), row => row.Day);
-        return WorkingCalendar.Of(rowsOfFiles.Concat(computed), settled);
+        return WorkingCalendar.Create(rowsOfFiles.Concat(computed), settled);
     }
 
     private static bool ListsHolidays(string json) => Parse<JsonObject>(json).ContainsKey("holidays");

@@ -33,7 +33,7 @@ public sealed class Calendars
     }
 
     /// <summary>One calendar for everybody.</summary>
-    public static Calendars Of(WorkingCalendar calendar) => new(calendar, []);
+    public static Calendars From(WorkingCalendar calendar) => new(calendar, []);
 
     /// <summary>The calendar from the shipped files, without edits.</summary>
     public WorkingCalendar Files { get; }
@@ -45,7 +45,7 @@ public sealed class Calendars
     public WorkingCalendar Province { get; }
 
     /// <summary>Returns an organisation's calendar, by its place in the tree on a day. An unknown organisation gets the province's.</summary>
-    public WorkingCalendar Of(OrganisationId organisation, OrganisationDirectory tree, DateOnly on)
+    public WorkingCalendar Get(OrganisationId organisation, OrganisationDirectory tree, DateOnly on)
     {
         if (editsByOrganisation.Count == 0 || tree.Find(organisation) is null)
             return Province;

@@ -25,7 +25,7 @@ public static class DeadlineArithmetic
     /// The due date and how it was found, in words. Names weekdays off that were passed over and make-up days that were counted.
     /// </summary>
     public static DeadlineExplanation Explain(DateOnly start, Duration duration, WorkingCalendar calendar) =>
-        DeadlineExplanation.Of(start, duration, calendar);
+        DeadlineExplanation.Describe(start, duration, calendar);
 
     /// <summary>Calendar months: the same day of the month, or the last day of a shorter one (29-2 + 12 months is 28-2).</summary>
     public static DateOnly AddMonths(DateOnly day, int months) => day.AddMonths(months);

@@ -18,7 +18,7 @@ public sealed record DeadlineExplanation(
     internal static bool MentionsProvisional(Text explanation) =>
         explanation.Vi.Contains(ProvisionalNote, StringComparison.Ordinal);
 
-    internal static DeadlineExplanation Of(DateOnly start, Duration duration, WorkingCalendar calendar)
+    internal static DeadlineExplanation Describe(DateOnly start, Duration duration, WorkingCalendar calendar)
     {
         var due = DeadlineArithmetic.Due(start, duration, calendar);
         var countsBack = duration.Amount < 0;

@@ -64,7 +64,7 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
     /// <summary>
     /// Creates a schedule that reminds the handler the given numbers of working days before (negative) or after the due date.
     /// </summary>
-    public static Ladder Of(ImmutableArray<int> workingDays) =>
+    public static Ladder Create(ImmutableArray<int> workingDays) =>
         new("", [.. workingDays.Select(day => new LadderRung(day, DeadlineUnit.WorkingDays, ["handler"]))]);
 
     /// <summary>
@@ -87,7 +87,7 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
     }
 
     /// <summary>The reminders in the order in which they are sent. On one day, those with a sentence come last.</summary>
-    internal IEnumerable<(DateOnly On, LadderRung Rung)> InOrder(DateOnly due, WorkingCalendar calendar) =>
+    internal IEnumerable<(DateOnly On, LadderRung Rung)> ListInOrder(DateOnly due, WorkingCalendar calendar) =>
         Reminders(due, calendar).OrderBy(reminder => (reminder.On, reminder.Rung.Note is not null));
 
     /// <summary>Returns the first such day of a month after the due date. In a month that is too short, the last day is used.</summary>

@@ -19,7 +19,7 @@ internal readonly record struct ReminderPlan(
         {
             if (Schedule is { } rows)
                 return new Ladder("", rows);
-            return Days is { } days ? Ladder.Of(days) : null;
+            return Days is { } days ? Ladder.Create(days) : null;
         }
     }
 

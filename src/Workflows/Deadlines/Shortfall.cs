@@ -12,7 +12,7 @@ public sealed record Shortfall(TimeLimit Limit, int DaysNeeded)
         new(
             $"Có thể trễ hạn pháp định: việc này và các bước sau thường cần {DaysNeeded} ngày làm việc.",
             "The statutory deadline is at risk: this task and the remaining steps usually take "
-                + $"{Plural.Of(DaysNeeded, "working day")}."
+                + $"{Plural.Format(DaysNeeded, "working day")}."
         );
 
     /// <summary>Returns the first statutory span that is at risk. Null if all fit, or if no later step waits for this one.</summary>

@@ -64,8 +64,8 @@ internal sealed class SpanPaths(Definition definition, Span span, Func<string, D
             : null;
 
     private static decimal LongestTypedLength(StepDeadline? deadline) =>
-        deadline?.Lasts.Select(typed => WorkingDays.Of(typed.Length)).DefaultIfEmpty().Max() ?? 0;
+        deadline?.Lasts.Select(typed => WorkingDays.Count(typed.Length)).DefaultIfEmpty().Max() ?? 0;
 
     private decimal? DaysOf(string? rule) =>
-        rule is not null && lengthOfRule(rule) is { } length ? WorkingDays.Of(length) : null;
+        rule is not null && lengthOfRule(rule) is { } length ? WorkingDays.Count(length) : null;
 }

@@ -18,7 +18,7 @@ public sealed record TriedDeadline(
     /// <param name="deadline">the deadline as it is configured, possibly incomplete</param>
     /// <param name="start">the trial day, used for the opening of the step and for every date that is not given</param>
     /// <param name="given">values by their paths</param>
-    public static (TriedDeadline? Tried, Refusal? Refusal) Of(
+    public static (TriedDeadline? Tried, Refusal? Refusal) Try(
         JsonElement deadline,
         DateOnly start,
         ImmutableSortedDictionary<string, JsonElement> given,
@@ -30,7 +30,7 @@ public sealed record TriedDeadline(
         var problems = new List<DefinitionProblem>();
         var settings = DeadlineReader.Read(new Source(deadline, "deadline", problems));
         if (settings is null || settings is { Rule: null, Due: null, Lasts.IsEmpty: true })
-            return (null, problems is [var first, ..] ? Refusal.At("lasts", "invalid", first.Sentence) : Unknown);
+            return (null, problems is [var first, ..] ? Refusal.ForField("lasts", "invalid", first.Sentence) : Unknown);
         var values = new PreviewValues(start, given, rules, calendar, province);
         var inputPaths = (settings.Due ?? settings.From)
             ?.References.Where(reference => !reference.IsRule && !PreviewValues.IsKnown(reference.Name))
@@ -42,10 +42,10 @@ public sealed record TriedDeadline(
         var explanation = Missing;
         if (settings.Due is { } term)
         {
-            if (term.Of(values).Day is { } day)
+            if (term.Evaluate(values).Day is { } day)
                 (due, explanation) = (day, new Text($"Hạn cố định {day.Print()}", $"Fixed date: {day.Print()}"));
         }
-        else if ((settings.From is null ? start : settings.From.Of(values).Day) is { } from)
+        else if ((settings.From is null ? start : settings.From.Evaluate(values).Day) is { } from)
         {
             if (LengthOf(settings, from, values, rules, province) is not { } length)
                 return (null, Unknown);
@@ -58,14 +58,14 @@ public sealed record TriedDeadline(
         )
             return (
                 null,
-                Refusal.At("ladder", "unknown-rule", new("Không có mốc nhắc này.", "Reminder schedule not found."))
+                Refusal.ForField("ladder", "unknown-rule", new("Không có mốc nhắc này.", "Reminder schedule not found."))
             );
         var ladder = settings.Plan.Find(rules, start, province);
         return (
             new TriedDeadline(
                 due,
                 explanation,
-                due is { } end && ladder is not null ? [.. ladder.InOrder(end, calendar)] : [],
+                due is { } end && ladder is not null ? [.. ladder.ListInOrder(end, calendar)] : [],
                 inputPaths
             ),
             null
@@ -77,7 +77,7 @@ public sealed record TriedDeadline(
         "Fill in the missing values to see the due date."
     );
 
-    private static readonly Refusal Unknown = Refusal.At(
+    private static readonly Refusal Unknown = Refusal.ForField(
         "rule",
         "unknown-rule",
         new("Không có quy định về thời hạn này vào ngày đó.", "This deadline rule is not in force on that date.")
@@ -109,11 +109,11 @@ public sealed record TriedDeadline(
         /// <summary>Whether the path needs no input: it is a literal date or "today".</summary>
         public static bool IsKnown(string path) => path == "today" || Value.Of(path).Day is not null;
 
-        public Value At(string path) =>
+        public Value GetValue(string path) =>
             Given.TryGetValue(path, out var value) ? Value.From(value) : Value.Of(Value.Of(path).Day ?? Start);
 
         public Value Rule(string id) =>
-            Rules.TryAt(id, Start, out var rule, Province) ? CaseValues.Of(rule) : Value.Empty;
+            Rules.TryAt(id, Start, out var rule, Province) ? CaseValues.ToValue(rule) : Value.Empty;
 
         public DateOnly AddWorkingDays(DateOnly from, int days) => Calendar.AddWorkingDays(from, days);
 

@@ -17,19 +17,19 @@ public sealed record WorkLimits(ImmutableArray<TimeLimit> All)
     public TimeLimit? Binding => All.FirstOrDefault();
 
     /// <summary>Returns the limits over an open work item.</summary>
-    public static WorkLimits Of(WorkItem item, CaseState @case, Definition definition)
+    public static WorkLimits Compute(WorkItem item, CaseState @case, Definition definition)
     {
         var running = @case
             .Deadlines.Values.Where(deadline => deadline.IsSpan || deadline.Id == item.Deadline)
             .Select(LimitOf);
         if (item.InWriting is { } round)
             running = running.Append(new(LimitKind.WrittenVote, item.Step, round.Until, Statutory: false));
-        return Of(item.Step, running, definition);
+        return Compute(item.Step, running, definition);
     }
 
     /// <summary>The same for a list, which does not load its cases.</summary>
     /// <param name="running">the item's own limits, and all spans of its case</param>
-    public static WorkLimits Of(string step, IEnumerable<TimeLimit> running, Definition definition)
+    public static WorkLimits Compute(string step, IEnumerable<TimeLimit> running, Definition definition)
     {
         var ordered = running
             .Where(limit => limit.Kind != LimitKind.Span || definition.SpanCovers(limit.Of, step))

@@ -44,7 +44,7 @@ public sealed class WorkingCalendar
     /// <summary>Creates a calendar from rows.</summary>
     /// <param name="settledYears">years whose official notice is out; a day of any other year is provisional</param>
     /// <exception cref="FormatException">Two rows for a day.</exception>
-    public static WorkingCalendar Of(IEnumerable<CalendarRow> rows, IEnumerable<int> settledYears)
+    public static WorkingCalendar Create(IEnumerable<CalendarRow> rows, IEnumerable<int> settledYears)
     {
         var list = rows.ToList();
         if (list.GroupBy(row => row.Day).FirstOrDefault(day => day.Count() > 1) is { } duplicate)

@@ -5,7 +5,7 @@ namespace Procedures.Definitions;
 /// <summary>Whether a condition holds, as yes or no: <c>{"holds": condition}</c>.</summary>
 public sealed record HoldsTerm(Condition Condition) : Term
 {
-    public override Value Of(IValues values) => Value.Of(Condition.Holds(values));
+    public override Value Evaluate(IValues values) => Value.Of(Condition.Holds(values));
 
     internal override IEnumerable<Term> Operands => Condition.Operands;
 
@@ -17,8 +17,8 @@ public sealed record HoldsTerm(Condition Condition) : Term
 /// <summary>The maximum that a cap rule allows for a group's size: <c>{"cap": rule, "of": term}</c>.</summary>
 public sealed record CapTerm(string Rule, Term Number) : Term
 {
-    public override Value Of(IValues values) =>
-        values.Rule(Rule) is ObjectValue cap && Number.Of(values).Number is { } number
+    public override Value Evaluate(IValues values) =>
+        values.Rule(Rule) is ObjectValue cap && Number.Evaluate(values).Number is { } number
             ? Value.Of(cap.Json.Deserialize<CapRule>(JsonSerializerOptions.Web)!.Allowed((int)number))
             : Value.Empty;
 
@@ -34,8 +34,8 @@ public sealed record CapTerm(string Rule, Term Number) : Term
 /// </summary>
 public sealed record NeededTerm(string Rule, Term Number) : Term
 {
-    public override Value Of(IValues values) =>
-        values.Rule(Rule) is ObjectValue share && Number.Of(values).Number is { } number and > 0
+    public override Value Evaluate(IValues values) =>
+        values.Rule(Rule) is ObjectValue share && Number.Evaluate(values).Number is { } number and > 0
             ? Value.Of(
                 share.Json.Deserialize<ThresholdRule>(JsonSerializerOptions.Web)!.Threshold.VotesNeeded((int)number)
             )
@@ -54,8 +54,8 @@ public sealed record NeededTerm(string Rule, Term Number) : Term
 /// </summary>
 public sealed record FirstTerm(ImmutableArray<(Condition? When, Term Is)> Cases) : Term
 {
-    public override Value Of(IValues values) =>
-        Cases.Where(@case => @case.When?.Holds(values) != false).Select(@case => @case.Is.Of(values)).FirstOrDefault()
+    public override Value Evaluate(IValues values) =>
+        Cases.Where(@case => @case.When?.Holds(values) != false).Select(@case => @case.Is.Evaluate(values)).FirstOrDefault()
         ?? Value.Empty;
 
     internal override IEnumerable<Term> Operands =>

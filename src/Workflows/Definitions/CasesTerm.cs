@@ -12,12 +12,12 @@ public sealed record CasesTerm(string Procedure, Term Since, ImmutableArray<stri
     public const string Attendance = "attendance",
         Score = "score";
 
-    public override Value Of(IValues values) =>
-        Since.Of(values).Day is not { } day || values.Tally(Procedure, day) is not { } tally
+    public override Value Evaluate(IValues values) =>
+        Since.Evaluate(values).Day is not { } day || values.Tally(Procedure, day) is not { } tally
             ? Value.Empty
             : Give switch
             {
-                Attendance => tally.Expected == 0 ? Value.Empty : Value.Of(Percent.Of(tally.Attended, tally.Expected)),
+                Attendance => tally.Expected == 0 ? Value.Empty : Value.Of(Percent.Format(tally.Attended, tally.Expected)),
                 Score => tally.Score is { } score ? Value.Of(score) : Value.Empty,
                 _ => Value.Of(Ended.IsEmpty ? tally.Count : Ended.Sum(result => tally.Ended.GetValueOrDefault(result))),
             };

@@ -101,7 +101,7 @@ public sealed record Each(string Path, Condition That) : Condition
 
     public override int? FailingRow(IValues values)
     {
-        var items = values.At(Path).Items;
+        var items = values.GetValue(Path).Items;
         for (var i = 0; i < items.Length; i++)
             if (!That.Holds(values.InRow(Row(items[i]))))
                 return i;
@@ -109,7 +109,7 @@ public sealed record Each(string Path, Condition That) : Condition
     }
 
     public override IValues WhereItFails(IValues values) =>
-        FailingRow(values) is { } row ? values.InRow(Row(values.At(Path).Items[row])) : values;
+        FailingRow(values) is { } row ? values.InRow(Row(values.GetValue(Path).Items[row])) : values;
 
     public override IEnumerable<Reference> References =>
         [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
@@ -124,7 +124,7 @@ public sealed record Each(string Path, Condition That) : Condition
 public sealed record Some(string Path, Condition That) : Condition
 {
     public override bool Holds(IValues values) =>
-        values.At(Path).Items.Any(item => That.Holds(values.InRow(Row(item))));
+        values.GetValue(Path).Items.Any(item => That.Holds(values.InRow(Row(item))));
 
     public override IEnumerable<Reference> References =>
         [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
@@ -158,12 +158,12 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
 {
     public override bool Holds(IValues values)
     {
-        var left = Field.Of(values);
+        var left = Field.Evaluate(values);
         if (Operator == Operator.IsEmpty)
             return left.IsEmpty;
         if (Operator == Operator.IsNotEmpty)
             return !left.IsEmpty;
-        var right = Value?.Of(values) ?? Definitions.Value.Empty;
+        var right = Value?.Evaluate(values) ?? Definitions.Value.Empty;
         return Operator switch
         {
             Operator.Is => AreEqual(left, right),

@@ -143,7 +143,7 @@ internal static class DeadlineReader
         if (Math.Max(vietnamese.Length, english.Length) > MaxNoteLength)
             source.Error(
                 $"Lời nhắc dài quá {MaxNoteLength} ký tự.",
-                $"The message must be {Numbers.Of(MaxNoteLength).En} characters or fewer."
+                $"The message must be {Numbers.Format(MaxNoteLength).En} characters or fewer."
             );
         if (vietnamese.Length == 0)
             return english.Length == 0 ? null : new Text(english);

@@ -389,7 +389,7 @@ public sealed class LineMap
         forward = new Reach(ids, onward);
     }
 
-    internal static LineMap Of(IReadOnlyDictionary<string, Node> nodes, ImmutableArray<Line> lines)
+    internal static LineMap Create(IReadOnlyDictionary<string, Node> nodes, ImmutableArray<Line> lines)
     {
         var returns =
             from step in nodes.Values.OfType<HumanStep>()

@@ -36,7 +36,7 @@ internal sealed class DefinitionReader(Source source)
             root["activities"].Error("Quy trình chưa có bước nào.", "The procedure has no steps.");
 
         var all = nodes.ToFrozenDictionary();
-        var map = LineMap.Of(nodes, lines);
+        var map = LineMap.Create(nodes, lines);
         var @class = ReadConfidentiality(StepReader.Class(Procedure)) ?? Confidentiality.B;
         var id = source["definitionId"].RequiredText("definitionId");
         var name = new Text(source["name"].RequiredText("name"), Procedure["en"]["name"].Text);
@@ -51,7 +51,7 @@ internal sealed class DefinitionReader(Source source)
             Version = source["version"].Whole ?? 1,
             Name = name,
             About = about,
-            Topic = Topic.Of(Procedure["topic"].Text),
+            Topic = Topic.Find(Procedure["topic"].Text),
             Situations = Situation.ReadAll(Procedure["situations"], new Situation("", name) { Follows = about }),
             Prefix = Procedure["prefix"].Text ?? "",
             SubjectKind = Procedure["subject"].Text ?? "organisation",

@@ -31,7 +31,7 @@ public readonly record struct Spot(double X, double Y)
         Coordinate(source["x"].Json) is { } x && Coordinate(source["y"].Json) is { } y ? new Spot(x, y) : null;
 
     /// <summary>Reads the position of a step. Returns null for anything that is not a point.</summary>
-    public static Spot? Of(JsonObject position) =>
+    public static Spot? FromJson(JsonObject position) =>
         Read(new Source(JsonElement.Parse(position.ToJsonString()), "$", Problems: []));
 
     private static double? Coordinate(JsonElement json) =>

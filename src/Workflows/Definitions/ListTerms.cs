@@ -5,9 +5,9 @@ namespace Procedures.Definitions;
 /// </summary>
 internal sealed record RankTerm(string Rule, Term Item) : Term
 {
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
-        var items = Item.Of(values).Items;
+        var items = Item.Evaluate(values).Items;
         foreach (var (index, listed) in values.Rule(Rule).Items.Index())
             if (items.Any(listed.IsSameAs))
                 return Value.Of(index + 1);
@@ -27,6 +27,6 @@ internal sealed record DistinctTerm(ImmutableArray<Term> Lists) : ComputedTerm
     internal override string Name => "distinct";
     internal override ImmutableArray<Term> Parts => Lists;
 
-    public override Value Of(IValues values) =>
-        Value.Of([.. Lists.SelectMany(list => list.Of(values).Items).Distinct()]);
+    public override Value Evaluate(IValues values) =>
+        Value.Of([.. Lists.SelectMany(list => list.Evaluate(values).Items).Distinct()]);
 }

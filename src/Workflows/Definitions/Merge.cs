@@ -13,7 +13,7 @@ public static partial class Merge
     /// <summary>Replaces every <c>{path}</c> by its value as people read it, in both languages. An empty value prints nothing.</summary>
     /// <exception cref="Rules.RuleFaultException">A rule it names has no value on the day.</exception>
     public static Text Fill(Text text, IValues values) =>
-        Fill(text, rule => values.RuleInWords(rule), path => values.InWords(path, values.At(path)));
+        Fill(text, rule => values.RuleInWords(rule), path => values.Describe(path, values.GetValue(path)));
 
     /// <summary>Replaces only the <c>{rule.id}</c> fields. Use it for a text that is shown without a case.</summary>
     public static Text FillRules(Text text, Func<string, Text> inWords) =>

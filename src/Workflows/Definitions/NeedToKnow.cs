@@ -156,7 +156,7 @@ public static class NeedToKnow
             .Select(line =>
                 (
                     Original: line,
-                    Visible: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.Told(line.Port) } : line
+                    Visible: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.RedactOutcome(line.Port) } : line
                 )
             )
             .Where(line => line.Original == line.Visible || line.Visible.Port == Outcome.Veiled)
@@ -194,7 +194,7 @@ public static class NeedToKnow
             };
         ImmutableArray<Line> visibleLines = [.. lines.Select(line => line.Visible)];
         var all = nodes.ToFrozenDictionary();
-        var map = LineMap.Of(nodes, visibleLines);
+        var map = LineMap.Create(nodes, visibleLines);
         return whole with
         {
             Nodes = all,

@@ -8,8 +8,8 @@ public sealed record DayOfPeriod(Term Day) : ComputedTerm
     internal override string Name => "dayOfPeriod";
     internal override ImmutableArray<Term> Parts => [Day];
 
-    public override Value Of(IValues values) =>
-        values.At("period.start").Day is { } start && Whole(Day.Of(values)) is { } day && day > 0
+    public override Value Evaluate(IValues values) =>
+        values.GetValue("period.start").Day is { } start && Whole(Day.Evaluate(values)) is { } day && day > 0
             ? Value.Of(
                 new DateOnly(start.Year, start.Month, Math.Min(day, DateTime.DaysInMonth(start.Year, start.Month)))
             )
@@ -17,7 +17,7 @@ public sealed record DayOfPeriod(Term Day) : ComputedTerm
 
     /// <summary>The 31st stays the 31st, also when the first month has only 30 days.</summary>
     internal override DateOnly? MonthsLater(IValues values, int months) =>
-        base.MonthsLater(values, months) is { } later && Whole(Day.Of(values)) is { } day
+        base.MonthsLater(values, months) is { } later && Whole(Day.Evaluate(values)) is { } day
             ? new(later.Year, later.Month, Math.Min(day, DateTime.DaysInMonth(later.Year, later.Month)))
             : null;
 
@@ -30,8 +30,8 @@ public sealed record EndOfYear(Term Year) : ComputedTerm
     internal override string Name => "endOfYear";
     internal override ImmutableArray<Term> Parts => [Year];
 
-    public override Value Of(IValues values) =>
-        Whole(Year.Of(values)) is { } year and > 0 and < 10_000 ? Value.Of(new DateOnly(year, 12, 31)) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        Whole(Year.Evaluate(values)) is { } year and > 0 and < 10_000 ? Value.Of(new DateOnly(year, 12, 31)) : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Year.ToJson() };
 }
@@ -42,8 +42,8 @@ public sealed record StartOfYear(Term Day) : ComputedTerm
     internal override string Name => "startOfYear";
     internal override ImmutableArray<Term> Parts => [Day];
 
-    public override Value Of(IValues values) =>
-        Day.Of(values).Day is { } day ? Value.Of(new DateOnly(day.Year, 1, 1)) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        Day.Evaluate(values).Day is { } day ? Value.Of(new DateOnly(day.Year, 1, 1)) : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
@@ -54,8 +54,8 @@ public sealed record StartOfQuarter(Term Day) : ComputedTerm
     internal override string Name => "startOfQuarter";
     internal override ImmutableArray<Term> Parts => [Day];
 
-    public override Value Of(IValues values) =>
-        Day.Of(values).Day is { } day ? Value.Of(new DateOnly(day.Year, (day.Month - 1) / 3 * 3 + 1, 1)) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        Day.Evaluate(values).Day is { } day ? Value.Of(new DateOnly(day.Year, (day.Month - 1) / 3 * 3 + 1, 1)) : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
@@ -66,9 +66,9 @@ public sealed partial record YearsTerm(ImmutableArray<Term> Sources) : ComputedT
     internal override string Name => "years";
     internal override ImmutableArray<Term> Parts => Sources;
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
-        var found = Sources.Select(source => Year().Matches(source.Of(values).Print())).ToArray();
+        var found = Sources.Select(source => Year().Matches(source.Evaluate(values).Print())).ToArray();
         if (found.Any(years => years.Count == 0))
             return Value.Empty;
         return Value.Of(string.Join('–', found.SelectMany(years => years).Select(year => year.Value)));
@@ -84,9 +84,9 @@ public sealed record WordsTerm(ImmutableArray<Term> Sources) : ComputedTerm
     internal override string Name => "words";
     internal override ImmutableArray<Term> Parts => Sources;
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
-        string[] words = [.. Sources.Select(source => source.Of(values).Print()).Where(word => word.Length > 0)];
+        string[] words = [.. Sources.Select(source => source.Evaluate(values).Print()).Where(word => word.Length > 0)];
         return words.Length == 0 ? Value.Empty : Value.Of(string.Join(' ', words));
     }
 }
@@ -97,8 +97,8 @@ public sealed record PlainNumber(Term Number) : ComputedTerm
     internal override string Name => "plain";
     internal override ImmutableArray<Term> Parts => [Number];
 
-    public override Value Of(IValues values) =>
-        Value.Of(Number.Of(values).Number?.ToString("0.##", CultureInfo.InvariantCulture));
+    public override Value Evaluate(IValues values) =>
+        Value.Of(Number.Evaluate(values).Number?.ToString("0.##", CultureInfo.InvariantCulture));
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Number.ToJson() };
 }
@@ -111,9 +111,9 @@ public sealed record NextDay(Term Day) : ComputedTerm
     internal override string Name => "nextDay";
     internal override ImmutableArray<Term> Parts => [Day];
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
-        if (values.At("today").Day is not { } today || Whole(Day.Of(values)) is not { } day || day < 1)
+        if (values.GetValue("today").Day is not { } today || Whole(Day.Evaluate(values)) is not { } day || day < 1)
             return Value.Empty;
         var next = In(today);
         return Value.Of(next < today ? In(new DateOnly(today.Year, today.Month, 1).AddMonths(1)) : next);
@@ -132,8 +132,8 @@ public sealed record FirstWorkingDayOnOrAfter(Term Day) : ComputedTerm
     internal override bool UsesWorkingDays => true;
     internal override ImmutableArray<Term> Parts => [Day];
 
-    public override Value Of(IValues values) =>
-        Day.Of(values).Day is { } day && day > DateOnly.MinValue
+    public override Value Evaluate(IValues values) =>
+        Day.Evaluate(values).Day is { } day && day > DateOnly.MinValue
             ? Value.Of(values.AddWorkingDays(day.AddDays(-1), 1))
             : Value.Empty;
 
@@ -146,8 +146,8 @@ public sealed record ShareOf(Term Part, Term Total) : ComputedTerm
     internal override string Name => "share";
     internal override ImmutableArray<Term> Parts => [Part, Total];
 
-    public override Value Of(IValues values) =>
-        Part.Of(values).Number is { } part && Total.Of(values).Number is { } whole
+    public override Value Evaluate(IValues values) =>
+        Part.Evaluate(values).Number is { } part && Total.Evaluate(values).Number is { } whole
             ? Value.Share(part, whole)
             : Value.Empty;
 }
@@ -155,12 +155,12 @@ public sealed record ShareOf(Term Part, Term Total) : ComputedTerm
 /// <summary>For how many years (or other numbers) without a gap the condition holds, counted back from the latest row.</summary>
 public sealed record RunTerm(string Path, string By, Condition That) : Term
 {
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
         var rows = values
-            .At(Path)
+            .GetValue(Path)
             .Items.Select(Condition.Row)
-            .Select(row => (Row: row, At: Value.At(row.Json, By).Number))
+            .Select(row => (Row: row, At: Value.GetValue(row.Json, By).Number))
             .Where(row => row.At is not null)
             .ToLookup(row => row.At!.Value, row => row.Row);
         var run = 0;

@@ -11,7 +11,7 @@ internal static class PropertyNames
     /// <summary>The name of a property that is not listed here.</summary>
     internal static readonly Text Unnamed = new("một mục bắt buộc", "Required property");
 
-    public static Text Of(string property) => All.GetValueOrDefault(property, Unnamed);
+    public static Text Describe(string property) => All.GetValueOrDefault(property, Unnamed);
 
     private static readonly FrozenDictionary<string, Text> All = new Dictionary<string, Text>
     {

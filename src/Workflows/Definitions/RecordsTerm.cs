@@ -17,26 +17,26 @@ public sealed record RecordsTerm(
 {
     private const string Count = "count";
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
         var rows = Find(values);
         foreach (var (column, term) in Where)
         {
-            var wanted = term.Of(values);
-            rows = rows.Where(row => Value.At(row.Json, column).IsSameAs(wanted));
+            var wanted = term.Evaluate(values);
+            rows = rows.Where(row => Value.GetValue(row.Json, column).IsSameAs(wanted));
         }
         return Give switch
         {
             null => Value.Of([.. rows]),
             Count => Value.Of(rows.Count()),
-            _ => Value.Of([.. rows.SelectMany(row => Value.At(row.Json, Give).Items)]),
+            _ => Value.Of([.. rows.SelectMany(row => Value.GetValue(row.Json, Give).Items)]),
         };
     }
 
     private IEnumerable<ObjectValue> Find(IValues values)
     {
-        PersonId? member = Member?.Of(values).Whole is { } person ? new(person) : null;
-        OrganisationId? keeper = KeptBy?.Of(values).Whole is { } organisation ? new(organisation) : null;
+        PersonId? member = Member?.Evaluate(values).Whole is { } person ? new(person) : null;
+        OrganisationId? keeper = KeptBy?.Evaluate(values).Whole is { } organisation ? new(organisation) : null;
         var isUnanswered = Member is not null && member is null || KeptBy is not null && keeper is null;
         return isUnanswered ? [] : values.KeptRecords(Kind, member, keeper);
     }

@@ -13,11 +13,11 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
 {
     public const string Member = "member";
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
         var rows = ImmutableArray.CreateBuilder<Value>();
         var missing = new List<FactKey>();
-        foreach (var member in values.MembersOf(Place?.Of(values)))
+        foreach (var member in values.MembersOf(Place?.Evaluate(values)))
             try
             {
                 if (That.Holds(member))
@@ -35,8 +35,8 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
         new(
             JsonSerializer.SerializeToElement(
                 new JsonObject(
-                    With.Select(column => KeyValuePair.Create(column.Key, column.Value.Of(member).ToJson()))
-                        .Prepend(KeyValuePair.Create(Member, member.At("subject.person").ToJson()))
+                    With.Select(column => KeyValuePair.Create(column.Key, column.Value.Evaluate(member).ToJson()))
+                        .Prepend(KeyValuePair.Create(Member, member.GetValue("subject.person").ToJson()))
                 )
             )
         );
@@ -69,8 +69,8 @@ public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
     internal override string Name => "within";
     internal override ImmutableArray<Term> Parts => [Organisation, Other];
 
-    public override Value Of(IValues values) =>
-        Whole(Organisation.Of(values)) is { } first && Whole(Other.Of(values)) is { } other
+    public override Value Evaluate(IValues values) =>
+        Whole(Organisation.Evaluate(values)) is { } first && Whole(Other.Evaluate(values)) is { } other
             ? Value.Of(values.IsWithin(first, other))
             : Value.Empty;
 }
@@ -81,7 +81,7 @@ public sealed record YearsBetween(Term From, Term To) : ComputedTerm
     internal override string Name => "yearsBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
 
-    public override Value Of(IValues values) => Completed(From.Of(values).Day, To.Of(values).Day);
+    public override Value Evaluate(IValues values) => Completed(From.Evaluate(values).Day, To.Evaluate(values).Day);
 
     internal static Value Completed(DateOnly? first, DateOnly? last) =>
         first is { } from && last is { } to && to >= from
@@ -95,8 +95,8 @@ public sealed record YearsBetween(Term From, Term To) : ComputedTerm
 /// </summary>
 public sealed record ReachedTerm(string Rule, Term Number) : Term
 {
-    public override Value Of(IValues values) =>
-        Number.Of(values).Number is not { } number ? Value.Empty
+    public override Value Evaluate(IValues values) =>
+        Number.Evaluate(values).Number is not { } number ? Value.Empty
         : values
             .Rule(Rule)
             .Items.Select(item =>

@@ -10,15 +10,15 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
     /// <summary>The path by which <see cref="That"/> reads the number of its row. A choice among rows stores the same number.</summary>
     internal const string RowNumber = "rowNumber";
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
         var readsNumber = That?.References.Any(reference => reference.Name == RowNumber) == true;
         return Value.Of([
             .. values
-                .At(Path)
+                .GetValue(Path)
                 .Items.Select(Condition.Row)
                 .Where((row, i) => That?.Holds(values.InRow(readsNumber ? Numbered(row, i + 1) : row)) != false)
-                .SelectMany(row => Column is null ? [WithColumns(row, values)] : Value.At(row.Json, Column).Items)
+                .SelectMany(row => Column is null ? [WithColumns(row, values)] : Value.GetValue(row.Json, Column).Items)
                 .Where(value => !value.IsEmpty),
         ]);
     }
@@ -36,7 +36,7 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
             return row;
         var result = (JsonObject)row.ToJson()!;
         foreach (var (column, term) in With)
-            result[column] = term.Of(values.InRow(row)).ToJson();
+            result[column] = term.Evaluate(values.InRow(row)).ToJson();
         return new ObjectValue(JsonSerializer.SerializeToElement(result));
     }
 
@@ -74,9 +74,9 @@ public sealed record Mean(ImmutableArray<Term> Among) : ComputedTerm
     internal override string Name => "mean";
     internal override ImmutableArray<Term> Parts => Among;
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
-        var items = Among.SelectMany(part => part.Of(values).Items);
+        var items = Among.SelectMany(part => part.Evaluate(values).Items);
         DateOnly[] days = [.. items.Select(item => item.Day).OfType<DateOnly>()];
         if (days.Length > 0)
             return Value.Of(DateOnly.FromDayNumber((int)(days.Sum(day => (long)day.DayNumber) / days.Length)));

@@ -92,7 +92,7 @@ internal readonly record struct Source(
                 ),
             };
 
-    public Source At(int i, JsonElement item) => this with { Json = item, Path = $"{Path}[{i}]" };
+    public Source ForItem(int i, JsonElement item) => this with { Json = item, Path = $"{Path}[{i}]" };
 
     public void Error(string vi, string en) => Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node });
 
@@ -115,9 +115,9 @@ internal readonly record struct Source(
             if (IsNothing)
                 return [];
             if (IsObject && Property("$values") is { ValueKind: JsonValueKind.Array } values)
-                return values.EnumerateArray().Select((item, i) => self.At(i, item));
+                return values.EnumerateArray().Select((item, i) => self.ForItem(i, item));
             return Json.ValueKind == JsonValueKind.Array
-                ? Json.EnumerateArray().Select((item, i) => self.At(i, item))
+                ? Json.EnumerateArray().Select((item, i) => self.ForItem(i, item))
                 : [this];
         }
     }
@@ -142,7 +142,7 @@ internal readonly record struct Source(
     {
         if (!IsNothing && Text is { Length: > 0 } text)
             return text;
-        var words = PropertyNames.Of(name);
+        var words = PropertyNames.Describe(name);
         Missing(words.Vi, words.En);
         return "";
     }

@@ -15,7 +15,7 @@ internal static class StepReader
             activity["en"]["displayText"].Text
         );
         var type = activity["type"].Text ?? "";
-        if (StepKinds.Of(type) is { } kind)
+        if (StepKinds.Find(type) is { } kind)
         {
             var node = kind.Read(activity with { Inputs = kind.Inputs }, id, label);
             return kind.CanBeSkipped ? node with { OnlyWhen = OnlyWhen(activity) } : node;

@@ -17,7 +17,7 @@ public static class SystemPaths
 
     /// <summary>All paths, also those of the posts that an office has added.</summary>
     public static ImmutableArray<SystemPath> With(Roles roles) =>
-        [.. All, .. roles.Kinds.Where(kind => !Roles.Shipped.IsKnown(kind.Id)).Select(OfPost).OfType<SystemPath>()];
+        [.. All, .. roles.Kinds.Where(kind => !Roles.Shipped.IsKnown(kind.Id)).Select(FindForPost).OfType<SystemPath>()];
 
     /// <summary>Finds a system path; null when the path is not one that every case has.</summary>
     public static SystemPath? Find(string path, Roles roles) =>
@@ -25,11 +25,11 @@ public static class SystemPaths
         ?? (
             path.StartsWith($"organisation.{Posts}", StringComparison.Ordinal)
             && roles.Find(path[$"organisation.{Posts}".Length..]) is { } post
-                ? OfPost(post)
+                ? FindForPost(post)
                 : null
         );
 
-    private static SystemPath? OfPost(PostKind post) =>
+    private static SystemPath? FindForPost(PostKind post) =>
         post.At.IsEmpty || post.May.Contains(PostRight.Administer)
             ? null
             : new(
@@ -150,7 +150,7 @@ public static class SystemPaths
             new("Số việc đang quá hạn của tổ chức và cấp dưới", "Overdue tasks in the organisation and its units")
         ),
         new("organisation.vacantSeats", "number", new("Số cấp ủy viên còn khuyết", "Vacant committee seats")),
-        .. Roles.Shipped.Kinds.Select(OfPost).OfType<SystemPath>(),
+        .. Roles.Shipped.Kinds.Select(FindForPost).OfType<SystemPath>(),
         .. RecordKinds
             .All.Where(kind => kind.OfOrganisations)
             .SelectMany(kind =>

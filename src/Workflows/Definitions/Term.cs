@@ -6,12 +6,12 @@ public abstract record Term
     private protected Term() { }
 
     /// <summary>The value; empty when something it needs is missing. Never throws for missing data.</summary>
-    public abstract Value Of(IValues values);
+    public abstract Value Evaluate(IValues values);
 
     /// <summary>Returns the term's day plus some calendar months. Null when the value is not a day, or the result is out of range.</summary>
     internal virtual DateOnly? MonthsLater(IValues values, int months)
     {
-        if (Of(values).Day is not { } day)
+        if (Evaluate(values).Day is not { } day)
             return null;
         var month = (long)day.Year * 12 + day.Month - 1 + months;
         return month < 12 || month >= 12 * 10_000L ? null : day.AddMonths(months);
@@ -37,7 +37,7 @@ public abstract record Term
 public interface IValues
 {
     /// <summary>The value at a path; empty for what is not there.</summary>
-    Value At(string path);
+    Value GetValue(string path);
 
     /// <summary>A rule value on the event date: its count, duration amount, flag or list.</summary>
     Value Rule(string id);
@@ -46,7 +46,7 @@ public interface IValues
     Text RuleInWords(string id) => new(Rule(id).Print());
 
     /// <summary>The value at a path as people read it: an option by its label, a member by name, a number in each language.</summary>
-    Text InWords(string path, Value value) => value.InWords();
+    Text Describe(string path, Value value) => value.Describe();
 
     /// <summary>What the value at a path is called inside a sentence: "ngày họp ở bước “Chi bộ xét”"; null for what has no name.</summary>
     Text? NameOf(string path) => null;
@@ -79,13 +79,13 @@ public interface IValues
     /// completion. Without a history, the last path in the list wins.
     /// </summary>
     Value Latest(ImmutableArray<string> paths) =>
-        paths.Reverse().Select(At).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty;
+        paths.Reverse().Select(GetValue).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty;
 }
 
 /// <summary>The value at a path: <c>meetingDate</c>, <c>open-dossier.birthDate</c>, <c>subject.state</c>.</summary>
 public sealed record PathTerm(string Path) : Term
 {
-    public override Value Of(IValues values) => values.At(Path);
+    public override Value Evaluate(IValues values) => values.GetValue(Path);
 
     internal override IEnumerable<Term> Operands => [];
 
@@ -100,7 +100,7 @@ public sealed record LiteralTerm(JsonElement Json) : Term
     /// <summary>The value, with ISO dates as dates.</summary>
     public Value Value { get; } = Value.From(Json);
 
-    public override Value Of(IValues values) => Value;
+    public override Value Evaluate(IValues values) => Value;
 
     internal override IEnumerable<Term> Operands => [];
 
@@ -114,7 +114,7 @@ public sealed record LiteralTerm(JsonElement Json) : Term
 /// <summary>A rule value of the event date: <c>{"rule": id}</c>.</summary>
 public sealed record RuleTerm(string Id) : Term
 {
-    public override Value Of(IValues values) => values.Rule(Id);
+    public override Value Evaluate(IValues values) => values.Rule(Id);
 
     internal override IEnumerable<Term> Operands => [];
 
@@ -131,13 +131,13 @@ public sealed record CountTerm(string Path, Condition? That = null) : Term
     /// </summary>
     public ImmutableSortedDictionary<string, Term> Where { get; init; } = ImmutableSortedDictionary<string, Term>.Empty;
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
-        IEnumerable<Value> items = values.At(Path).Items;
+        IEnumerable<Value> items = values.GetValue(Path).Items;
         foreach (var (column, term) in Where)
         {
-            var wanted = term.Of(values);
-            items = items.Where(item => Value.At(Condition.Row(item).Json, column).IsSameAs(wanted));
+            var wanted = term.Evaluate(values);
+            items = items.Where(item => Value.GetValue(Condition.Row(item).Json, column).IsSameAs(wanted));
         }
         return Value.Of(items.Count(item => That?.Holds(values.InRow(Condition.Row(item))) != false));
     }
@@ -169,9 +169,9 @@ public sealed record CountTerm(string Path, Condition? That = null) : Term
 /// </summary>
 public sealed record FiguresTerm(string Path) : Term
 {
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
-        var text = values.At(Path).Print();
+        var text = values.GetValue(Path).Print();
         return text.Any(char.IsAsciiDigit) && text.All(letter => char.IsAsciiDigit(letter) || letter is ' ' or '.')
             ? Value.Of(text.Count(char.IsAsciiDigit))
             : Value.Empty;
@@ -187,7 +187,7 @@ public sealed record FiguresTerm(string Path) : Term
 /// <summary>The value given last among several steps: <c>{"latest": [paths]}</c>.</summary>
 public sealed record LatestTerm(ImmutableArray<string> Paths) : Term
 {
-    public override Value Of(IValues values) => values.Latest(Paths);
+    public override Value Evaluate(IValues values) => values.Latest(Paths);
 
     internal override IEnumerable<Term> Operands => [];
 
@@ -224,8 +224,8 @@ public sealed record AddMonths(Term From, Term Months) : ComputedTerm
     internal override string Name => "addMonths";
     internal override ImmutableArray<Term> Parts => [From, Months];
 
-    public override Value Of(IValues values) =>
-        Whole(Months.Of(values)) is { } months ? Value.Of(From.MonthsLater(values, months)) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        Whole(Months.Evaluate(values)) is { } months ? Value.Of(From.MonthsLater(values, months)) : Value.Empty;
 }
 
 public sealed record AddDays(Term From, Term Days) : ComputedTerm
@@ -233,8 +233,8 @@ public sealed record AddDays(Term From, Term Days) : ComputedTerm
     internal override string Name => "addDays";
     internal override ImmutableArray<Term> Parts => [From, Days];
 
-    public override Value Of(IValues values) =>
-        From.Of(values).Day is { } day && Whole(Days.Of(values)) is { } days ? Value.Of(Later(day, days)) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        From.Evaluate(values).Day is { } day && Whole(Days.Evaluate(values)) is { } days ? Value.Of(Later(day, days)) : Value.Empty;
 
     private static DateOnly? Later(DateOnly day, int days) =>
         day.DayNumber + days is var number
@@ -251,8 +251,8 @@ public sealed record AddWorkingDays(Term From, Term Days) : ComputedTerm
     internal override bool UsesWorkingDays => true;
     internal override ImmutableArray<Term> Parts => [From, Days];
 
-    public override Value Of(IValues values) =>
-        From.Of(values).Day is { } day && Whole(Days.Of(values)) is { } days
+    public override Value Evaluate(IValues values) =>
+        From.Evaluate(values).Day is { } day && Whole(Days.Evaluate(values)) is { } days
             ? Value.Of(values.AddWorkingDays(day, days))
             : Value.Empty;
 }
@@ -263,8 +263,8 @@ public sealed record DaysBetween(Term From, Term To) : ComputedTerm
     internal override string Name => "daysBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
 
-    public override Value Of(IValues values) =>
-        From.Of(values).Day is { } from && To.Of(values).Day is { } to
+    public override Value Evaluate(IValues values) =>
+        From.Evaluate(values).Day is { } from && To.Evaluate(values).Day is { } to
             ? Value.Of(to.DayNumber - from.DayNumber)
             : Value.Empty;
 }
@@ -275,8 +275,8 @@ public sealed record MonthsBetween(Term From, Term To) : ComputedTerm
     internal override string Name => "monthsBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
 
-    public override Value Of(IValues values) =>
-        From.Of(values).Day is { } from && To.Of(values).Day is { } to ? Value.Of(Completed(from, to)) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        From.Evaluate(values).Day is { } from && To.Evaluate(values).Day is { } to ? Value.Of(Completed(from, to)) : Value.Empty;
 
     private static int Completed(DateOnly from, DateOnly to)
     {
@@ -293,12 +293,12 @@ public sealed record Sum(ImmutableArray<Term> Terms) : ComputedTerm
     internal override string Name => "sum";
     internal override ImmutableArray<Term> Parts => Terms;
 
-    public override Value Of(IValues values)
+    public override Value Evaluate(IValues values)
     {
         var total = 0m;
         foreach (var part in Terms)
         {
-            var items = part.Of(values).Items;
+            var items = part.Evaluate(values).Items;
             if (items.IsEmpty)
                 return Value.Empty;
             foreach (var item in items)
@@ -318,9 +318,9 @@ public sealed record Least(ImmutableArray<Term> Among) : ComputedTerm
     internal override string Name => "min";
     internal override ImmutableArray<Term> Parts => Among;
 
-    public override Value Of(IValues values) =>
+    public override Value Evaluate(IValues values) =>
         Among
-            .SelectMany(part => part.Of(values).Items)
+            .SelectMany(part => part.Evaluate(values).Items)
             .Where(item => !item.IsEmpty)
             .Aggregate(Value.Empty, (least, item) => least.IsEmpty || item.CompareTo(least) < 0 ? item : least);
 }
@@ -331,9 +331,9 @@ public sealed record Greatest(ImmutableArray<Term> Among) : ComputedTerm
     internal override string Name => "max";
     internal override ImmutableArray<Term> Parts => Among;
 
-    public override Value Of(IValues values) =>
+    public override Value Evaluate(IValues values) =>
         Among
-            .SelectMany(part => part.Of(values).Items)
+            .SelectMany(part => part.Evaluate(values).Items)
             .Where(item => !item.IsEmpty)
             .Aggregate(Value.Empty, (greatest, item) =>
                 greatest.IsEmpty || item.CompareTo(greatest) > 0 ? item : greatest
@@ -347,8 +347,8 @@ public sealed record LastWorkingDayOnOrBefore(Term Day) : ComputedTerm
     internal override bool UsesWorkingDays => true;
     internal override ImmutableArray<Term> Parts => [Day];
 
-    public override Value Of(IValues values) =>
-        Day.Of(values).Day is { } day ? Value.Of(values.LastWorkingDayOnOrBefore(day)) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        Day.Evaluate(values).Day is { } day ? Value.Of(values.LastWorkingDayOnOrBefore(day)) : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
@@ -359,8 +359,8 @@ public sealed record Minus(Term Number) : ComputedTerm
     internal override string Name => "minus";
     internal override ImmutableArray<Term> Parts => [Number];
 
-    public override Value Of(IValues values) =>
-        Number.Of(values).Number is { } number ? Value.Of(-number) : Value.Empty;
+    public override Value Evaluate(IValues values) =>
+        Number.Evaluate(values).Number is { } number ? Value.Of(-number) : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Number.ToJson() };
 }

@@ -29,5 +29,5 @@ public sealed record Topic(string Id, Text Name)
     public bool IsInFirstSet { get; init; }
 
     /// <summary>The topic with this id, or <see cref="Other"/>.</summary>
-    public static Topic Of(string? id) => All.FirstOrDefault(topic => topic.Id == id, Other);
+    public static Topic Find(string? id) => All.FirstOrDefault(topic => topic.Id == id, Other);
 }

@@ -69,7 +69,7 @@ public abstract record Value
     public virtual string PrintRounded() => Print();
 
     /// <summary>As printed in a sentence of each language, when nothing is known of its field.</summary>
-    internal virtual Text InWords() => new(Print());
+    internal virtual Text Describe() => new(Print());
 
     /// <summary>As it is stored: dates "2026-02-05"; empty is null.</summary>
     public abstract JsonNode? ToJson();
@@ -128,17 +128,17 @@ public abstract record Value
         text is [_, _, _, _, '-', ..] && Dates.ParseIsoOrNull(text) is { } day ? Of(day) : Of(text);
 
     /// <summary>The value at a path of names inside a JSON object; a path into a list gives the values of all rows, without the empty ones.</summary>
-    public static Value At(JsonElement json, string path)
+    public static Value GetValue(JsonElement json, string path)
     {
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         var name = dot < 0 ? path : path[..dot];
         if (json.ValueKind == JsonValueKind.Array && path.EndsWith(ColumnTotals.Suffix, StringComparison.Ordinal))
-            return Of(At(json, path[..^ColumnTotals.Suffix.Length]).Items.Sum(cell => cell.Number ?? 0));
+            return Of(GetValue(json, path[..^ColumnTotals.Suffix.Length]).Items.Sum(cell => cell.Number ?? 0));
         if (json.ValueKind == JsonValueKind.Array)
-            return Of([.. json.EnumerateArray().SelectMany(row => At(row, path).Items)]);
+            return Of([.. json.EnumerateArray().SelectMany(row => GetValue(row, path).Items)]);
         if (json.Property(name) is not { } inner)
             return Empty;
-        return dot < 0 ? From(inner) : At(inner, path[(dot + 1)..]);
+        return dot < 0 ? From(inner) : GetValue(inner, path[(dot + 1)..]);
     }
 
     /// <summary>The text in a field of a JSON object; null when the field holds no text.</summary>
@@ -163,14 +163,14 @@ public abstract record Value
     {
         public override string Print() => Amount.ToString("#,0.##", Vietnamese.Culture);
 
-        internal override Text InWords() => Numbers.Of(Amount);
+        internal override Text Describe() => Numbers.Format(Amount);
 
         public override JsonNode? ToJson() => JsonValue.Create(Amount);
     }
 
     private sealed record ShareValue(decimal Part, decimal Total) : Value
     {
-        public override string Print() => Percent.Of(Part, Total);
+        public override string Print() => Percent.Format(Part, Total);
 
         public override string PrintRounded() => Percent.Rounded(Part, Total);
 
@@ -188,7 +188,7 @@ public abstract record Value
     {
         public override string Print() => Yes ? "có" : "không";
 
-        internal override Text InWords() => new(Print(), Yes ? "yes" : "no");
+        internal override Text Describe() => new(Print(), Yes ? "yes" : "no");
 
         public override JsonNode? ToJson() => JsonValue.Create(Yes);
     }

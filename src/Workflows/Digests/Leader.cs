@@ -15,7 +15,7 @@ public sealed record Leader(
 )
 {
     /// <summary>Returns all leaders of a day, by person. The digest of an absent leader goes to the substitute or deputy.</summary>
-    public static ImmutableArray<Leader> Of(OrganisationDirectory tree, DateOnly day)
+    public static ImmutableArray<Leader> List(OrganisationDirectory tree, DateOnly day)
     {
         var leading =
             from organisation in tree.All

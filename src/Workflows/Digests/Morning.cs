@@ -65,7 +65,7 @@ public static class Morning
 
     /// <param name="lines">the deadlines that concern the reader, from the <see cref="DigestBoard"/></param>
     /// <param name="reminded">true if a reminder or a notice waits for the reader</param>
-    public static MorningPlan Of(
+    public static MorningPlan Plan(
         Leader reader,
         IReadOnlyCollection<OwnWork> own,
         IReadOnlyCollection<DigestLine> lines,
@@ -78,7 +78,7 @@ public static class Morning
             .OrderBy(work => work.Due ?? DateOnly.MaxValue)
             .ThenBy(work => work.Told)
             .ToArray();
-        ImmutableArray<OwnWork> listed = [.. InLines(unrestricted).Take(MaxTasks).SelectMany(rows => rows)];
+        ImmutableArray<OwnWork> listed = [.. GroupIntoLines(unrestricted).Take(MaxTasks).SelectMany(rows => rows)];
         var ownLines = lines.Where(line => line.Item.Handlers.Contains(reader.Person) && !line.Item.Secret).ToArray();
         var overdueBelow = lines
             .Where(line =>
@@ -119,7 +119,7 @@ public static class Morning
     }
 
     /// <summary>Groups tasks into the lines of an email. The rows of a shared sheet are one line, unless they are few enough to name.</summary>
-    public static IEnumerable<OwnWork[]> InLines(IEnumerable<OwnWork> tasks) =>
+    public static IEnumerable<OwnWork[]> GroupIntoLines(IEnumerable<OwnWork> tasks) =>
         tasks
             .GroupBy(work => work.Sheet ?? $"{work.Case}-{work.Item}")
             .SelectMany(rows =>

@@ -44,7 +44,7 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
 
     public static CellProfile Read(JsonElement data) =>
         new(
-            Value.At(data, "cellKind").Print() is { Length: > 0 } kind ? kind : null,
+            Value.GetValue(data, "cellKind").Print() is { Length: > 0 } kind ? kind : null,
             [.. data.ItemsOf("villages").Select(ReadVillage)]
         );
 

@@ -20,7 +20,7 @@ internal sealed record CountedDetails(string? Work, string? Schooling, string? D
     private static readonly ConcurrentDictionary<CountedDetails, CountedDetails> Shared = new();
 
     /// <summary>Returns null for a member without details.</summary>
-    public static CountedDetails? Of(DetailValues details)
+    public static CountedDetails? From(DetailValues details)
     {
         if (details.Lines is null)
             return null;

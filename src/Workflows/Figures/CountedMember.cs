@@ -43,10 +43,10 @@ public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, 
 
     /// <summary>Returns a person's history as it is known at a moment, in the order of days.</summary>
     /// <param name="rows">in the order in which they were written</param>
-    public static IEnumerable<CountedMember> Of(IReadOnlyList<MemberRow> rows, Instant at)
+    public static IEnumerable<CountedMember> ListFromHistory(IReadOnlyList<MemberRow> rows, Instant at)
     {
         if (rows.Count == 1)
-            return [Of(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
+            return [FromRecord(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
         var stretches = new List<CountedMember>();
         // the date of the latest admission, and whether that membership has ended
         var joined = (DateOnly?)null;
@@ -63,7 +63,7 @@ public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, 
             }
             else if (joined is not null)
                 hasEnded |= MemberStates.HasEnded(record.State);
-            var next = Of(record, from, to, record.IsMember && isReadmitted);
+            var next = FromRecord(record, from, to, record.IsMember && isReadmitted);
             if (
                 stretches.Count > 0
                 && stretches[^1] is var last
@@ -77,7 +77,7 @@ public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, 
         return stretches;
     }
 
-    private static CountedMember Of(MemberRecord record, DateOnly from, DateOnly? to, bool isReadmitted) =>
+    private static CountedMember FromRecord(MemberRecord record, DateOnly from, DateOnly? to, bool isReadmitted) =>
         new(record.Id, from, to ?? DateOnly.MaxValue, string.Intern(record.State), record.Cell)
         {
             Sex = string.Intern(record.Sex),
@@ -89,7 +89,7 @@ public sealed record CountedMember(PersonId Person, DateOnly From, DateOnly To, 
             DecisionDate = record.DecisionDate,
             Exempt = record.Exempt,
             TemporaryHere = record.TemporaryHere,
-            Details = CountedDetails.Of(record.Details),
+            Details = CountedDetails.From(record.Details),
             Readmitted = isReadmitted,
         };
 }

@@ -40,7 +40,7 @@ internal sealed class DetailWords
     }
 
     /// <summary>Returns null for a value that is missing or not understood.</summary>
-    public string? LineOf(string? typed) => recent.Of(typed ?? "");
+    public string? LineOf(string? typed) => recent.Get(typed ?? "");
 
     private string? Find(string typed)
     {
@@ -51,7 +51,7 @@ internal sealed class DetailWords
         return begun is null || key.Split(' ', '(', ')').Intersect(Unfinished).Any() ? null : begun;
     }
 
-    private static string KeyOf(string? words) => Folded.Of(words?.Replace(',', ' '));
+    private static string KeyOf(string? words) => Folded.Fold(words?.Replace(',', ' '));
 
     private static IEnumerable<string> KeysIn(JsonElement list) =>
         list.EnumerateArray().Select(words => KeyOf(words.GetString()));

@@ -38,7 +38,7 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
     /// <summary>Returns the figure that a procedure feeds, according to its newest version.</summary>
     /// <remarks>Workflows that were stored before "feeds" existed feed what earlier-feeds.json says, until one of their versions names a figure.</remarks>
     /// <param name="newestFirst">its published versions; older ones are read only where the newest names no figure</param>
-    public static FigureFeed? Of(IEnumerable<Definition> newestFirst)
+    public static FigureFeed? Find(IEnumerable<Definition> newestFirst)
     {
         if (newestFirst.FirstOrDefault() is not { } newest)
             return null;

@@ -28,7 +28,7 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
         Live is { N: { } live } && Now.N is { } locked && live != locked
             ? new(
                 $"nhập sau khi chốt: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}",
-                $"entered after locking: {(live > locked ? "+" : "−")}{Numbers.Of(Math.Abs(live - locked)).En}"
+                $"entered after locking: {(live > locked ? "+" : "−")}{Numbers.Format(Math.Abs(live - locked)).En}"
             )
             : null;
 }
@@ -47,7 +47,7 @@ public sealed record KnownFigures(
     /// entered by hand when nothing counts them or the register began too late.
     /// </summary>
     /// <param name="entries">the unit's current entries</param>
-    public (FigureNumber Number, string? Source) Of(string figure, ImmutableArray<FigureEntry> entries)
+    public (FigureNumber Number, string? Source) Resolve(string figure, ImmutableArray<FigureEntry> entries)
     {
         if (Locked?.TryGetValue(figure, out var locked) == true)
             return (locked, null);
@@ -69,13 +69,13 @@ public sealed record KnownFigures(
     ) =>
         [
             .. from figure in figures
-            let found = Of(figure.Id, entries)
+            let found = Resolve(figure.Id, entries)
             let target = figure.HasTarget ? Find(FigureEntry.Target, figure.Id, Period.TargetYear, entries) : null
             let live = Locked is null ? FigureNumber.Unknown : Live.GetValueOrDefault(figure.Id)
             select new FigureLine(
                 figure,
                 target is null ? found.Number : found.Number with { Of = target.Number },
-                before.Of(figure.Id, entries).Number
+                before.Resolve(figure.Id, entries).Number
             )
             {
                 Live = live.IsKnown ? live : null,

@@ -21,7 +21,7 @@ public readonly record struct FigureNumber(
 
     /// <summary>Returns the number of events in a period. If the register began within the period, a count of zero is unknown.</summary>
     /// <param name="begins">the first day that the register knows; null: it knows none</param>
-    public static FigureNumber OfEvents(long count, FigurePeriod period, DateOnly? begins) =>
+    public static FigureNumber FromEvents(long count, FigurePeriod period, DateOnly? begins) =>
         begins <= period.First || (begins <= period.Last && count > 0) ? new(count) : Unknown;
 
     [JsonIgnore]
@@ -33,7 +33,7 @@ public readonly record struct FigureNumber(
 
     /// <summary>The percentage in the given language.</summary>
     public string? PercentIn(Language language) =>
-        N is { } part && Of is { } whole and > 0 ? Procedures.Percent.InFull(part, whole, language) : null;
+        N is { } part && Of is { } whole and > 0 ? Procedures.Percent.FormatInFull(part, whole, language) : null;
 
     /// <summary>The number as it is shown: "1,465/1,576", "787", "none yet" or "–".</summary>
     [JsonIgnore]
@@ -42,8 +42,8 @@ public readonly record struct FigureNumber(
         {
             (null, _) => new("chưa có", "none yet"),
             (_, 0) => new("–"),
-            ({ } n, null) => Numbers.Of(n),
-            ({ } n, { } of) => new($"{Written(n)}/{Written(of)}", $"{Numbers.Of(n).En}/{Numbers.Of(of).En}"),
+            ({ } n, null) => Numbers.Format(n),
+            ({ } n, { } of) => new($"{Written(n)}/{Written(of)}", $"{Numbers.Format(n).En}/{Numbers.Format(of).En}"),
         };
 
     /// <summary>Adds up shares. The sum of an empty list is unknown.</summary>
@@ -62,8 +62,8 @@ public readonly record struct FigureNumber(
         {
             null => null,
             0 => new("không đổi", "no change"),
-            > 0 and var more => new($"tăng {Written(more)}", $"up {Numbers.Of(more).En}"),
-            var less => new($"giảm {Written(-less.Value)}", $"down {Numbers.Of(-less.Value).En}"),
+            > 0 and var more => new($"tăng {Written(more)}", $"up {Numbers.Format(more).En}"),
+            var less => new($"giảm {Written(-less.Value)}", $"down {Numbers.Format(-less.Value).En}"),
         };
 
     /// <summary>
@@ -74,7 +74,7 @@ public readonly record struct FigureNumber(
     /// <summary>The growth in the given language.</summary>
     public string? GrowthSince(FigureNumber before, Language language) =>
         N is { } now && before.N is { } then and > 0
-            ? $"{(now < then ? "−" : "+")}{Procedures.Percent.InFull(Math.Abs(now - then), then, language)}"
+            ? $"{(now < then ? "−" : "+")}{Procedures.Percent.FormatInFull(Math.Abs(now - then), then, language)}"
             : null;
 
     /// <summary>Formats a number in Vietnamese: 147.994.</summary>

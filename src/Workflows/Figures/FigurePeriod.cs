@@ -17,7 +17,7 @@ public readonly record struct FigurePeriod(DateOnly First, DateOnly Last)
     public static FigurePeriod YearTo(DateOnly day) => new(new(day.Year, 1, 1), day);
 
     /// <summary>Creates a period. Returns null if it would end before it begins, or if its years are out of range.</summary>
-    public static FigurePeriod? Of(DateOnly first, DateOnly last) =>
+    public static FigurePeriod? Create(DateOnly first, DateOnly last) =>
         first <= last && first.Year > 1900 && last.Year < 9999 ? new(first, last) : null;
 
     /// <summary>The same days a year earlier. A whole month stays whole, whatever the length of February.</summary>

@@ -17,7 +17,7 @@ public static class FigureSplit
     /// <summary>The dimensions by which a figure can be broken down.</summary>
     public static readonly ImmutableArray<string> Ways = [ByUnit, ByKind, ByArea];
 
-    public static ImmutableArray<FigurePart> Of(
+    public static ImmutableArray<FigurePart> Split(
         string way,
         RegisterFigures register,
         OrganisationId unit,
@@ -45,12 +45,12 @@ public static class FigureSplit
             if (FindOrAddPart(organisation.Id, period.Last) is >= 0 and var at)
                 cells[at]++;
         // parts that no longer exist on the last day still keep their events
-        foreach (var move in register.Members.In(period).Moves)
+        foreach (var move in register.Members.ForPeriod(period).Moves)
             FindOrAddPart(move.Cell, move.Day);
         int FindPart(OrganisationId cell, DateOnly day) =>
             PartOf(way, cell, unit, tree, day) is { } id ? parts.GetValueOrDefault(id, -1) : -1;
-        var now = MemberCounts.Of(register.Members, period, cells.Count, FindPart);
-        var before = MemberCounts.Of(register.Members, period.YearBefore, cells.Count, FindPart);
+        var now = MemberCounts.Count(register.Members, period, cells.Count, FindPart);
+        var before = MemberCounts.Count(register.Members, period.YearBefore, cells.Count, FindPart);
         var isKnownBefore = register.IsKnown(unit, period.YearBefore);
         return
         [

@@ -35,7 +35,7 @@ public sealed class MemberBook
     }
 
     /// <param name="stretches">those of one person together, in the order of their days</param>
-    public static MemberBook Of(IEnumerable<CountedMember> stretches) => new([.. stretches], [], []);
+    public static MemberBook From(IEnumerable<CountedMember> stretches) => new([.. stretches], [], []);
 
     /// <summary>Returns the book with new histories for some people.</summary>
     /// <param name="people">the people whose histories changed</param>
@@ -61,13 +61,13 @@ public sealed class MemberBook
         Stretches().Where(stretch => stretch.Covers(day) && stretch.Counts);
 
     /// <summary>What happened in a period, and what there is at its end.</summary>
-    public PeriodMembers In(FigurePeriod period)
+    public PeriodMembers ForPeriod(FigurePeriod period)
     {
         if (periods.TryGetValue(period, out var known))
             return known;
         if (periods.Count >= MaxCachedPeriods)
             periods.Clear();
-        return periods[period] = PeriodMembers.Of(this, period);
+        return periods[period] = PeriodMembers.From(this, period);
     }
 
     /// <summary>

@@ -21,7 +21,7 @@ public sealed record MemberCounts
 
     /// <summary>Counts each group separately.</summary>
     /// <param name="groupOf">returns the group of a cell on a day; negative: no group</param>
-    public static MemberCounts[] Of(
+    public static MemberCounts[] Count(
         MemberBook book,
         FigurePeriod period,
         int groups,
@@ -34,7 +34,7 @@ public sealed record MemberCounts
                 .Range(0, groups)
                 .Select(_ => new MemberCounts { AdmittedByMonth = new int[MonthOf(period.Last, period) + 1] }),
         ];
-        var members = book.In(period);
+        var members = book.ForPeriod(period);
         foreach (var cell in members.Cells)
         {
             var group = groupOf(cell.Cell, period.Last);

@@ -15,7 +15,7 @@ public sealed record PeriodMembers(
     ImmutableArray<(OrganisationId Cell, DateOnly Day)> Decided
 )
 {
-    internal static PeriodMembers Of(MemberBook book, FigurePeriod period)
+    internal static PeriodMembers From(MemberBook book, FigurePeriod period)
     {
         var cells = new Dictionary<OrganisationId, CellMembers>();
         foreach (var member in book.On(period.Last))

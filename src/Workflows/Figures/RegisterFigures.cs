@@ -17,25 +17,25 @@ public sealed record RegisterFigures(
     /// <summary>How many seats the congress of an organisation has set for its committee.</summary>
     public IReadOnlyDictionary<OrganisationId, int> Seats { get; init; } = FrozenDictionary<OrganisationId, int>.Empty;
 
-    public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period) =>
-        Of(unit, period, CountsOf(unit, period));
+    public Dictionary<string, FigureNumber> Count(OrganisationId unit, FigurePeriod period) =>
+        Count(unit, period, CountsOf(unit, period));
 
     /// <summary>Counts the members of a unit and their changes in a period.</summary>
     public MemberCounts CountsOf(OrganisationId unit, FigurePeriod period) =>
-        MemberCounts.Of(Members, period, 1, (cell, day) => Tree.IsWithin(cell, unit, day) ? 0 : -1)[0];
+        MemberCounts.Count(Members, period, 1, (cell, day) => Tree.IsWithin(cell, unit, day) ? 0 : -1)[0];
 
     /// <param name="counts">its members, who have been counted already</param>
-    public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period, MemberCounts counts)
+    public Dictionary<string, FigureNumber> Count(OrganisationId unit, FigurePeriod period, MemberCounts counts)
     {
         // The register knows no members before it began, and no organisations either: most have no first day of their own.
         var begins = Begins(unit, period);
         var knowsTree = Tree.Find(unit)?.Exists(period.Last) == true && !(begins > period.Last);
-        var found = knowsTree ? TreeCounts.Of(unit, Tree, period.Last, Profiles) : [];
+        var found = knowsTree ? TreeCounts.Count(unit, Tree, period.Last, Profiles) : [];
         var isKnown = begins <= period.Last;
         found[Figure.Members] = isKnown ? new(counts.Members) : FigureNumber.Unknown;
-        found[Figure.Admitted] = FigureNumber.OfEvents(counts.Admitted, period, begins);
-        found[Figure.AdmittedDecided] = FigureNumber.OfEvents(counts.AdmittedDecided, period, begins);
-        found[Figure.StruckOff] = FigureNumber.OfEvents(counts.StruckOff, period, begins);
+        found[Figure.Admitted] = FigureNumber.FromEvents(counts.Admitted, period, begins);
+        found[Figure.AdmittedDecided] = FigureNumber.FromEvents(counts.AdmittedDecided, period, begins);
+        found[Figure.StruckOff] = FigureNumber.FromEvents(counts.StruckOff, period, begins);
         if (LeastOfficials > 0 && isKnown && found.TryGetValue(Figure.Cells, out var cells))
             found[Figure.SmallCells] = new(SmallCells(unit, period).Count(), cells.N);
         if (Seats.Count > 0 && Tree.WithinAt(unit, period.Last).Any(Seats.ContainsKey))
@@ -129,7 +129,7 @@ public sealed record RegisterFigures(
             .Select(organisation => organisation.Id)
             .ToHashSet();
         return Members
-            .In(period)
+            .ForPeriod(period)
             .Cells.Where(cell => cell.Members - cell.Probationary <= LeastOfficials + 1 && within.Contains(cell.Cell))
             .Select(cell => cell.Cell);
     }
@@ -140,7 +140,7 @@ public sealed record RegisterFigures(
         params string[] kinds
     ) =>
         Members
-            .In(period)
+            .ForPeriod(period)
             .Moves.Where(move => kinds.Contains(move.Kind) && Tree.IsWithin(move.Cell, unit, move.Day))
             .Select(move => (move.Who, move.Day));
 }

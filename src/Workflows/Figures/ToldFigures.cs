@@ -7,7 +7,7 @@ public readonly record struct ToldFigure(int? Number, bool IsSmall)
 {
     /// <param name="least">the smallest figure that is shown</param>
     public Text Words(int least) =>
-        Number is { } number ? Numbers.Of(number)
+        Number is { } number ? Numbers.Format(number)
         : IsSmall ? new($"dưới {least}", $"fewer than {least}")
         : new("không nêu", "withheld");
 }

@@ -42,7 +42,7 @@ public static class TreeCounts
     }
 
     /// <summary>All figures that count organisations.</summary>
-    public static Dictionary<string, FigureNumber> Of(
+    public static Dictionary<string, FigureNumber> Count(
         OrganisationId unit,
         OrganisationDirectory tree,
         DateOnly day,

@@ -48,9 +48,9 @@ internal static class ScenarioFormat
 
     private static IEnumerable<Property> ShortForms =>
         from kind in StepKinds.All
-        where kind.ToldAs is not null
-        let shape = kind.ToldAs == "counts" ? Closed([.. PropertiesOf<CampaignCounts>()]) : Anything
-        select new Property(kind.ToldAs!, shape, $"The shorthand for a step of type “{kind.Name.En}”.");
+        where kind.ShortFormKey is not null
+        let shape = kind.ShortFormKey == "counts" ? Closed([.. PropertiesOf<CampaignCounts>()]) : Anything
+        select new Property(kind.ShortFormKey!, shape, $"The shorthand for a step of type “{kind.Name.En}”.");
 
     private static IEnumerable<Property> PropertiesOf<T>() => TypeShapes.PropertiesOf(typeof(T), Overridden);
 

@@ -10,7 +10,7 @@ public static class UnknownProperties
     /// <summary>Without one of these, more people can read a case than its author meant.</summary>
     private static readonly string[] OfSecrecy = ["private", "class", "circle", "never"];
 
-    public static ImmutableArray<DefinitionProblem> In(WorkflowDocument procedure)
+    public static ImmutableArray<DefinitionProblem> List(WorkflowDocument procedure)
     {
         var file = Root(JsonElement.Parse(procedure.Json.ToJsonString()));
         Source[] steps = [.. file["root"]["activities"].Items];
@@ -23,13 +23,13 @@ public static class UnknownProperties
                 .FirstOrDefault();
     }
 
-    public static ImmutableArray<DefinitionProblem> InScenario(JsonElement scenario) =>
+    public static ImmutableArray<DefinitionProblem> CheckScenario(JsonElement scenario) =>
         [.. Find(ScenarioFormat.File, Root(scenario))];
 
     /// <summary>Finds values that a scenario gives for fields which the step's form does not have. The engine ignores them.</summary>
     /// <param name="path">where the variant is in its file</param>
     /// <param name="procedures">those of the cases that ran in it</param>
-    public static IEnumerable<DefinitionProblem> InForms(
+    public static IEnumerable<DefinitionProblem> CheckForms(
         ScenarioCase variant,
         string path,
         IEnumerable<Definition> procedures

@@ -28,9 +28,9 @@ public static class SanctionWords
     /// Checks whether the reader may see the subject's sanctions. The subject may, and so may those in
     /// <see cref="SanctionRights"/>.
     /// </summary>
-    public static bool AreToldTo(PersonId reader, CaseState @case, OrganisationDirectory directory, DateOnly today) =>
+    public static bool AreVisibleTo(PersonId reader, CaseState @case, OrganisationDirectory directory, DateOnly today) =>
         reader == @case.Subject.Person
-        || SanctionRights.Of(@case.Organisation, reader, directory, today) != SanctionsTold.Nothing;
+        || SanctionRights.Compute(@case.Organisation, reader, directory, today) != SanctionsTold.Nothing;
 
     /// <summary>A field that is asked only because of a sanction gets a neutral label. Other fields stay as they are.</summary>
     public static Field Neutral(Field field, Definition definition) =>

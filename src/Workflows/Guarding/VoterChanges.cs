@@ -23,7 +23,7 @@ public static class VoterChanges
 
         Count CountIn(OrganisationId cell, MemberRecord? record) =>
             (rule, attendance) =>
-                VoteBase.OfCell(rule, record?.Cell == cell ? [RollMember.Of(record)] : [], on, attendance);
+                VoteBase.ForCell(rule, record?.Cell == cell ? [RollMember.From(record)] : [], on, attendance);
     }
 
     /// <summary>Whether the body counts the holder of the seat differently.</summary>
@@ -33,12 +33,12 @@ public static class VoterChanges
 
         Count CountWith(MemberRecord? record) =>
             (rule, attendance) =>
-                VoteBase.OfCommittee(rule, [RollMember.Of(seat).WithMarksOf(record)], attendance, concerned: null);
+                VoteBase.ForCommittee(rule, [RollMember.From(seat).WithMarksOf(record)], attendance, concerned: null);
     }
 
     private static bool Differ(PersonId member, Count before, Count after)
     {
-        Attendance[] absentAndPresent = [Attendance.Unknown, Attendance.Of([member])];
+        Attendance[] absentAndPresent = [Attendance.Unknown, Attendance.From([member])];
         return WhoCounts.Elementary.Any(rule =>
             absentAndPresent.Any(attendance => before(rule, attendance).Size != after(rule, attendance).Size)
         );

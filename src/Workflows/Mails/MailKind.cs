@@ -44,8 +44,8 @@ public sealed class MailKind : OwnKind
             return new(key);
         var texts = mail.Texts.Select(text => WordingOf(content, text)).ToArray();
         return new(
-            string.Join(" · ", texts.Select(text => InWords(mail, text.Vi, Language.Vietnamese))),
-            string.Join(" · ", texts.Select(text => InWords(mail, text.En, Language.English)))
+            string.Join(" · ", texts.Select(text => Describe(mail, text.Vi, Language.Vietnamese))),
+            string.Join(" · ", texts.Select(text => Describe(mail, text.En, Language.English)))
         );
     }
 
@@ -91,8 +91,8 @@ public sealed class MailKind : OwnKind
         foreach (var text in mail.Texts)
         {
             var wording = new Text(
-                Value.At(typed, text.Id).Print().CollapseWhitespace(),
-                Value.At(typed, text.Id + English).Print().CollapseWhitespace().NullIfEmpty()
+                Value.GetValue(typed, text.Id).Print().CollapseWhitespace(),
+                Value.GetValue(typed, text.Id + English).Print().CollapseWhitespace().NullIfEmpty()
             );
             if (Fault(mail, text, wording.Vi) is { } fault)
                 errors.Add(new(text.Id, fault));
@@ -136,7 +136,7 @@ public sealed class MailKind : OwnKind
         : words.Length > MaxLength
             ? new(
                 $"{text.Label.Vi}: tối đa {MaxLength} ký tự.",
-                $"{text.Label.En}: use {Numbers.Of(MaxLength).En} characters or fewer."
+                $"{text.Label.En}: use {Numbers.Format(MaxLength).En} characters or fewer."
             )
         : words.Contains('\n', StringComparison.Ordinal)
             ? new($"{text.Label.Vi}: viết liền trên một dòng.", $"{text.Label.En}: remove the line breaks.")
@@ -159,7 +159,7 @@ public sealed class MailKind : OwnKind
             );
     }
 
-    private static string InWords(MailTemplate mail, string words, Language language) =>
+    private static string Describe(MailTemplate mail, string words, Language language) =>
         MailTemplate.Merge(words, field =>
             $"[{mail.Fields.FirstOrDefault(candidate => candidate.Id == field)?.Name.In(language) ?? field}]"
         );

@@ -35,7 +35,7 @@ public sealed record CellRhythm(OrganisationId Cell, ImmutableSortedDictionary<s
 /// <param name="Periods">months and quarters that are over, and can no longer be entered</param>
 public sealed record MeetingRhythm(ImmutableArray<CellRhythm> Cells, ImmutableArray<string> Periods)
 {
-    public static MeetingRhythm Of(IEnumerable<PeriodMeeting> meetings, IEnumerable<string> periods) =>
+    public static MeetingRhythm From(IEnumerable<PeriodMeeting> meetings, IEnumerable<string> periods) =>
         new(
             [
                 .. meetings
@@ -62,6 +62,6 @@ public sealed record MeetingRhythm(ImmutableArray<CellRhythm> Cells, ImmutableAr
     public IEnumerable<CellRhythm> Keeping => Owing.Where(cell => cell.MetInAll(Periods));
 
     /// <summary>Returns the meetings that were required in one period.</summary>
-    public IEnumerable<PeriodMeeting> In(string period) =>
+    public IEnumerable<PeriodMeeting> ListInPeriod(string period) =>
         Cells.Select(cell => cell.Meetings.GetValueOrDefault(period)).OfType<PeriodMeeting>();
 }

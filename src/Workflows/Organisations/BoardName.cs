@@ -19,7 +19,7 @@ public sealed record BoardName(string Name, string Symbol)
     internal string? OwnSymbol => Symbol == InitialsOf(Name) ? null : Symbol;
 
     /// <summary>Returns the board of a profile; null if it has the usual one. Without a symbol, the initials of the name are taken.</summary>
-    internal static BoardName? Of(OrganisationProfile profile)
+    internal static BoardName? Find(OrganisationProfile profile)
     {
         var name = profile.Board ?? Usual;
         var board = new BoardName(name, profile.BoardSymbol ?? InitialsOf(name));

@@ -7,7 +7,7 @@ public static class CommitteeNames
         Province = "Đảng bộ tỉnh ";
 
     /// <summary>"Đảng bộ xã Mẫu" → "Đảng ủy xã Mẫu", "Đảng bộ tỉnh Mẫu" → "Tỉnh ủy Mẫu"; a cell issues in its own name.</summary>
-    public static string Of(string organisation) =>
+    public static string GetName(string organisation) =>
         organisation.StartsWith(Province, StringComparison.Ordinal) ? $"Tỉnh ủy {organisation[Province.Length..]}"
         : organisation.StartsWith(Organisation, StringComparison.Ordinal)
             ? $"Đảng ủy {organisation[Organisation.Length..]}"

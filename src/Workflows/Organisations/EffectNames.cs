@@ -80,9 +80,9 @@ public static class EffectNames
     };
 
     /// <summary>Returns the id itself for an unknown kind.</summary>
-    public static Text OfKind(string kind) => Kinds.GetValueOrDefault(kind) ?? new(kind);
+    public static Text DescribeKind(string kind) => Kinds.GetValueOrDefault(kind) ?? new(kind);
 
     /// <summary>Returns null for an unknown value.</summary>
-    public static Text? OfValue(string name) =>
+    public static Text? DescribeValue(string name) =>
         Values.GetValueOrDefault(name) ?? MemberDetails.Known.FirstOrDefault(detail => detail.Id == name)?.Label;
 }

@@ -127,7 +127,7 @@ public static partial class OrganisationActs
                 founding.From
             )
         );
-        created = created.WithBoard(BoardName.Of(profile), founding.From) with
+        created = created.WithBoard(BoardName.Find(profile), founding.From) with
         {
             ProvisionalCode = founding.HasProvisionalCode,
         };
@@ -149,7 +149,7 @@ public static partial class OrganisationActs
         var fields = OrganisationField.Differing(edit.Seen, wanted);
         if (fields.IsEmpty)
             return OrganisationDecision.Refuse(MemberActs.Unchanged);
-        var current = OrganisationProfile.Of(organisation, facts.Today);
+        var current = OrganisationProfile.From(organisation, facts.Today);
         if (fields.FirstOrDefault(field => !Equals(field.Read(current), field.Read(edit.Seen))) is { } staleField)
             return Refuse(
                 "changed-meanwhile",
@@ -198,8 +198,8 @@ public static partial class OrganisationActs
         var edited = fields.Aggregate(current, (result, field) => field.Take(result, wanted));
         var after = Apply(edited, organisation) with { Types = types, Flags = flags };
         // a correction begins today too, so that earlier papers keep the board's name
-        if (BoardName.Of(edited) != BoardName.Of(current))
-            after = after.WithBoard(BoardName.Of(edited), edit.From ?? facts.Today);
+        if (BoardName.Find(edited) != BoardName.Find(current))
+            after = after.WithBoard(BoardName.Find(edited), edit.From ?? facts.Today);
         // signed papers keep the name under which they were signed
         if (after.Name != organisation.Name || after.NameEn != organisation.NameEn || after.Place != organisation.Place)
             after = after with
@@ -311,8 +311,8 @@ public static partial class OrganisationActs
                 "into",
                 new(
                     $"Còn {facts.OpenCases} hồ sơ đang mở và {facts.People} quần chúng trong danh sách; đề nghị chọn chi bộ nhận.",
-                    $"It still has {Plural.Of(facts.OpenCases, "open case")} and "
-                        + $"{Plural.Of(facts.People, "non-member")} on its lists. Choose a cell to take them over."
+                    $"It still has {Plural.Format(facts.OpenCases, "open case")} and "
+                        + $"{Plural.Format(facts.People, "non-member")} on its lists. Choose a cell to take them over."
                 )
             );
         else if (below.Length > 0)
@@ -320,7 +320,7 @@ public static partial class OrganisationActs
                 "into",
                 new(
                     $"Còn {below.Length} tổ chức trực thuộc chưa có cấp trên mới.",
-                    $"{Plural.Of(below.Length, "subordinate organisation still needs", "subordinate organisations still need")} "
+                    $"{Plural.Format(below.Length, "subordinate organisation still needs", "subordinate organisations still need")} "
                         + "a new parent."
                 )
             );
@@ -361,7 +361,7 @@ public static partial class OrganisationActs
                 into is not null
                 && !end.Keep.IsDefaultOrEmpty
                 && end.Keep.Contains(post.Id)
-                && directory.Roles.At(directory.TypeAt(into.Id, facts.Today)).Contains(post.Role)
+                && directory.Roles.ListForType(directory.TypeAt(into.Id, facts.Today)).Contains(post.Role)
             )
                 posts.Add(
                     post with
@@ -436,7 +436,7 @@ public static partial class OrganisationActs
             errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose a sector from the list."));
         if (profile.Area is { } area && !OrganisationAreas.IsKnown(area))
             errors.TryAdd("area", new("Đề nghị chọn khu vực trong danh sách.", "Choose the area from the list."));
-        if (BoardName.Of(profile)?.FaultBeside(profile.Symbol) is var (field, sentence))
+        if (BoardName.Find(profile)?.FaultBeside(profile.Symbol) is var (field, sentence))
             errors.TryAdd(field, sentence);
         if (!CodePattern().IsMatch(profile.Code))
             errors.TryAdd(
@@ -535,7 +535,7 @@ public static partial class OrganisationActs
     internal static Text MembersWithoutCell(int members) =>
         new(
             $"Còn {members} đảng viên chưa có nơi sinh hoạt mới.",
-            $"{Plural.Of(members, "member still needs", "members still need")} a new cell."
+            $"{Plural.Format(members, "member still needs", "members still need")} a new cell."
         );
 
     private static OrganisationDecision Refuse(string code, string vi, string en) =>

@@ -46,7 +46,7 @@ public sealed partial class OrganisationDirectory
     /// Returns the organisation whose inspection commission is responsible for this one. A cell has no commission of its own.
     /// </summary>
     internal OrganisationId CommissionOf(OrganisationId organisation, DateOnly on) =>
-        Nearest(organisation, on, type => Roles.At(type).Contains(Roles.InspectionHead)) ?? Root;
+        Nearest(organisation, on, type => Roles.ListForType(type).Contains(Roles.InspectionHead)) ?? Root;
 
     /// <summary>
     /// Returns who gets the work of a post on a day. It tries, in order: the holders who are present; the substitutes that they named; the

@@ -139,7 +139,7 @@ public sealed partial class OrganisationDirectory
     }
 
     /// <summary>Returns the path from the province down to the organisation: <c>/1/12/345/</c>. It is a prefix of all paths below.</summary>
-    public string PathAt(OrganisationId id, DateOnly on) => paths.Of((id, on));
+    public string PathAt(OrganisationId id, DateOnly on) => paths.Get((id, on));
 
     private string FindPath((OrganisationId Id, DateOnly On) key)
     {

@@ -13,7 +13,7 @@ public abstract record OrganisationEffect : TreeEffect
     public override Text? Refusal(TreeLook look) =>
         OrganisationActs.Decide(Act(look), Facts(look)).Refusal is { } refusal ? SentenceOf(refusal) : null;
 
-    public override TreeChange Change(TreeLook look) => TreeChange.Of(OrganisationActs.Decide(Act(look), Facts(look)));
+    public override TreeChange Change(TreeLook look) => TreeChange.From(OrganisationActs.Decide(Act(look), Facts(look)));
 
     private protected static OrganisationFacts Facts(TreeLook look) => new(look.Directory, look.Today, look.Now);
 
@@ -69,7 +69,7 @@ public sealed record OrganisationChanged(
         var changed = HasEdits(look.Directory.Get(Place), look) ? base.Change(look) : new TreeChange([], [], []);
         if (Parent is not { } parent)
             return changed;
-        return TreeChange.Of(
+        return TreeChange.From(
             OrganisationActs.Decide(
                 new MoveOrganisation(Place, parent, From),
                 Facts(look with { Directory = look.Directory.Replacing(changed.Organisations, changed.Posts) })
@@ -79,12 +79,12 @@ public sealed record OrganisationChanged(
 
     private protected override OrganisationAct Act(TreeLook look)
     {
-        var seen = OrganisationProfile.Of(look.Directory.Get(Place), look.Today);
+        var seen = OrganisationProfile.From(look.Directory.Get(Place), look.Today);
         return new EditOrganisation(Place, seen, Wanted(seen), From);
     }
 
     private bool HasEdits(Organisation organisation, TreeLook look) =>
-        OrganisationProfile.Of(organisation, look.Today) is var seen && seen != Wanted(seen);
+        OrganisationProfile.From(organisation, look.Today) is var seen && seen != Wanted(seen);
 
     private OrganisationProfile Wanted(OrganisationProfile seen) =>
         seen with

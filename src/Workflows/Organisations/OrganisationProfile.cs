@@ -21,7 +21,7 @@ public sealed record OrganisationProfile(
     /// <summary>The board's symbol in the numbers of its papers; null: the initials of its name.</summary>
     public string? BoardSymbol { get; init; }
 
-    public static OrganisationProfile Of(Organisation one, DateOnly on) =>
+    public static OrganisationProfile From(Organisation one, DateOnly on) =>
         new(
             one.Name,
             one.NameEn,

@@ -12,7 +12,7 @@ internal static class OrganisationRestoration
                 new("nothing-to-undo", "Tổ chức này đang hoạt động.", "This organisation is still active.")
             );
         if (string.IsNullOrWhiteSpace(restore.Reason))
-            return OrganisationDecision.Refuse(Refusal.At("reason", "invalid", Refusal.ReasonMissing.Sentence));
+            return OrganisationDecision.Refuse(Refusal.ForField("reason", "invalid", Refusal.ReasonMissing.Sentence));
 
         var directory = facts.Directory;
         var children = directory
@@ -45,7 +45,7 @@ internal static class OrganisationRestoration
         {
             MemberRow[] rows = [.. facts.RowsOfHolders.Where(row => row.Person == holder)];
             var returning = MemberHistory.LeaveSuccessor(rows, ended, facts.Now, cause: "");
-            return MemberTimeline.Of([.. rows, .. returning], facts.Now);
+            return MemberTimeline.From([.. rows, .. returning], facts.Now);
         }
 
         Dated<OrganisationId?> BackFromSuccessor(Dated<OrganisationId?> row) =>

@@ -121,8 +121,8 @@ internal sealed class RoutingComparison(
         {
             if (oldPosts[id].SequenceEqual(newPosts[id]))
                 continue;
-            var oldHolders = InOrder(oldPosts[id]);
-            var newHolders = InOrder(newPosts[id]);
+            var oldHolders = Sort(oldPosts[id]);
+            var newHolders = Sort(newPosts[id]);
             if (oldHolders.SequenceEqual(newHolders))
                 continue;
             var words = PostWords(oldHolders, newHolders).ToArray();
@@ -145,7 +145,7 @@ internal sealed class RoutingComparison(
         public (string, PersonId) Key => (Role, Person);
     }
 
-    private static PostHolder[] InOrder(IEnumerable<PostHolder> holders) =>
+    private static PostHolder[] Sort(IEnumerable<PostHolder> holders) =>
         [.. holders.OrderBy(holder => holder.Role, StringComparer.Ordinal).ThenBy(holder => holder.Person)];
 
     private static ILookup<OrganisationId, PostHolder> HoldersOn(OrganisationDirectory directory, DateOnly day) =>

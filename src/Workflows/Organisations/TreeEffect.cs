@@ -14,7 +14,7 @@ public sealed record TreeLook(
 )
 {
     /// <summary>Creates a context with only the tree, for changes that are already decided.</summary>
-    public static TreeLook Of(OrganisationDirectory directory, Instant now) =>
+    public static TreeLook Create(OrganisationDirectory directory, Instant now) =>
         new(directory, now.Day, now, _ => null, (_, _) => 0);
 }
 
@@ -27,7 +27,7 @@ public sealed record TreeChange(
     OrganisationId? PeopleGoTo = null
 )
 {
-    internal static TreeChange Of(OrganisationDecision decision) =>
+    internal static TreeChange From(OrganisationDecision decision) =>
         new(decision.Organisations, decision.Posts, [], decision.PeopleGoTo);
 }
 
@@ -83,7 +83,7 @@ public sealed record PostGiven(
             && sitting.All(member => member.Person != Of)
             ? new(
                 $"Cấp ủy đã đủ {seats} người như đại hội quyết định.",
-                $"The committee is full: its congress approved {Plural.Of(seats, "seat")}."
+                $"The committee is full: its congress approved {Plural.Format(seats, "seat")}."
             )
             : null;
     }

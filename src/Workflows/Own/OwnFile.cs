@@ -104,7 +104,7 @@ public static class OwnFile
         OwnLook context
     )
     {
-        var shipped = context.Shipped.Of(kind).GetValueOrDefault(key, []);
+        var shipped = context.Shipped.Read(kind).GetValueOrDefault(key, []);
         foreach (var stretch in written)
         {
             var content =

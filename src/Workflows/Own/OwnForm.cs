@@ -30,7 +30,7 @@ public static class OwnForm
     {
         public static readonly EmptyContext Instance = new();
 
-        public Value At(string path) => Value.Empty;
+        public Value GetValue(string path) => Value.Empty;
 
         public Value Rule(string id) => Value.Empty;
 

@@ -43,7 +43,7 @@ public sealed class OwnLayer
     public ImmutableArray<OwnEntry> Standing(string kind, string key) => current.GetValueOrDefault((kind, key), []);
 
     /// <summary>Returns the override of an item on a day: the covering entry that began last. Null if the shipped content applies.</summary>
-    public OwnEntry? At(string kind, string key, DateOnly on) =>
+    public OwnEntry? Find(string kind, string key, DateOnly on) =>
         current.TryGetValue((kind, key), out var entries)
         && entries.LastOrDefault(entry => entry.Covers(on)) is { Content: not null } entry
             ? entry

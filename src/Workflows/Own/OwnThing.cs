@@ -88,7 +88,7 @@ public sealed record OwnThing(
     /// <summary>Everything of a kind, by key.</summary>
     public static IEnumerable<OwnThing> All(OwnKind kind, Shipped shipped, OwnLayer layer)
     {
-        var shippedItems = shipped.Of(kind);
+        var shippedItems = shipped.Read(kind);
         return shippedItems
             .Keys.Union(layer.Keys(kind.Id))
             .Order(StringComparer.Ordinal)
@@ -98,7 +98,7 @@ public sealed record OwnThing(
 
     /// <summary>Null: neither the program nor the office has it.</summary>
     public static OwnThing? Find(OwnKind kind, string key, Shipped shipped, OwnLayer layer) =>
-        new OwnThing(kind, key, shipped.Of(kind).GetValueOrDefault(key, []), layer.Standing(kind.Id, key))
+        new OwnThing(kind, key, shipped.Read(kind).GetValueOrDefault(key, []), layer.Standing(kind.Id, key))
             is { Laid.IsEmpty: false } thing
             ? thing
             : null;

@@ -13,8 +13,8 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 
     private readonly Lazy<RuleBook> rules = new(() =>
         RuleBook.LoadWith(
-            In(Files, "rules", ".json").Where(file => file.Name != "competence").Select(file => file.Text),
-            Regulations.Load(In(Files, "regulations", ".json").Select(file => file.Text))
+            ReadFolder(Files, "rules", ".json").Where(file => file.Name != "competence").Select(file => file.Text),
+            Regulations.Load(ReadFolder(Files, "regulations", ".json").Select(file => file.Text))
         )
     );
     private readonly Lazy<CompetenceTable> competence = new(() => CompetenceTable.Load(Files["rules/competence.json"]));
@@ -27,10 +27,10 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     public Regulations Regulations => Rules.Regulations;
 
     private readonly Lazy<IReadOnlyDictionary<string, MailTemplate>> mails = new(() =>
-        In(Files, "mails", ".json").ToDictionary(file => file.Name, file => MailTemplate.Read(file.Name, file.Text))
+        ReadFolder(Files, "mails", ".json").ToDictionary(file => file.Name, file => MailTemplate.Read(file.Name, file.Text))
     );
     private readonly Lazy<IReadOnlyDictionary<string, string>> templates = new(() =>
-        In(Files, "templates", ".html").ToDictionary(file => file.Name, file => file.Text)
+        ReadFolder(Files, "templates", ".html").ToDictionary(file => file.Name, file => file.Text)
     );
 
     /// <summary>The system's own emails by id.</summary>
@@ -40,13 +40,13 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     public IReadOnlyDictionary<string, string> Templates => templates.Value;
 
     /// <summary>The items of a kind by key, read once.</summary>
-    public IReadOnlyDictionary<string, ImmutableArray<Stretch>> Of(OwnKind kind) =>
+    public IReadOnlyDictionary<string, ImmutableArray<Stretch>> Read(OwnKind kind) =>
         itemsByKind.GetOrAdd(kind, key => key.Shipped(this));
 
     /// <summary>The files of a folder by name, without their ending.</summary>
-    public IEnumerable<(string Name, string Text)> In(string folder, string ending) => In(Files, folder, ending);
+    public IEnumerable<(string Name, string Text)> ReadFolder(string folder, string ending) => ReadFolder(Files, folder, ending);
 
-    private static IEnumerable<(string Name, string Text)> In(
+    private static IEnumerable<(string Name, string Text)> ReadFolder(
         IReadOnlyDictionary<string, string> files,
         string folder,
         string ending

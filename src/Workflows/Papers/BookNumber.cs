@@ -9,7 +9,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
     public const int MaxTypedAtOnce = 500;
 
     /// <summary>As it is printed: "05-QĐ/ĐU".</summary>
-    public string In(string series) =>
+    public string Format(string series) =>
         PaperNumbers.Written(Serial, series) is var written && Letter.Length == 0
             ? written
             : written.Insert(written.TakeWhile(char.IsAsciiDigit).Count(), Letter);
@@ -68,7 +68,7 @@ public readonly record struct NumberRange(int First, int Last)
     /// <summary>"14, 19–21".</summary>
     public static string Written(IEnumerable<NumberRange> ranges) => string.Join(", ", ranges);
 
-    public static ImmutableArray<NumberRange> Of(IEnumerable<int> serials)
+    public static ImmutableArray<NumberRange> List(IEnumerable<int> serials)
     {
         var ranges = ImmutableArray.CreateBuilder<NumberRange>();
         foreach (var serial in serials.Distinct().Order())

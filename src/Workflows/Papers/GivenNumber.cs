@@ -25,7 +25,7 @@ public sealed record GivenNumber(string Number, DateOnly Date)
                 $"Enter the number shown on the paper, e.g. {example}."
             );
         }
-        var number = In(book);
+        var number = Format(book);
         return facts.StandingOf(book, number) == NumberStanding.Taken
             ? new(
                 $"Số {number} đã ghi trong sổ cho văn bản khác. Đề nghị xem lại số trên bản đã ký.",
@@ -34,5 +34,5 @@ public sealed record GivenNumber(string Number, DateOnly Date)
             : null;
     }
 
-    internal string In(PaperBook book) => PaperNumbers.InFull(Number, book.Series);
+    internal string Format(PaperBook book) => PaperNumbers.FormatInFull(Number, book.Series);
 }

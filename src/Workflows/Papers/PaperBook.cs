@@ -12,14 +12,14 @@ public readonly record struct PaperBook(OrganisationId Issuer, string Series, in
     /// <param name="term">first day of the committee's term, as far as the register knows it</param>
     public static int On(DateOnly day, int? begun, DateOnly? term)
     {
-        var currentTerm = term is { } first && first <= day ? Of(first) : 0;
+        var currentTerm = term is { } first && first <= day ? ForTerm(first) : 0;
         if (begun >= SmallestDateNumber)
             return Math.Max(begun.Value, currentTerm);
         // an office that numbers by year continues so until it enters the next number of its term's book
         return begun is null && currentTerm > 0 ? currentTerm : day.Year;
     }
 
-    public static int Of(DateOnly term) =>
+    public static int ForTerm(DateOnly term) =>
         int.Parse(term.ToString("yyyyMMdd", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     public bool IsOfTerm => Begins >= SmallestDateNumber;

@@ -17,7 +17,7 @@ public sealed class PaperFields
 
     /// <param name="uses">the papers that use the template; only fields that all of them have are listed. If empty, the common fields are listed</param>
     /// <param name="rules">define what choices and points consist of</param>
-    public static ImmutableArray<PaperField> Of(
+    public static ImmutableArray<PaperField> Build(
         IReadOnlyCollection<(Definition Definition, PrintedPaper Paper)> uses,
         RuleBook? rules
     )
@@ -25,7 +25,7 @@ public sealed class PaperFields
         IEnumerable<PaperField> offered =
             uses.Count == 0
                 ? CommonFields.All
-                : uses.SelectMany(use => new PaperFields(use.Definition, rules).Of(use.Paper));
+                : uses.SelectMany(use => new PaperFields(use.Definition, rules).Build(use.Paper));
         return
         [
             .. offered
@@ -46,7 +46,7 @@ public sealed class PaperFields
     /// <param name="use">null: only the fields that every paper has</param>
     internal static Dictionary<string, Text> Labels((Definition Definition, PrintedPaper Paper)? use)
     {
-        var fields = use is var (workflow, paper) ? new PaperFields(workflow, null).Of(paper) : CommonFields.All;
+        var fields = use is var (workflow, paper) ? new PaperFields(workflow, null).Build(paper) : CommonFields.All;
         return fields
             .Append(CommonFields.RowNumber)
             .Concat(fields.SelectMany(field => field.Columns))
@@ -54,7 +54,7 @@ public sealed class PaperFields
             .ToDictionary(field => field.Path, field => field.Label);
     }
 
-    private ImmutableArray<PaperField> Of(PrintedPaper paper)
+    private ImmutableArray<PaperField> Build(PrintedPaper paper)
     {
         var ownStepGroup = new Text("Bước lập văn bản này", "Issuing step");
         var steps = definition
@@ -72,7 +72,7 @@ public sealed class PaperFields
                 ownStepGroup
             ),
             .. paper.Rows is { } rows && FormOf(paper.Of[0]).FirstOrDefault(field => field.Id == rows) is { } repeat
-                ? OfForm("row.", repeat.Fields, new("Dòng của văn bản này", "Row for this paper"))
+                ? ListForForm("row.", repeat.Fields, new("Dòng của văn bản này", "Row for this paper"))
                 : [],
             .. steps
                 .Where(step => !paper.Of.Contains(step.Id))
@@ -80,7 +80,7 @@ public sealed class PaperFields
             .. definition
                 .Interrupts.Where(interrupt => interrupt.Id != paper.Of[0])
                 .SelectMany(interrupt =>
-                    OfForm($"{interrupt.Id}.", Checks.Mentions.FieldsOf(interrupt), NameOf(interrupt))
+                    ListForForm($"{interrupt.Id}.", Checks.Mentions.FieldsOf(interrupt), NameOf(interrupt))
                 ),
             .. steps.Select(step => new PaperField(
                 $"from.{step.Id}",
@@ -109,7 +109,7 @@ public sealed class PaperFields
     /// <summary>Lists the fields of a step's form and result. Fields with the same label are distinguished by the part they are typed in.</summary>
     private IEnumerable<PaperField> All(string prefix, ImmutableArray<Field> form, HumanStep? step, Text group)
     {
-        PaperField[] all = [.. OfForm(prefix, form, group), .. OfStep(prefix, step, group)];
+        PaperField[] all = [.. ListForForm(prefix, form, group), .. ListForStep(prefix, step, group)];
         var ambiguous = all.GroupBy(field => field.Label.Vi)
             .Where(fields => fields.Count() > 1)
             .SelectMany(fields => fields)
@@ -128,22 +128,22 @@ public sealed class PaperFields
         );
     }
 
-    private IEnumerable<PaperField> OfForm(string prefix, ImmutableArray<Field> fields, Text group) =>
+    private IEnumerable<PaperField> ListForForm(string prefix, ImmutableArray<Field> fields, Text group) =>
         fields
             .Where(field => field.Type != FieldType.File)
-            .SelectMany(field => OfField(prefix + field.Id, field, group));
+            .SelectMany(field => ListForField(prefix + field.Id, field, group));
 
     /// <summary>Lists the merge fields of a form field. A choice or a yes/no field also gives flags for conditions.</summary>
-    private IEnumerable<PaperField> OfField(string path, Field field, Text group)
+    private IEnumerable<PaperField> ListForField(string path, Field field, Text group)
     {
         switch (field.Type)
         {
             case FieldType.Scores:
-                return OfScores(path, field, group);
+                return ListForScores(path, field, group);
             case FieldType.Repeat:
-                return OfRepeat(path, field, group);
+                return ListForRepeat(path, field, group);
             case FieldType.Money:
-                return OfMoney(path, field.Label, group);
+                return ListForMoney(path, field.Label, group);
             case FieldType.YesNo:
                 return [new(path, field.Label, group), FlagField($"{path}-yes", field.Label, new("có", "yes"), group)];
             case FieldType.Organisation when field.OptionsFrom?.Split('.') is not [_, _]:
@@ -161,23 +161,23 @@ public sealed class PaperFields
                         .Select(rowField => rowField with { OptionsFrom = null }),
                 ];
                 var options = RuleChoices.RuleOf(field.OptionsFrom) is { } rule
-                    ? RuleChoices.Of(Latest(rule))
+                    ? RuleChoices.List(Latest(rule))
                     : field.Options;
                 return
                 [
                     new(path, field.Label, group),
                     .. options.Select(option => FlagField($"{path}-{option.Id}", field.Label, option.Label, group)),
-                    .. OfForm($"{path}.", chosen, group)
+                    .. ListForForm($"{path}.", chosen, group)
                         .Select(rowField => rowField with { Label = NestedLabel(field.Label, rowField.Label) }),
                 ];
         }
     }
 
-    private IEnumerable<PaperField> OfRepeat(string path, Field field, Text group)
+    private IEnumerable<PaperField> ListForRepeat(string path, Field field, Text group)
     {
         var tableLabel = NestedLabel(field.Label, new("in thành bảng", "as a table"));
         yield return new(path + PaperWords.AsTable, tableLabel, group) { Table = PaperTables.MarkupOf(path, field) };
-        var rows = new PaperField(path, field.Label, group) { Columns = [.. OfForm("", field.Fields, group)] };
+        var rows = new PaperField(path, field.Label, group) { Columns = [.. ListForForm("", field.Fields, group)] };
         yield return rows;
         if (field.Fields.Any(column => column.Type == FieldType.Member))
         {
@@ -191,12 +191,12 @@ public sealed class PaperFields
         foreach (var column in field.Fields.Where(column => column.HasTotal))
         {
             var total = column with { Label = ColumnTotals.LabelOf(field, column) };
-            foreach (var offered in OfField(PaperWords.TotalOf(path, column), total, group))
+            foreach (var offered in ListForField(PaperWords.TotalOf(path, column), total, group))
                 yield return offered;
         }
     }
 
-    private static PaperField[] OfMoney(string path, Text label, Text group)
+    private static PaperField[] ListForMoney(string path, Text label, Text group)
     {
         var figures = new PaperField(path, label, group) { IsMoney = true };
         return
@@ -210,7 +210,7 @@ public sealed class PaperFields
         ];
     }
 
-    private IEnumerable<PaperField> OfScores(string path, Field field, Text group)
+    private IEnumerable<PaperField> ListForScores(string path, Field field, Text group)
     {
         var grade = new Text("mức", "grade");
         var criteria = Latest(field.Scores!.Criteria)?.Content as CriteriaRule;
@@ -234,7 +234,7 @@ public sealed class PaperFields
     }
 
     /// <summary>Lists the merge fields for the step's outcome and for the results of its kind.</summary>
-    private static IEnumerable<PaperField> OfStep(string prefix, HumanStep? step, Text group) =>
+    private static IEnumerable<PaperField> ListForStep(string prefix, HumanStep? step, Text group) =>
         step is null
             ? []
             :
@@ -244,7 +244,7 @@ public sealed class PaperFields
                     .Select(word => new PaperField(prefix + word.Path, word.Label, group)
                     {
                         IsAsked = word.Type == RecordPath.YesNo,
-                        Columns = [.. word.Columns.Select(column => OfColumn(column, group))],
+                        Columns = [.. word.Columns.Select(column => ListForColumn(column, group))],
                     }),
                 new(prefix + "comment", new("Ý kiến ghi kèm kết quả", "Comment on the outcome"), group),
                 new(prefix + "outcome", new("Kết quả của bước", "Step outcome"), group),
@@ -260,7 +260,7 @@ public sealed class PaperFields
                 ),
             ];
 
-    private static PaperField OfColumn(RecordPath column, Text group) =>
+    private static PaperField ListForColumn(RecordPath column, Text group) =>
         new(column.Path, column.Label, group) { IsAsked = column.Type == RecordPath.YesNo };
 
     private RuleValue? Latest(string rule) => rules?.All.LastOrDefault(value => value.Id == rule);

@@ -54,7 +54,7 @@ public static class PaperIdentity
         OrganisationId issuer,
         OrganisationDirectory tree,
         DateOnly on
-    ) => PaperSeries.At(SeriesOfBody(named, body), issuer, tree, on);
+    ) => PaperSeries.Resolve(SeriesOfBody(named, body), issuer, tree, on);
 
     /// <summary>
     /// Whether a paper that gets no number here has room for a handwritten one. The office chooses.

@@ -56,11 +56,11 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             .Where(booked => booked.State != PaperStates.Held || booked.HeldUntil >= today)
             .Select(booked => booked.Serial)
             .ToHashSet();
-        return NumberRange.Of(Enumerable.Range(before + 1, Last - before).Where(serial => !known.Contains(serial)));
+        return NumberRange.List(Enumerable.Range(before + 1, Last - before).Where(serial => !known.Contains(serial)));
     }
 
     public BookedNumber? Find(BookNumber number) =>
-        ordered.FirstOrDefault(booked => PaperNumbers.AreSame(booked.Number, number.In(book.Series), book.Series));
+        ordered.FirstOrDefault(booked => PaperNumbers.AreSame(booked.Number, number.Format(book.Series), book.Series));
 
     /// <summary>Returns the line with this number, which must be spelled as in the book.</summary>
     public BookedNumber? Line(string number) => ordered.FirstOrDefault(booked => booked.Number == number);
@@ -95,12 +95,12 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         var highest = wanted.Max(number => number.Serial);
         var jump = wanted.Min(number => number.Serial) - Next;
         return jump > FarAhead && !isSure
-            ? Refusal.At(
+            ? Refusal.ForField(
                 "numbers",
                 "far-ahead",
                 new(
                     $"Số {highest:00} cách số tiếp theo ({Next:00}) {jump} số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.",
-                    $"{highest:00} is {Plural.Of(jump, "number")} ahead of the next one ({Next:00}). If this "
+                    $"{highest:00} is {Plural.Format(jump, "number")} ahead of the next one ({Next:00}). If this "
                         + "is correct, tick the box to confirm it."
                 )
             )
@@ -143,8 +143,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                 is { Length: > 0 } held
             ? new Refusal(
                 "book-has-gaps",
-                $"Còn số đang giữ chỗ: {NumberRange.Written(NumberRange.Of(held))}.",
-                $"Numbers still reserved: {NumberRange.Written(NumberRange.Of(held))}."
+                $"Còn số đang giữ chỗ: {NumberRange.Written(NumberRange.List(held))}.",
+                $"Numbers still reserved: {NumberRange.Written(NumberRange.List(held))}."
             )
             : null;
     }
@@ -157,7 +157,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         var count = Last - before;
         var first = before + 1;
         var vi = $"Sổ này có {count} số, từ {first:00} đến {Last:00}";
-        var en = $"This register contains {Plural.Of(count, "number")}, from {first:00} to {Last:00}";
+        var en = $"This register contains {Plural.Format(count, "number")}, from {first:00} to {Last:00}";
         foreach (
             var (state, stateVi, stateEn) in new[]
             {
@@ -166,7 +166,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             }
         )
             if (
-                NumberRange.Of(ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)) is
+                NumberRange.List(ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)) is
                 { IsEmpty: false } ranges
             )
                 (vi, en) = (
@@ -192,12 +192,12 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             : null;
     }
 
-    private static Refusal Invalid(string vi, string en) => Refusal.At("numbers", "invalid", new(vi, en));
+    private static Refusal Invalid(string vi, string en) => Refusal.ForField("numbers", "invalid", new(vi, en));
 
     private Refusal RefuseAsTaken(BookedNumber existing)
     {
-        var number = PaperNumbers.InFull(existing.Number, book.Series);
-        return Refusal.At(
+        var number = PaperNumbers.FormatInFull(existing.Number, book.Series);
+        return Refusal.ForField(
             "numbers",
             "number-taken",
             existing switch

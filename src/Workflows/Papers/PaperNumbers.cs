@@ -18,7 +18,7 @@ public static class PaperNumbers
         series.Length > 0 ? $"{serial:00}-{series}" : $"{serial:00}";
 
     /// <summary>Adds the series to a number that was typed as digits only.</summary>
-    public static string InFull(string number, string series) =>
+    public static string FormatInFull(string number, string series) =>
         number.Trim() is var typed && typed.Length > 0 && typed.All(char.IsAsciiDigit)
             ? Written(SerialOf(typed), series)
             : typed;
@@ -34,5 +34,5 @@ public static class PaperNumbers
     }
 
     private static string Letters(string text) =>
-        string.Concat(Spelling.Of(text).Where(char.IsLetterOrDigit)).ToUpperInvariant();
+        string.Concat(Spelling.Normalize(text).Where(char.IsLetterOrDigit)).ToUpperInvariant();
 }

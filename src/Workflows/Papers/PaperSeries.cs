@@ -57,7 +57,7 @@ public static class PaperSeries
     public static string OfCommission(string series) => IsOfOrganisation(series) ? With(series, Commission) : series;
 
     /// <summary>Returns the series in which an organisation issues a paper on a day. A cell has no organs, so all its papers are its own.</summary>
-    public static string At(string drawn, OrganisationId issuer, OrganisationDirectory tree, DateOnly on)
+    public static string Resolve(string drawn, OrganisationId issuer, OrganisationDirectory tree, DateOnly on)
     {
         if (!FollowsIssuer(drawn) || tree.Find(issuer) is not { } organisation)
             return drawn;

@@ -18,7 +18,7 @@ public sealed partial record PaperSummary(
 {
     private const string FilingPrefix = "Lưu";
 
-    public static PaperSummary Of(string html)
+    public static PaperSummary From(string html)
     {
         ImmutableArray<string> to =
         [

@@ -59,7 +59,7 @@ public sealed partial record PaperTemplate(
         {
             ReadFixedText(lastEnd, mark.Index);
             lastEnd = mark.Index + mark.Length;
-            var line = lines.At(mark.Index);
+            var line = lines.GetLine(mark.Index);
             var sign = mark.Groups["sign"].Value;
             var word = mark.Groups["word"].Value;
             var path = WithoutBrackets(mark.Groups["path"].Value);
@@ -118,7 +118,7 @@ public sealed partial record PaperTemplate(
         {
             CheckStrayBraces(from, to);
             if (!open.Any(block => block.NeedsYes))
-                claims.AddRange(EventClaims.In(text[from..to]));
+                claims.AddRange(EventClaims.Find(text[from..to]));
         }
 
         TemplatePlace PlaceAt(string path, int line) =>
@@ -136,7 +136,7 @@ public sealed partial record PaperTemplate(
             if (at >= 0)
                 faults.Add(
                     new(
-                        lines.At(from + at),
+                        lines.GetLine(from + at),
                         "thiếu một dấu ngoặc nhọn. Trường viết là {{…}}.",
                         "a brace is missing. A field is written {{…}}."
                     )
@@ -192,7 +192,7 @@ internal sealed class LineCounter(string text)
     private int line = 1,
         position;
 
-    public int At(int index)
+    public int GetLine(int index)
     {
         if (index < position)
             (line, position) = (1, 0);

@@ -18,7 +18,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
 
     /// <summary>What a wording may name: the fields that print something.</summary>
     public static ImmutableArray<PaperField> FieldsOf(Definition definition, PrintedPaper paper) =>
-        [.. PaperFields.Of([(definition, paper)], rules: null).Where(field => !field.IsAsked)];
+        [.. PaperFields.Build([(definition, paper)], rules: null).Where(field => !field.IsAsked)];
 
     internal IEnumerable<string> Paths =>
         FieldMark().Matches($"{About} {Body} {Recipients}").Select(mark => mark.Groups["path"].Value).Distinct();
@@ -42,7 +42,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
                 );
         return wording;
 
-        string TextOf(string property) => Spelling.Of(source[property].Text ?? "");
+        string TextOf(string property) => Spelling.Normalize(source[property].Text ?? "");
     }
 
     /// <summary>The text of its template. Only the known fields become marks; all else stays text.</summary>

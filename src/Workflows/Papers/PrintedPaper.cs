@@ -60,13 +60,13 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
         Wording?.ToTemplate(PaperWording.FieldsOf(definition, this)) ?? Html;
 
     /// <summary>Finds the same paper in another version of its procedure.</summary>
-    public PrintedPaper? In(Definition version) =>
+    public PrintedPaper? FindInVersion(Definition version) =>
         version.Papers.FirstOrDefault(other =>
             other.Code == Code && other.Of.SequenceEqual(Of) && other.Outcomes.SequenceEqual(Outcomes)
         );
 
     /// <summary>Whether a form has the value that the paper <see cref="Needs"/>.</summary>
-    public bool HasContentIn(JsonElement form) => Needs is null || !Value.At(form, Needs).IsEmpty;
+    public bool HasContentIn(JsonElement form) => Needs is null || !Value.GetValue(form, Needs).IsEmpty;
 
     public bool IsOf(string step, string outcome) =>
         Of.Contains(step) && (Outcomes.IsEmpty || Outcomes.Contains(outcome));

@@ -13,7 +13,7 @@ internal static partial class TemplateBraces
         if (Ambiguous().Match(text) is not { Success: true } found)
             return null;
         return new(
-            new LineCounter(text).At(found.Index),
+            new LineCounter(text).GetLine(found.Index),
             $"không dùng được “{found.Value}”. Trường viết bằng đúng hai dấu ngoặc mỗi bên: {{{{…}}}}.",
             $"“{found.Value}” cannot be used. A field has exactly two braces on each side: {{{{…}}}}."
         );

@@ -48,7 +48,7 @@ internal static partial class TemplateHtml
         var lines = new LineCounter(text);
         foreach (Match tag in Tag().Matches(text))
         {
-            var line = lines.At(tag.Index);
+            var line = lines.GetLine(tag.Index);
             var name = tag.Groups["name"].Value.ToLowerInvariant();
             if (name.Length == 0)
             {

@@ -45,7 +45,7 @@ public sealed class TemplateKind : OwnKind
     private static Dictionary<string, Text> NamesIn(Shipped files)
     {
         var names = new Dictionary<string, Text>();
-        foreach (var (_, json) in files.In("templates", ".json"))
+        foreach (var (_, json) in files.ReadFolder("templates", ".json"))
             using (var file = JsonDocument.Parse(json))
                 foreach (var name in file.RootElement.EnumerateObject())
                     names[name.Name] = NameIn(name.Value)!;
@@ -110,7 +110,7 @@ public sealed class TemplateKind : OwnKind
 
     /// <summary>Makes the key from the name. A name with the prefix of shared parts creates a part that other templates can include.</summary>
     public override string KeyOf(JsonElement typed) =>
-        Slug.Of(Value.At(typed, "vi").Print(), []) is var id && id.StartsWith(SharedPart, StringComparison.Ordinal)
+        Slug.Create(Value.GetValue(typed, "vi").Print(), []) is var id && id.StartsWith(SharedPart, StringComparison.Ordinal)
             ? Part + id[SharedPart.Length..]
             : id;
 
@@ -118,12 +118,12 @@ public sealed class TemplateKind : OwnKind
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
-        var text = NormaliseLines(Value.At(typed, Html).Print());
+        var text = NormaliseLines(Value.GetValue(typed, Html).Print());
         var faults = Faults(key, text, look);
         if (!faults.IsEmpty)
             return new(null, [.. faults.Take(MaxFaultsShown).Select(fault => new FieldError(Html, fault.Sentence))]);
         var oldName = now is { } known ? NameIn(known) : null;
-        return new(Content(text, oldName ?? new(Value.At(typed, "vi").Print())), []);
+        return new(Content(text, oldName ?? new(Value.GetValue(typed, "vi").Print())), []);
     }
 
     /// <summary>Further faults are shown after these are fixed.</summary>
@@ -228,8 +228,8 @@ public sealed class TemplateKind : OwnKind
     public static string TextOf(JsonElement content) => Value.TextAt(content, Html) ?? "";
 
     private static Text? NameIn(JsonElement content) =>
-        Value.At(content, "vi").Print() is { Length: > 0 } vi
-            ? new(vi, Value.At(content, "en").Print() is { Length: > 0 } en ? en : null)
+        Value.GetValue(content, "vi").Print() is { Length: > 0 } vi
+            ? new(vi, Value.GetValue(content, "en").Print() is { Length: > 0 } en ? en : null)
             : null;
 
     private static JsonElement Content(string text, Text name)

@@ -50,7 +50,7 @@ internal sealed class TemplateLimits
         {
             var sign = mark.Groups["sign"].Value;
             var word = mark.Groups["word"].Value;
-            var line = lines.At(mark.Index);
+            var line = lines.GetLine(mark.Index);
             marks++;
             if (sign == "#")
                 openBlocks.Push(word);

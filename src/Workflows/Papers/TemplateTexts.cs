@@ -17,7 +17,7 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
             shipped.Templates,
             layer
                 .Keys(TemplateKind.Kind)
-                .Select(key => (Key: key, layer.At(TemplateKind.Kind, key, day)?.Content))
+                .Select(key => (Key: key, layer.Find(TemplateKind.Kind, key, day)?.Content))
                 .Where(own => own.Content is not null)
                 .ToImmutableDictionary(own => own.Key, own => TemplateKind.TextOf(own.Content!.Value))
         );

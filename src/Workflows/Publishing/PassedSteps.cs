@@ -10,7 +10,7 @@ public sealed class PassedSteps(Definition next)
 
     /// <param name="from">the version on which the case runs</param>
     /// <param name="places">the nodes of the new version at which it would wait</param>
-    public IEnumerable<HumanStep> Of(Definition from, IReadOnlyCollection<string> places) =>
+    public IEnumerable<HumanStep> List(Definition from, IReadOnlyCollection<string> places) =>
         next
             .HumanSteps.Where(step => !from.Nodes.ContainsKey(step.Id))
             .Where(step => order.From(step.Id).Overlaps(places))

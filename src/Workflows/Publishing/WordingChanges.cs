@@ -11,7 +11,7 @@ public static class WordingChanges
     {
         foreach (var paper in after.Papers)
         {
-            var oldPaper = paper.In(before);
+            var oldPaper = paper.FindInVersion(before);
             if (oldPaper is null || oldPaper.Html == paper.Html && oldPaper.Wording == paper.Wording)
                 continue;
             var step = paper.Of.FirstOrDefault(after.Nodes.ContainsKey);

@@ -30,7 +30,7 @@ public sealed record RatingRow(
 public static class RatingTable
 {
     /// <param name="keyOf">returns the row for an organisation; null: it belongs to no row</param>
-    public static ImmutableArray<RatingRow> Of(
+    public static ImmutableArray<RatingRow> Build(
         IEnumerable<RatingCount> year,
         IEnumerable<RatingCount> before,
         Func<OrganisationId, string?> keyOf

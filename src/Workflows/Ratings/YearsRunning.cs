@@ -27,7 +27,7 @@ public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missin
     /// <summary>Counts back from a year. A year without a row is a gap until somebody adds it, not an exemption.</summary>
     /// <param name="lastAward">the last year that an earlier award of this kind covered</param>
     /// <param name="needed">the required number of consecutive years</param>
-    public static YearsRunning Of(IEnumerable<RatedYear> ratings, int? lastAward, int year, int needed)
+    public static YearsRunning Count(IEnumerable<RatedYear> ratings, int? lastAward, int year, int needed)
     {
         var years = ratings.GroupBy(rated => rated.Year).ToDictionary(same => same.Key, same => same.Last());
         var run = RunFrom(year);

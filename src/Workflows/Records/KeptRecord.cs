@@ -23,7 +23,7 @@ public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, Org
         "birthDate",
     ];
 
-    public Value this[string field] => Value.At(Record.Data, field);
+    public Value this[string field] => Value.GetValue(Record.Data, field);
 
     public OrganisationId? KeptBy => this[Keeper].Whole is { } id ? new(id) : null;
 

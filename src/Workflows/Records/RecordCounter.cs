@@ -28,7 +28,7 @@ public sealed class RecordCounter(
     }
 
     /// <summary>None for a field that is no choice.</summary>
-    public ImmutableArray<FieldOption> OptionsOf(string? field) => RuleChoices.Of(Rule(kind.Field(field)?.Options));
+    public ImmutableArray<FieldOption> OptionsOf(string? field) => RuleChoices.List(Rule(kind.Field(field)?.Options));
 
     private RecordCount Measure(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
     {

@@ -41,6 +41,6 @@ internal sealed record AnswerStep : TaskStep
     /// <summary>What was typed before the unit decided to pass the request on is not its answer.</summary>
     internal override JsonElement Recorded(JsonElement data, Settled settled) =>
         settled.Outcome == RequestSteps.PassOn
-            ? FormFields.Of(data.EnumerateObject().Where(value => Uncorrectable.Contains(value.Name)))
+            ? FormFields.Build(data.EnumerateObject().Where(value => Uncorrectable.Contains(value.Name)))
             : data;
 }

@@ -43,6 +43,6 @@ public static class AskedValues
     /// <summary>Whether the units of a request's campaign were chosen one by one.</summary>
     public static bool AreChosen(ImmutableSortedDictionary<string, JsonElement> given) => given.ContainsKey(Units);
 
-    internal static Value At(CaseState answer, string path) =>
-        Campaigns.GivenValues.At(answer.Parent?.Given, path) ?? Value.Empty;
+    internal static Value GetValue(CaseState answer, string path) =>
+        Campaigns.GivenValues.GetValue(answer.Parent?.Given, path) ?? Value.Empty;
 }

@@ -74,9 +74,9 @@ public sealed record Question(string Id, string Text, QuestionKind Kind)
 
     /// <summary>Reads the rows of a request's field <see cref="RequestFields.Questions"/>.</summary>
     public static ImmutableArray<Question> ListOf(JsonElement? rows) =>
-        rows is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray().Select(Of)] : [];
+        rows is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray().Select(Read)] : [];
 
-    private static Question Of(JsonElement row, int index)
+    private static Question Read(JsonElement row, int index)
     {
         var figure = Value.TextAt(row, RequestFields.Figure);
         var kind = figure is null ? RequestFields.EnumAt(row, RequestFields.Kind, QuestionKind.Number) : default;

@@ -20,7 +20,7 @@ internal sealed class RequestActs(Run run) : RunPart(run)
     }
 
     private bool PassesOn =>
-        AskedValues.At(State, AskedValues.PassesOn).YesNo == true
+        AskedValues.GetValue(State, AskedValues.PassesOn).YesNo == true
         && !OrganisationTypes.IsCell(Facts.Organisations.TypeAt(State.Organisation, Today));
 
     private void Send(WorkItem item, string outcome, JsonElement form)
@@ -31,7 +31,7 @@ internal sealed class RequestActs(Run run) : RunPart(run)
             Run.Completion.Enter(
                 item,
                 Definition.Step(item.Step),
-                CompleteWorkItem.Of(item.Id, outcome, form, By),
+                CompleteWorkItem.Create(item.Id, outcome, form, By),
                 how
             );
         }
@@ -51,7 +51,7 @@ internal sealed class RequestActs(Run run) : RunPart(run)
             || Facts.Organisations.Get(State.Organisation).Dissolved < Today
         )
             return;
-        var request = UnitRequest.Of(sent.Data);
+        var request = UnitRequest.From(sent.Data);
         var series = record.Deserialize<RequestSeries>(CaseJson.Options)!;
         var form = JsonObject.Create(sent.Data.Clone())!;
         form[RequestIntake.Series] = JsonObject.Create(record.Clone());

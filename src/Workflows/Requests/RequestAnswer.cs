@@ -39,7 +39,7 @@ public sealed record RequestAnswer
         shown is null ? new() : JsonSerializer.Deserialize<RequestAnswer>(shown, CaseJson.Options)!;
 
     /// <summary>Returns the answer that a case holds now.</summary>
-    public static RequestAnswer Of(CaseState @case)
+    public static RequestAnswer FromCase(CaseState @case)
     {
         var own = @case.Visits.GetValueOrDefault(RequestSteps.Answer);
         var isPassedOn = own?.Outcome == RequestSteps.PassOn;
@@ -56,7 +56,7 @@ public sealed record RequestAnswer
     }
 
     private static JsonElement ValuesIn(JsonElement form, ImmutableArray<Question> questions) =>
-        FormFields.Of(form.EnumerateObject().Where(field => questions.Any(question => question.Id == field.Name)));
+        FormFields.Build(form.EnumerateObject().Where(field => questions.Any(question => question.Id == field.Name)));
 
     /// <summary>Returns what the campaign's row stores; null: nothing has happened yet.</summary>
     internal JsonElement? ToShown() =>

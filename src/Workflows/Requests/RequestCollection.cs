@@ -79,7 +79,7 @@ internal sealed record RequestCollection : SubCases
     {
         var isPassedOn = Id == RequestSteps.Below;
         var form = @case.Visits[isPassedOn ? RequestSteps.Answer : RequestSteps.Ask].Data;
-        var request = isPassedOn ? UnitRequest.PassedOn(@case, form) : UnitRequest.Of(form);
+        var request = isPassedOn ? UnitRequest.PassedOn(@case, form) : UnitRequest.From(form);
         var goesThrough = request.GoesThroughCommittees(@case.Organisation, facts.Organisations);
         var given = new Dictionary<string, object?>
         {
@@ -107,9 +107,9 @@ internal sealed record RequestCollection : SubCases
     {
         var words = new Text(
             $"Đã trả lời {counts.Done}/{counts.Scope}",
-            $"{Numbers.Of(counts.Done).En} of {Numbers.Of(counts.Scope).En} have answered"
+            $"{Numbers.Format(counts.Done).En} of {Numbers.Format(counts.Scope).En} have answered"
         );
-        if (context.StoredValues.At(TakenUntil).Day < context.Today)
+        if (context.StoredValues.GetValue(TakenUntil).Day < context.Today)
             return new(Incomplete, words) { Brings = [new AskingEnded(Id, Answered: true)] };
         var isFirstTimeComplete = counts is { Open: 0, Done: > 0 } && !context.Case.Visits.ContainsKey(Id);
         return isFirstTimeComplete ? new(Complete, words) : null;

@@ -31,7 +31,7 @@ internal sealed record RequestIntake : Intake
         ReportMissing(context, data, errors);
         if (!errors.IsEmpty || base.Settle(context, data, errors) is not { } settled)
             return null;
-        var request = UnitRequest.Of(data);
+        var request = UnitRequest.From(data);
         var series = SeriesOfRepetition(context) ?? new(context.By.Person, context.Today, request.Due);
         return settled with
         {
@@ -46,7 +46,7 @@ internal sealed record RequestIntake : Intake
 
     internal override void ReportMissing(StepContext context, JsonElement data, Errors errors)
     {
-        var request = UnitRequest.Of(data);
+        var request = UnitRequest.From(data);
         foreach (var (index, question) in request.Questions.Index())
             if (ErrorIn(question) is { } error)
                 errors.Add($"{RequestFields.Questions}[{index}].{RequestFields.Items}", error);

@@ -22,7 +22,7 @@ public static class RequestRights
 
     /// <summary>Whether the person works for a committee above the unit that answers, up to the one whose request it is.</summary>
     public static bool MayReturn(PersonId person, CaseState answer, OrganisationDirectory tree, DateOnly day) =>
-        AskedValues.At(answer, AskedValues.FirstAsker).Whole is { } asker
+        AskedValues.GetValue(answer, AskedValues.FirstAsker).Whole is { } asker
         && MayReturn(person, answer.Organisation, new(asker), tree, day);
 
     /// <summary>The same for a unit's answer to the request of <paramref name="firstAsker"/>.</summary>

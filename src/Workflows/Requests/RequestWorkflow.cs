@@ -60,7 +60,7 @@ public static class RequestWorkflow
             (RequestRole.Asks, Intake { Id: RequestSteps.Ask } form) => new RequestIntake(form),
             (RequestRole.Asks, Consultation { Id: RequestSteps.Collect } asking) => Collecting(
                 asking,
-                head.Of(step.Id)
+                head.Get(step.Id)
             ),
             (RequestRole.Answers, TaskStep { Id: RequestSteps.Answer } form) => new AnswerStep(form),
             (RequestRole.Answers, Consultation passing) => new RequestCollection(passing, head.Id, answer: null),

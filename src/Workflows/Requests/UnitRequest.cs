@@ -48,10 +48,10 @@ public sealed record UnitRequest(string Name, ImmutableArray<Question> Questions
     /// <summary>
     /// Returns what a case asks of the units below it: a request that was sent, or an answer that was passed on. Otherwise null.
     /// </summary>
-    public static UnitRequest? Of(CaseState @case, Definition definition) =>
+    public static UnitRequest? Find(CaseState @case, Definition definition) =>
         definition.RequestRole switch
         {
-            RequestRole.Asks when @case.Visits.GetValueOrDefault(RequestSteps.Ask) is { } sent => Of(sent.Data),
+            RequestRole.Asks when @case.Visits.GetValueOrDefault(RequestSteps.Ask) is { } sent => From(sent.Data),
             RequestRole.Answers
                 when @case.Visits.GetValueOrDefault(RequestSteps.Answer) is { Outcome: RequestSteps.PassOn } passed =>
                 PassedOn(@case, passed.Data),
@@ -59,11 +59,11 @@ public sealed record UnitRequest(string Name, ImmutableArray<Question> Questions
         };
 
     /// <summary>Reads a valid form of <see cref="RequestSteps.Ask"/>.</summary>
-    internal static UnitRequest Of(JsonElement form) =>
+    internal static UnitRequest From(JsonElement form) =>
         new(
             Value.TextAt(form, RequestFields.Name) ?? "",
             Question.ListOf(form.Property(RequestFields.Questions)),
-            Value.At(form, RequestFields.Due).Day ?? default
+            Value.GetValue(form, RequestFields.Due).Day ?? default
         )
         {
             Note = Value.TextAt(form, RequestFields.Note),
@@ -71,7 +71,7 @@ public sealed record UnitRequest(string Name, ImmutableArray<Question> Questions
             Units =
             [
                 .. Value
-                    .At(form, $"{RequestFields.Units}.{RequestFields.Unit}")
+                    .GetValue(form, $"{RequestFields.Units}.{RequestFields.Unit}")
                     .Items.Select(unit => unit.Whole)
                     .OfType<int>()
                     .Select(id => new OrganisationId(id)),
@@ -80,7 +80,7 @@ public sealed record UnitRequest(string Name, ImmutableArray<Question> Questions
         };
 
     internal static UnitRequest PassedOn(CaseState answer, JsonElement form) =>
-        new(answer.Name, AskedValues.QuestionsOf(answer), Value.At(form, RequestFields.PassDue).Day ?? default)
+        new(answer.Name, AskedValues.QuestionsOf(answer), Value.GetValue(form, RequestFields.PassDue).Day ?? default)
         {
             Scope = RequestFields.EnumAt(form, RequestFields.PassTo, RequestScope.Below),
         };

@@ -77,7 +77,7 @@ public sealed record BandsRule(ImmutableArray<Band> Bands) : RuleContent
     internal override RuleForm Form => RuleForms.Bands;
 
     /// <summary>Returns the best band that the points reach, or null.</summary>
-    public Band? Of(decimal points) => Bands.FirstOrDefault(band => points >= band.From);
+    public Band? Find(decimal points) => Bands.FirstOrDefault(band => points >= band.From);
 }
 
 /// <param name="From">the fewest points that reach it</param>

@@ -11,7 +11,7 @@ public sealed record OwnEdition(Generation Edition, Generation? Replaces)
     public const string Kind = "regulation";
 
     /// <summary>The editions that count, oldest first. A withdrawn one counts if it has a successor.</summary>
-    public static IReadOnlyList<OwnEditionHistory> In(OwnLayer layer)
+    public static IReadOnlyList<OwnEditionHistory> List(OwnLayer layer)
     {
         var all = layer
             .Entries.Where(entry => entry.Kind == Kind)

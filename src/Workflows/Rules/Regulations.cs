@@ -11,7 +11,7 @@ public sealed record Generation(string Type, string Number, DateOnly Date, strin
     public DateOnly FirstDay => From ?? Date;
 
     /// <summary>The document that a basis cites. Its first day is not known.</summary>
-    public static Generation Of(LegalBasis basis) => new(basis.Type, basis.Number, basis.Date, basis.Issuer, null);
+    public static Generation FromBasis(LegalBasis basis) => new(basis.Type, basis.Number, basis.Date, basis.Issuer, null);
 
     /// <summary>Whether both have the same number and date.</summary>
     public bool Is(Generation? other) => Number == other?.Number && Date == other.Date;
@@ -67,7 +67,7 @@ public sealed class Regulations
     /// <summary>Adds the office's editions. For a shipped edition, the office's first day counts.</summary>
     public Regulations Over(OwnLayer layer)
     {
-        var own = OwnEdition.In(layer);
+        var own = OwnEdition.List(layer);
         if (own.Count == 0)
             return this;
         var all = regulations.Select(generations => generations.ToList()).ToList();

@@ -15,7 +15,7 @@ public sealed class RuleBook
     private RuleBook(IEnumerable<RuleValue> all, Regulations? regulations = null)
     {
         Regulations = regulations ?? Regulations.None;
-        All = InOrder(all);
+        All = Sort(all);
         values = All.GroupBy(value => (value.Id, value.Scope))
             .ToFrozenDictionary(
                 group => group.Key,
@@ -35,7 +35,7 @@ public sealed class RuleBook
         var overrideValues = overrides
             .Entries.Where(entry => entry is { Kind: RuleOverride.Kind, Content: not null })
             .ToDictionary(entry => entry.Number, RuleOverride.Value);
-        All = InOrder([
+        All = Sort([
             .. shipped.All,
             .. overrides
                 .Keys(RuleOverride.Kind)
@@ -107,13 +107,13 @@ public sealed class RuleBook
 
     /// <summary>A book of values that were read elsewhere.</summary>
     /// <exception cref="FormatException">Two values of one id and scope overlap or have the same version.</exception>
-    public static RuleBook Of(IEnumerable<RuleValue> values) => new(values);
+    public static RuleBook Create(IEnumerable<RuleValue> values) => new(values);
 
     /// <summary>
     /// Returns the value in force on a date. A provincial value takes precedence over the national one.
     /// </summary>
     /// <exception cref="UnknownRule">No value holds on that day.</exception>
-    public RuleValue At(string id, DateOnly on, string? province = null) =>
+    public RuleValue GetValue(string id, DateOnly on, string? province = null) =>
         TryAt(id, on, out var value, province) ? value : throw new UnknownRule(id, on);
 
     public bool TryAt(string id, DateOnly on, [NotNullWhen(true)] out RuleValue? value, string? province = null)
@@ -131,7 +131,7 @@ public sealed class RuleBook
 
     private RuleValue? InScope(string id, string scope, DateOnly on)
     {
-        if (overrides.At(RuleOverride.Kind, RuleOverride.Key(id, scope), on) is { } entry)
+        if (overrides.Find(RuleOverride.Kind, RuleOverride.Key(id, scope), on) is { } entry)
             return valuesByRecordedId[RuleOverride.Recorded(entry)];
         if (!values.TryGetValue((id, scope), out var group))
             return null;
@@ -149,7 +149,7 @@ public sealed class RuleBook
             }
             : value;
 
-    private static ImmutableArray<RuleValue> InOrder(IEnumerable<RuleValue> all) =>
+    private static ImmutableArray<RuleValue> Sort(IEnumerable<RuleValue> all) =>
         [
             .. all.OrderBy(value => value.Id, StringComparer.Ordinal)
                 .ThenBy(value => value.Scope, StringComparer.Ordinal)

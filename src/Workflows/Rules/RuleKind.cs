@@ -30,7 +30,7 @@ internal sealed class RuleKind : OwnKind
                 group =>
                     group
                         .OrderBy(value => value.From)
-                        .Select(value => new Stretch(value.From, value.To, RuleOverride.Of(value).ToJson())
+                        .Select(value => new Stretch(value.From, value.To, RuleOverride.From(value).ToJson())
                         {
                             Basis = value.Basis,
                             State = value.State,
@@ -151,7 +151,7 @@ internal sealed class RuleKind : OwnKind
     public override string KeyOf(JsonElement typed)
     {
         var form = new RuleInput(typed);
-        return RecordForm.KeyOf(form) ?? $"own.{Slug.Of(form.TextOf(Vi) ?? "", [])}";
+        return RecordForm.KeyOf(form) ?? $"own.{Slug.Create(form.TextOf(Vi) ?? "", [])}";
     }
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)

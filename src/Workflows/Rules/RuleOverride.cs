@@ -65,7 +65,7 @@ internal sealed record RuleOverride(
         );
     }
 
-    public static RuleOverride Of(RuleValue value) =>
+    public static RuleOverride From(RuleValue value) =>
         new(value.Content, value.Vi, value.En, value.Note, value.ShortVi, value.ShortEn);
 
     public JsonElement ToJson() => JsonSerializer.SerializeToElement(this, RuleJson.Strict);

@@ -102,13 +102,13 @@ public sealed record RuleValue(
                 $"nhiều nhất {part}/{whole}",
                 $"at most {part}/{whole}"
             ),
-            ListRule { Items.Length: var length } => new($"{length} mục", $"{Plural.Of(length, "item")}"),
-            GradesRule { Grades.Length: var length } => new($"{length} mức", $"{Plural.Of(length, "grade")}"),
-            BandsRule { Bands.Length: var length } => new($"{length} mức điểm", $"{Plural.Of(length, "band")}"),
-            GatesRule { Gates.Length: var length } => new($"{length} điều kiện", $"{Plural.Of(length, "restriction")}"),
+            ListRule { Items.Length: var length } => new($"{length} mục", $"{Plural.Format(length, "item")}"),
+            GradesRule { Grades.Length: var length } => new($"{length} mức", $"{Plural.Format(length, "grade")}"),
+            BandsRule { Bands.Length: var length } => new($"{length} mức điểm", $"{Plural.Format(length, "band")}"),
+            GatesRule { Gates.Length: var length } => new($"{length} điều kiện", $"{Plural.Format(length, "restriction")}"),
             CriteriaRule { Criteria.Length: var length } => new(
                 $"{length} tiêu chí",
-                $"{Plural.Of(length, "criterion", "criteria")}"
+                $"{Plural.Format(length, "criterion", "criteria")}"
             ),
             _ => null,
         };

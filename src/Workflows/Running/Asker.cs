@@ -10,7 +10,7 @@ namespace Procedures.Running;
 /// <param name="Path">the path of its organisation in the tree: "/1/12/"</param>
 public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organisation, CaseId? Campaign, string Path)
 {
-    public static Asker Of(CaseState @case, OrganisationDirectory directory, DateOnly today) =>
+    public static Asker From(CaseState @case, OrganisationDirectory directory, DateOnly today) =>
         new(
             @case.Id,
             @case.Subject.Person,
@@ -20,7 +20,7 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
         );
 
     /// <summary>A case that is about to be opened.</summary>
-    public static Asker Of(OpenCase open, OrganisationDirectory directory, DateOnly today) =>
+    public static Asker From(OpenCase open, OrganisationDirectory directory, DateOnly today) =>
         new(
             open.Id,
             open.Subject.Person,
@@ -34,17 +34,17 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
     public FactKey? Instead(FactKey asked, Asker by) =>
         asked switch
         {
-            MemberFact fact => Of(fact.Person, by) is { } person ? fact with { Person = person } : null,
-            FormerCellFact fact => Of(fact.Person, by) is { } person ? fact with { Person = person } : null,
-            AccountFact fact => Of(fact.Person, by) is { } person ? fact with { Person = person } : null,
-            RollFact fact => fact with { Cell = Of(fact.Cell, by) },
-            RecordsFact { Person: { } about } fact => Of(about, by) is { } person
+            MemberFact fact => Resolve(fact.Person, by) is { } person ? fact with { Person = person } : null,
+            FormerCellFact fact => Resolve(fact.Person, by) is { } person ? fact with { Person = person } : null,
+            AccountFact fact => Resolve(fact.Person, by) is { } person ? fact with { Person = person } : null,
+            RollFact fact => fact with { Cell = Resolve(fact.Cell, by) },
+            RecordsFact { Person: { } about } fact => Resolve(about, by) is { } person
                 ? fact with
                 {
                     Person = person,
                 }
                 : null,
-            RecordsFact { Organisation: { } about } fact => fact with { Organisation = Of(about, by) },
+            RecordsFact { Organisation: { } about } fact => fact with { Organisation = Resolve(about, by) },
             RelatedFact { Within: { } path } fact => Campaign is { } campaign
                 ? fact with
                 {
@@ -60,8 +60,8 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
     private static string PathOf(OrganisationId organisation, OrganisationDirectory directory, DateOnly today) =>
         directory.Find(organisation) is null ? "" : directory.PathAt(organisation, today);
 
-    private PersonId? Of(PersonId person, Asker by) => person == by.Person ? Person : person;
+    private PersonId? Resolve(PersonId person, Asker by) => person == by.Person ? Person : person;
 
-    private OrganisationId Of(OrganisationId organisation, Asker by) =>
+    private OrganisationId Resolve(OrganisationId organisation, Asker by) =>
         organisation == by.Organisation ? Organisation : organisation;
 }

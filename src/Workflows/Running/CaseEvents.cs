@@ -54,7 +54,7 @@ public sealed record CaseOpened(
             EventDate = At.Day,
             Parent = Parent,
             Circle = HasCircle ? CircleChanged.NoCircle : null,
-            Dossier = EmptyDossiers.Of(Dossier),
+            Dossier = EmptyDossiers.Get(Dossier),
         };
 
     public override CaseState ApplyTo(CaseState @case) =>
@@ -457,11 +457,11 @@ public sealed record Reminded(
 /// <param name="As">handler, head, or the role and place from the reminder schedule.</param>
 public sealed record Recipient(PersonId Person, string Name, string As)
 {
-    internal static Recipient Of(Assignee assignee) => new(assignee.Person, assignee.Name, assignee.Role);
+    internal static Recipient From(Assignee assignee) => new(assignee.Person, assignee.Name, assignee.Role);
 
     /// <summary>Lists each person once, under their first post.</summary>
     internal static ImmutableArray<Recipient> ByPost(IEnumerable<Assignee> assignees) =>
-        [.. assignees.DistinctBy(assignee => assignee.Person).Select(Of)];
+        [.. assignees.DistinctBy(assignee => assignee.Person).Select(From)];
 
     internal static ImmutableArray<Recipient> Handlers(IEnumerable<Assignee> assignees) =>
         [.. ByPost(assignees).Select(recipient => recipient with { As = "handler" })];

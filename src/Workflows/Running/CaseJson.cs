@@ -52,7 +52,7 @@ public static class CaseJson
         json.WriteStartArray();
         foreach (var @event in events)
             if (IsCommon(@event))
-                json.WriteRawValue(Common.Of(@event), skipInputValidation: true);
+                json.WriteRawValue(Common.Get(@event), skipInputValidation: true);
             else
                 JsonSerializer.Serialize(json, @event, Options);
         json.WriteEndArray();

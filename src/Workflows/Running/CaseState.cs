@@ -225,7 +225,7 @@ public sealed record SubjectFacts
     public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
 
     /// <summary>What the register says of a person.</summary>
-    public static SubjectFacts Of(MemberRecord record) =>
+    public static SubjectFacts From(MemberRecord record) =>
         new()
         {
             State = record.State,
@@ -394,9 +394,9 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
     /// <summary>Returns what was typed at a path, or else the step's result data at that path.</summary>
     internal Value ValueAt(string path, Node? step)
     {
-        if (Value.At(Data, path) is { IsEmpty: false } typed)
+        if (Value.GetValue(Data, path) is { IsEmpty: false } typed)
             return typed;
-        var stored = Found is { } found ? Value.At(found, path) : Value.Empty;
+        var stored = Found is { } found ? Value.GetValue(found, path) : Value.Empty;
         if (stored.Number is null || step is not HumanStep human)
             return stored;
         return human.Paths.FirstOrDefault(known => known.Path == path)?.Read(stored) ?? stored;

@@ -64,10 +64,10 @@ internal sealed class CaseValues(
 
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => run.Calendar.LastWorkingDayOnOrBefore(day);
 
-    public Value Rule(string id) => Of(run.Rule(id, on));
+    public Value Rule(string id) => ToValue(run.Rule(id, on));
 
     /// <summary>Converts a rule value to the value that terms use.</summary>
-    internal static Value Of(Rules.RuleValue rule) =>
+    internal static Value ToValue(Rules.RuleValue rule) =>
         rule.Content switch
         {
             Rules.CountRule count => Value.Of(count.Count),
@@ -86,10 +86,10 @@ internal sealed class CaseValues(
     public Text RuleInWords(string id) =>
         run.Rule(id, on) is var rule && rule.Short is { } shortForm ? shortForm : new(rule.Vi, rule.En);
 
-    public Text InWords(string path, Value value) =>
+    public Text Describe(string path, Value value) =>
         PathFields.Find(run.Definition, path, step, run.Facts.Organisations.Roles) is { } field
             ? FieldPrinter.Print(run, this, field, value)
-            : value.InWords();
+            : value.Describe();
 
     public Text? NameOf(string path)
     {
@@ -99,7 +99,7 @@ internal sealed class CaseValues(
         if (path.Split('.', 2) is not [var head, var rest])
             return null;
         if (head == "terms")
-            return run.Definition.Terms.TryGetValue(rest, out var term) ? DayNames.Of(term, this, []) : null;
+            return run.Definition.Terms.TryGetValue(rest, out var term) ? DayNames.Describe(term, this, []) : null;
         if (
             head == "dossier"
             && rest.Split('.') is [var code, "paperDate"]
@@ -116,12 +116,12 @@ internal sealed class CaseValues(
         return head == step ? label : new($"{label.Vi} ở bước “{other.Label.Vi}”", $"{label.En} at “{other.Label.En}”");
     }
 
-    public Value At(string path)
+    public Value GetValue(string path)
     {
         using var lookup = run.Lookups.Begin(path);
         if (
             !rows.IsEmpty
-            && Value.At(
+            && Value.GetValue(
                 rows.Peek().Json,
                 path.StartsWith("row.", StringComparison.Ordinal) ? path["row.".Length..] : path
             )
@@ -142,7 +142,7 @@ internal sealed class CaseValues(
         {
             "subject" => Subject(rest),
             MembersTerm.Member when !run.Definition.Nodes.ContainsKey(head) => OfMember(path),
-            "terms" => run.Definition.Terms.TryGetValue(rest, out var term) ? term.Of(this) : ValueFromParent(path),
+            "terms" => run.Definition.Terms.TryGetValue(rest, out var term) ? term.Evaluate(this) : ValueFromParent(path),
             "visits" => Visits(rest),
             "opened" => Value.Of(Begun?.Step == rest ? Today : OpenedOn(rest)),
             "deadline" => Due(rest),
@@ -169,13 +169,13 @@ internal sealed class CaseValues(
             "organisation" => run.RegisterValues.OfOrganisation(
                 rest,
                 on,
-                !rows.IsEmpty && Value.At(rows.Peek().Json, "organisation").Whole is { } named
+                !rows.IsEmpty && Value.GetValue(rows.Peek().Json, "organisation").Whole is { } named
                     ? new OrganisationId(named)
                     : null
             ),
             "records" => run.RegisterValues.RecordsAt(rest, member?.Id),
             Opening.RecordPath when State.Occasion?.Record is { } record && !run.Definition.Nodes.ContainsKey(head) =>
-                Value.At(record, rest),
+                Value.GetValue(record, rest),
             "previous" => run.RegisterValues.Previous(rest),
             "campaign" => Campaign(rest),
             "related" => run.Related.ValueAt(rest),
@@ -185,7 +185,7 @@ internal sealed class CaseValues(
     }
 
     /// <summary>Returns a value that the parent case passed to this sub-case.</summary>
-    private Value ValueFromParent(string path) => Campaigns.GivenValues.At(State.Parent?.Given, path) ?? Value.Empty;
+    private Value ValueFromParent(string path) => Campaigns.GivenValues.GetValue(State.Parent?.Given, path) ?? Value.Empty;
 
     private Value ValueOfStep(string id, string rest)
     {
@@ -194,7 +194,7 @@ internal sealed class CaseValues(
         if (
             State.Parts?.GetValueOrDefault(id) is { } parts
             && rest is not ("outcome" or "eventDate" or "handler")
-            && parts.At(rest) is { IsEmpty: false } typed
+            && parts.GetValue(rest) is { IsEmpty: false } typed
         )
             return typed;
         if (State.Visits.GetValueOrDefault(id) is not { } visit)
@@ -211,14 +211,14 @@ internal sealed class CaseValues(
     /// <summary>Returns a value from the form being completed, or else from an earlier part of its step.</summary>
     private Value FormValue(JsonElement form, string path)
     {
-        var value = Value.At(form, path);
+        var value = Value.GetValue(form, path);
         var parts = step is null ? null : State.Parts?.GetValueOrDefault(step);
-        return value.IsEmpty && parts is not null ? parts.At(path) : value;
+        return value.IsEmpty && parts is not null ? parts.GetValue(path) : value;
     }
 
     public Value Latest(ImmutableArray<string> paths) =>
         paths
-            .Select(path => (Entry: EntryNumberOf(path), Value: At(path)))
+            .Select(path => (Entry: EntryNumberOf(path), Value: GetValue(path)))
             .Where(found => !found.Value.IsEmpty)
             .OrderByDescending(found => found.Entry)
             .Select(found => found.Value)
@@ -260,7 +260,7 @@ internal sealed class CaseValues(
     {
         var (facts, person) = member is null
             ? (State.Subject.Facts, State.Subject.Person)
-            : (SubjectFacts.Of(member), member.Id);
+            : (SubjectFacts.From(member), member.Id);
         return name switch
         {
             "name" => Value.Of(member?.Name ?? State.Subject.Name),
@@ -289,7 +289,7 @@ internal sealed class CaseValues(
                 : Value.Empty,
             "heldOffices" => person is { } officer ? run.RegisterValues.OfficesOf(officer, on) : Value.Empty,
             "heldOffices.name" => Value.Of([
-                .. Subject("heldOffices").Items.OfType<ObjectValue>().Select(office => Value.At(office.Json, "name")),
+                .. Subject("heldOffices").Items.OfType<ObjectValue>().Select(office => Value.GetValue(office.Json, "name")),
             ]),
             "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
                 ? Value.Of([.. record.Marks.Select(Value.Of)])
@@ -303,7 +303,7 @@ internal sealed class CaseValues(
 
     private Value OfMember(string path)
     {
-        var inRow = rows.Select(row => Value.At(row.Json, MembersTerm.Member).Whole ?? Value.At(row.Json, "row").Whole)
+        var inRow = rows.Select(row => Value.GetValue(row.Json, MembersTerm.Member).Whole ?? Value.GetValue(row.Json, "row").Whole)
             .FirstOrDefault();
         var person = inRow is { } id ? new PersonId(id) : member?.Id ?? State.Subject.Person;
         if (person is null || run.Facts.Member(person.Value, run.Today) is not { } record)
@@ -315,8 +315,8 @@ internal sealed class CaseValues(
         return path switch
         {
             MemberPaths.Name => Value.Of(record.Name),
-            MemberPaths.Age => YearsBetween.Completed(SubjectFacts.Of(record).Born?.First, on),
-            MemberPaths.BirthDate => Value.Of(SubjectFacts.Of(record).Born?.First),
+            MemberPaths.Age => YearsBetween.Completed(SubjectFacts.From(record).Born?.First, on),
+            MemberPaths.BirthDate => Value.Of(SubjectFacts.From(record).Born?.First),
             MemberPaths.BirthText => Value.Of(record.Born?.ToString()),
             MemberPaths.HasLeft => Value.Of(MemberStates.HasLeft(record.State)),
             MemberPaths.DiedOn => Value.Of(DayOfDeath(record)),
@@ -332,7 +332,7 @@ internal sealed class CaseValues(
     private DateOnly? DayOfDeath(MemberRecord record) =>
         record.State == MemberStates.Deceased
             ? MemberTimeline
-                .Of(run.Facts.RowsOf(record.Id), run.Now)
+                .From(run.Facts.RowsOf(record.Id), run.Now)
                 .Stretches.Where(stretch => stretch.Record.State == MemberStates.Deceased)
                 .Min(stretch => (DateOnly?)stretch.From)
             : null;
@@ -349,7 +349,7 @@ internal sealed class CaseValues(
     private Value HighestBadge(MemberRecord record) =>
         run.RegisterValues.RecordsAt(RecordKinds.Badge, record.Id)
             .Items.OfType<ObjectValue>()
-            .Select(badge => Value.At(badge.Json, "milestone"))
+            .Select(badge => Value.GetValue(badge.Json, "milestone"))
             .MaxBy(milestone => milestone.Number)
         ?? Value.Empty;
 

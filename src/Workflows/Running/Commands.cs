@@ -100,7 +100,7 @@ public sealed record CompleteWorkItem(
     public ImmutableSortedDictionary<string, string>? Passages { get; init; }
 
     /// <summary>Creates a completion that the engine makes itself. It has no version to check and ticks no paper.</summary>
-    internal static CompleteWorkItem Of(int workItem, string? outcome, JsonElement data, Actor by) =>
+    internal static CompleteWorkItem Create(int workItem, string? outcome, JsonElement data, Actor by) =>
         new(workItem, null, outcome, data, ImmutableSortedDictionary<string, DossierTick>.Empty, null, null)
         {
             By = by,

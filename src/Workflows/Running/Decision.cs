@@ -137,9 +137,9 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
             errors
         );
 
-    public static Refusal At(string path, string code, Text sentence) =>
+    public static Refusal ForField(string path, string code, Text sentence) =>
         new(code, sentence, ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add(path, [sentence]));
 
     /// <summary>Refuses the value of one field.</summary>
-    public static Refusal Invalid(string path, string vi, string en) => At(path, "invalid", new(vi, en));
+    public static Refusal Invalid(string path, string vi, string en) => ForField(path, "invalid", new(vi, en));
 }

@@ -201,8 +201,8 @@ public sealed class Facts(
     {
         loaded = before.loaded;
         onRolls = before.onRolls;
-        Drawings = before.Drawings;
-        LatestDrawing = before.LatestDrawing;
+        FindVersion = before.FindVersion;
+        FindLatestVersion = before.FindLatestVersion;
         AreSimulated = before.AreSimulated;
         Source = before.Source;
     }
@@ -230,10 +230,10 @@ public sealed class Facts(
     /// Finds any version of any procedure by its id. A sub-case needs it, because what a campaign counts is configured in
     /// the launching case. Null if it is not needed.
     /// </summary>
-    public Func<string, Definitions.Definition?>? Drawings { get; init; }
+    public Func<string, Definitions.Definition?>? FindVersion { get; init; }
 
     /// <summary>The version with which new cases of a procedure begin.</summary>
-    public Func<string, Definitions.Definition?>? LatestDrawing { get; init; }
+    public Func<string, Definitions.Definition?>? FindLatestVersion { get; init; }
 
     /// <summary>Whether offers are built without examples. Only a demo shows examples, and they are a third of an offer's cost.</summary>
     public bool SkipsExamples { get; set; }
@@ -312,7 +312,7 @@ public sealed class Facts(
 
         bool IsOpen(LastPaperDay last) =>
             last.DefinitionVersion is not { } version
-            || Drawings?.Invoke(version) is { } definition
+            || FindVersion?.Invoke(version) is { } definition
                 && !Definitions.NeedToKnow.SecretSteps(definition).Contains(last.Step);
     }
 

@@ -32,7 +32,7 @@ internal sealed class FieldPrinter(Run run, IValues values, Field printed, bool 
     {
         var cells = printed
             .Fields.Where(column => !column.HoldsPrivate())
-            .Select(column => new FieldPrinter(run, values, column, english).Print(Value.At(row, column.Id)));
+            .Select(column => new FieldPrinter(run, values, column, english).Print(Value.GetValue(row, column.Id)));
         return string.Join(", ", cells.Where(cell => cell.Length > 0));
     }
 
@@ -44,7 +44,7 @@ internal sealed class FieldPrinter(Run run, IValues values, Field printed, bool 
             value.IsList && printed.Type is not (FieldType.Repeat or FieldType.MultiChoice or FieldType.File);
         if (isWholeColumn)
             return string.Join(", ", value.Items.Select(Print));
-        return FieldKind.Of(printed.Type).Print(printed, JsonSerializer.SerializeToElement(value.ToJson()), this);
+        return FieldKind.Get(printed.Type).Print(printed, JsonSerializer.SerializeToElement(value.ToJson()), this);
     }
 
     private string Say(Text text) => english ? text.En : text.Vi;

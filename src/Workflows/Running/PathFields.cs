@@ -16,7 +16,7 @@ internal static class PathFields
     public static Field? Find(Definition definition, string path, string? step, Roles roles, int depth = 0)
     {
         if (SystemPaths.Find(path, roles) is { } system)
-            return OfRegister(system.Type);
+            return FindForRegister(system.Type);
         var own = step is null ? [] : NamedField.FormOf(definition, step);
         return path.Split('.') switch
         {
@@ -26,7 +26,7 @@ internal static class PathFields
                 .HumanSteps.Select(earlier => earlier.Field(name))
                 .FirstOrDefault(field => field is not null),
             ["outcome"] when step is not null => At($"{step}.outcome"),
-            [var head, .. var rest] when rest.Length > 0 && OfStep(definition, head, rest) is { } found => found,
+            [var head, .. var rest] when rest.Length > 0 && FindForStep(definition, head, rest) is { } found => found,
             var names => NamedField.Inside(own, names)
                 ?? NamedField.Inside([.. own.SelectMany(table => table.Fields)], names),
         };
@@ -44,7 +44,7 @@ internal static class PathFields
             };
     }
 
-    private static Field? OfStep(Definition definition, string id, string[] names)
+    private static Field? FindForStep(Definition definition, string id, string[] names)
     {
         var step = definition.Nodes.GetValueOrDefault(id) as HumanStep;
         if (step is not null && names is ["outcome"])
@@ -53,9 +53,9 @@ internal static class PathFields
                 Options = [.. step.Outcomes.Select(outcome => new FieldOption(outcome.Id, outcome.Label))],
             };
         if (names is ["handler"])
-            return OfRegister(RecordPath.Organisation);
+            return FindForRegister(RecordPath.Organisation);
         return NamedField.Inside(NamedField.FormOf(definition, id), names)
-            ?? OfRegister(TypeOfResult(step, string.Join('.', names)));
+            ?? FindForRegister(TypeOfResult(step, string.Join('.', names)));
     }
 
     private static string? TypeOfResult(HumanStep? step, string path)
@@ -67,7 +67,7 @@ internal static class PathFields
         return results.Concat(columns).FirstOrDefault(result => result.Path == path)?.Type;
     }
 
-    private static Field? OfRegister(string? type) =>
+    private static Field? FindForRegister(string? type) =>
         type switch
         {
             RecordPath.Member => new(type, FieldType.Member, new("")),

@@ -34,7 +34,7 @@ public sealed class Reassessment(RuleBook rules, IReadOnlySet<string> changed, s
     /// <param name="Last">with its extensions and pauses</param>
     private sealed record Course(Deadline First, Deadline Last, DateOnly? DoneOn = null, int DoneInEntry = 0);
 
-    public ImmutableArray<Reassessed> Of(
+    public ImmutableArray<Reassessed> Reassess(
         CaseState @case,
         IEnumerable<CaseEntry> history,
         Definition definition,

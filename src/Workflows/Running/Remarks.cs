@@ -12,11 +12,11 @@ public static class Remarks
 
     private static readonly Text TooLongSentence = new(
         $"Dài quá {MaxLength.ToString("#,0", Vietnamese.Culture)} ký tự. Đề nghị viết gọn lại.",
-        FormattableString.Invariant($"Use {Numbers.Of(MaxLength).En} characters or fewer.")
+        FormattableString.Invariant($"Use {Numbers.Format(MaxLength).En} characters or fewer.")
     );
 
     /// <summary><see cref="Refusal.ReasonMissing"/>, shown at the field "reason".</summary>
-    public static Refusal NoReason => Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+    public static Refusal NoReason => Refusal.ForField("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 
     /// <summary>Refuses a required reason that is too long or blank.</summary>
     public static Refusal? CheckReason(string? reason) =>
@@ -24,7 +24,7 @@ public static class Remarks
 
     /// <summary>Refuses a text that is too long, at its field. Null: it fits, or there is none.</summary>
     public static Refusal? TooLong(string? text, string field = "reason") =>
-        text?.Length > MaxLength ? Refusal.At(field, "too-long", TooLongSentence) : null;
+        text?.Length > MaxLength ? Refusal.ForField(field, "too-long", TooLongSentence) : null;
 
     /// <summary>Checks the length of a command's texts. A required reason is checked elsewhere, where it is required.</summary>
     internal static Refusal? TooLongIn(Command command) =>

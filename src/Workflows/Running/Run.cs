@@ -90,7 +90,7 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     /// <summary>Returns a rule value as of a day, and records that the case used it.</summary>
     internal RuleValue Rule(string id, DateOnly on)
     {
-        var value = facts.Rules.At(id, DayOf(id) ?? on, facts.Province);
+        var value = facts.Rules.GetValue(id, DayOf(id) ?? on, facts.Province);
         rulesUsed.Add(value.Recorded);
         return value;
     }
@@ -100,11 +100,11 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
     {
         var bound = definition.RulesOn.FirstOrDefault(binding => binding.Names(rule));
         // the day itself may be counted by a rule
-        return bound is null || ruleDateGuard.IsEntered ? null : ruleDateGuard.Enter(() => bound.On.Of(Values()).Day);
+        return bound is null || ruleDateGuard.IsEntered ? null : ruleDateGuard.Enter(() => bound.On.Evaluate(Values()).Day);
     }
 
     /// <summary>The working calendar of the case's organisation, by its place in the tree today.</summary>
-    internal WorkingCalendar Calendar => facts.Calendars.Of(State.Organisation, facts.Organisations, Today);
+    internal WorkingCalendar Calendar => facts.Calendars.Get(State.Organisation, facts.Organisations, Today);
 
     internal PersonId? Concerned => State.Subject.Person;
 
@@ -134,7 +134,7 @@ internal sealed partial class Run(CaseState? @case, Definition published, Facts 
         var prefill = paper.DateField is { } field ? step.Field(field)?.Prefill : null;
         // without a step, the date cannot depend on the number in turn
         var values = new CaseValues(this, step: null, data: null, State.EventDate, []);
-        return prefill?.Of(values).Day ?? Today;
+        return prefill?.Evaluate(values).Day ?? Today;
     }
 
     /// <summary>The day the step happened on paper: its event date field, else today.</summary>

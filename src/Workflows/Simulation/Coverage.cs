@@ -18,7 +18,7 @@ public sealed record Coverage(
     );
 
     /// <summary>Where one case went.</summary>
-    public static Coverage Of(Definition definition, IEnumerable<CaseEvent> events)
+    public static Coverage Compute(Definition definition, IEnumerable<CaseEvent> events)
     {
         var nodes = new SortedDictionary<string, int>(StringComparer.Ordinal);
         var ports = new SortedDictionary<string, int>(StringComparer.Ordinal);

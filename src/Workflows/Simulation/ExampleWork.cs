@@ -95,7 +95,7 @@ public sealed record ExampleWork
         {
             var values = run.Values(step, JsonSerializer.SerializeToElement(data), outcome);
             return field.ShownWhen!.Holds(values)
-                ? FormExamples.Of(field, new(values, run.Today, new RunDirectory(run, run.Today)))
+                ? FormExamples.Invent(field, new(values, run.Today, new RunDirectory(run, run.Today)))
                 : null;
         }
     }
@@ -118,7 +118,7 @@ public sealed record ExampleWork
                 || field.Required
                 // a meeting needs either this or the votes of its motions
                 || (step is Meeting && field.Id == MeetingFields.AllInFavour)
-                || (RequiredOnly ? !Value.At(prefill, field.Id).IsEmpty : field.Example is not null)
+                || (RequiredOnly ? !Value.GetValue(prefill, field.Id).IsEmpty : field.Example is not null)
                 || Data?.ContainsKey(field.Id) == true
                 || Told?.ContainsKey(field.Id) == true
             )

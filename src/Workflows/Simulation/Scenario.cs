@@ -60,7 +60,7 @@ public sealed record Scenario(
                 var word in scenario
                     .Cases.SelectMany(variant => variant.Steps)
                     .SelectMany(step => step.OfKind?.Keys ?? [])
-                    .Where(word => StepKinds.All.All(kind => kind.ToldAs != word))
+                    .Where(word => StepKinds.All.All(kind => kind.ShortFormKey != word))
             )
                 throw new FormatException($"unknown property “{word}” in a scenario step");
             return scenario;
@@ -223,7 +223,7 @@ public sealed record ScenarioStep
     /// <summary>The counts of a vote. Default: everybody votes in favour.</summary>
     public JsonElement? Vote { get; init; }
 
-    /// <summary>The short form of the input for any other step kind, under that kind's own key (<see cref="StepKind.ToldAs"/>).</summary>
+    /// <summary>The short form of the input for any other step kind, under that kind's own key (<see cref="StepKind.ShortFormKey"/>).</summary>
     [JsonExtensionData]
     public IDictionary<string, JsonElement>? OfKind { get; init; }
 
@@ -308,8 +308,8 @@ public sealed record ScenarioStep
             ? new DossierTick(line.GetString()!, null, null, null, null)
             : new DossierTick(
                 line.GetProperty("state").GetString()!,
-                Value.At(line, "paperDate").Day,
-                Value.At(line, "validUntil").Day,
+                Value.GetValue(line, "paperDate").Day,
+                Value.GetValue(line, "validUntil").Day,
                 null,
                 null
             );

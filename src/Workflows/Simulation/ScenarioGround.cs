@@ -20,7 +20,7 @@ public sealed record ScenarioGround(SimulatedScene Scene, OrganisationId Cell)
     public Definitions.Definition? Earlier { get; init; }
 
     /// <summary>The built-in scene.</summary>
-    public static ScenarioGround Of(ScenarioScene scene, ScenarioSubject subject, SimulationTables tables) =>
+    public static ScenarioGround Create(ScenarioScene scene, ScenarioSubject subject, SimulationTables tables) =>
         new(SceneTree.Build(scene, tables, subject), SceneTree.Cell)
         {
             Subject =

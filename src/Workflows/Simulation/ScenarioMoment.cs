@@ -20,7 +20,7 @@ public sealed record ScenarioMoment(
     string? Refused
 )
 {
-    internal static ScenarioMoment Of(int number, ScenarioRun run)
+    internal static ScenarioMoment From(int number, ScenarioRun run)
     {
         var refused = run.Refusal?.Code;
         if (run.Case is not { State: var state, Definition: var definition })

@@ -160,7 +160,7 @@ public sealed partial class ScenarioRun
                     NameOf = value => value == NoForm ? "bước chưa mở" : Names.Option(step, field.Name, value),
                 },
                 Value.From(JsonSerializer.SerializeToElement(ResolveNames(field.Value))).Print(),
-                OfferOf(step, null) is { } offer ? Value.At(offer.Prefill, field.Name).Print() : NoForm
+                OfferOf(step, null) is { } offer ? Value.GetValue(offer.Prefill, field.Name).Print() : NoForm
             );
         foreach (var (step, parts) in expected.Warns ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty)
             compare.SameSet(
@@ -314,7 +314,7 @@ public sealed partial class ScenarioRun
             var found = Sent.Where(mail => mail.On == on && mail.Rung is not null).ToArray();
             if (found.Length != count)
                 Fail(
-                    $"{Plural.Of(found.Length, "email")} on {day}, not {count}: "
+                    $"{Plural.Format(found.Length, "email")} on {day}, not {count}: "
                         + $"{string.Join("; ", found.Select(Describe))}",
                     $"Số thư nhắc ngày {ScenarioNames.Value(on)}: {found.Length}; kịch bản ghi {count}.",
                     new(["mailsOn", day], JsonSerializer.SerializeToElement(found.Length))
@@ -479,7 +479,7 @@ public sealed partial class ScenarioRun
                         NameOf = GradeName,
                     },
                     Value.From(value.Value).Print(),
-                    Value.At(actual.Data, value.Name).Print()
+                    Value.GetValue(actual.Data, value.Name).Print()
                 );
         }
     }
@@ -553,7 +553,7 @@ public sealed partial class ScenarioRun
                 new(["competence", "needed"], "the number of votes needed", "Số phiếu cần có"),
                 needed,
                 Province
-                    .Rules.At(table.DeciderRule, competence.On)
+                    .Rules.GetValue(table.DeciderRule, competence.On)
                     .Threshold.Threshold.VotesNeeded(
                         Province.Organisations.Body(table.Decider, table.DeciderBody, competence.On).Length
                     )

@@ -32,7 +32,7 @@ public sealed partial class ScenarioRun
                 compare.Same(
                     topic,
                     Value.From(value).ToJson()?.ToString(),
-                    Value.At(sent.Values, id).ToJson()?.ToString()
+                    Value.GetValue(sent.Values, id).ToJson()?.ToString()
                 );
             }
         }

@@ -39,7 +39,7 @@ public sealed partial class ScenarioRun
     {
         (earlierRun.number, earlierRun.decision) = (number, decision);
         earlierRun.failures.Add(failures[^1]);
-        earlierRun.moments.Add(ScenarioMoment.Of(number, earlierRun));
+        earlierRun.moments.Add(ScenarioMoment.From(number, earlierRun));
         return earlierRun;
     }
 

@@ -83,7 +83,7 @@ public sealed partial class ScenarioRun
 
     /// <summary>Runs the scenario in the built-in scene, to its end or to the first step that cannot be done.</summary>
     /// <exception cref="FormatException">The scenario uses a real cell, which only a host knows.</exception>
-    public static ScenarioRun Of(
+    public static ScenarioRun Run(
         Scenario scenario,
         ScenarioCase variant,
         SimulationTables tables,
@@ -91,17 +91,17 @@ public sealed partial class ScenarioRun
     ) =>
         variant.Given.Unit is { } unit
             ? throw new FormatException($"a scenario for the real cell {unit} can only run on a server")
-            : Of(
+            : Run(
                 scenario,
                 variant,
-                ScenarioGround.Of(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables),
+                ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables),
                 definitions
             );
 
     /// <summary>Runs the scenario in the given setting.</summary>
     /// <param name="checksReplay">compares the replay of every entry with the state: for tests of the engine</param>
     /// <exception cref="MissingPeopleException">The setting lacks a person whom the scenario needs.</exception>
-    public static ScenarioRun Of(
+    public static ScenarioRun Run(
         Scenario scenario,
         ScenarioCase variant,
         ScenarioGround ground,
@@ -116,13 +116,13 @@ public sealed partial class ScenarioRun
             cancel.ThrowIfCancellationRequested();
             run.number++;
             var canContinue = run.Play(step);
-            run.moments.Add(ScenarioMoment.Of(run.number, run));
+            run.moments.Add(ScenarioMoment.From(run.number, run));
             if (canContinue)
                 continue;
             if (!run.waitedInVain)
                 return run;
             var beforeWait = variant with { Steps = variant.Steps[..(run.number - 1)] };
-            return run.BeforeWaiting(Of(scenario, beforeWait, ground, definitions, checksReplay, cancel));
+            return run.BeforeWaiting(Run(scenario, beforeWait, ground, definitions, checksReplay, cancel));
         }
         return run;
     }
@@ -208,7 +208,7 @@ public sealed partial class ScenarioRun
     {
         if (step is not { Do: "go", To: { } goal } || current is null)
             return $"Không thực hiện được như đã ghi ({cause})";
-        var refusal = Refusal is null ? "" : $" {ScenarioNames.Of(Refusal)}";
+        var refusal = Refusal is null ? "" : $" {ScenarioNames.GetName(Refusal)}";
         return $"Hồ sơ không đi tới {Names.Step(goal)}. {Names.CurrentPosition}{refusal}";
     }
 
@@ -310,8 +310,8 @@ public sealed partial class ScenarioRun
             }
             var work = Work(
                 step.Outcomes?.GetValueOrDefault(next.Step),
-                Of(step.With, next.Step),
-                Of(step.Votes, next.Step),
+                GetData(step.With, next.Step),
+                GetData(step.Votes, next.Step),
                 null
             );
             decision = Province.Complete(Current, next.Step, work);
@@ -321,7 +321,7 @@ public sealed partial class ScenarioRun
         throw new InvalidOperationException("never ends");
     }
 
-    private static JsonElement? Of(ImmutableSortedDictionary<string, JsonElement>? given, string step) =>
+    private static JsonElement? GetData(ImmutableSortedDictionary<string, JsonElement>? given, string step) =>
         given is not null && given.TryGetValue(step, out var found) ? found : null;
 
     private ExampleWork Work(string? outcome, JsonElement? data, JsonElement? shortForm, ScenarioStep? step) =>

@@ -17,11 +17,11 @@ public sealed partial class SimulatedProvince
     {
         calendar ??= Calendar;
         if (lastCalendars?.Files != calendar)
-            lastCalendars = Calendars.Of(calendar);
+            lastCalendars = Calendars.From(calendar);
         var facts = new Facts(Organisations, Competence, Rules, lastCalendars, scene.Province)
         {
             AreSimulated = true,
-            Drawings = version => cases.Find(other => other.State.DefinitionVersion == version)?.Definition,
+            FindVersion = version => cases.Find(other => other.State.DefinitionVersion == version)?.Definition,
             // the engine's own tests load facts as a host does
             Source = ChecksReplay ? null : key => LoadFact(@case, key),
         };
@@ -56,7 +56,7 @@ public sealed partial class SimulatedProvince
             FormerCellFact former => MemberHistory.FormerCell(Register.History(former.Person), former.On, Now),
             MemberRowsFact rows => Register.History(rows.Person).ToImmutableArray(),
             RollFact roll => Register.Roll(roll.Cell, roll.On, Now),
-            CellFact cell => Register.In(cell.Cell, cell.On, Now),
+            CellFact cell => Register.ListMembers(cell.Cell, cell.On, Now),
             AccountFact account => accounts.Contains(account.Person),
             CaseNumberFact number => NextCaseNumber(number.Prefix, number.Year),
             // a simulation ignores the office's earlier numbers, so its books begin with the year
@@ -78,7 +78,7 @@ public sealed partial class SimulatedProvince
             NextPaperNumberFact next => NextPaperNumber(next),
             LastPaperDaysFact last => LastPaperDays(last),
             PaperBookClosedFact => null,
-            StaysInsideFact inside => StaysInsideFact.Of(@case!.Entries.Single(entry => entry.Number == inside.Entry)),
+            StaysInsideFact inside => StaysInsideFact.IsTrueOf(@case!.Entries.Single(entry => entry.Number == inside.Entry)),
             FileFact => true,
             HistoryFact => @case?.Entries.ToImmutableArray() ?? [],
             StateBeforeFact before => @case!.Before(before.Event),
@@ -104,7 +104,7 @@ public sealed partial class SimulatedProvince
                 && candidate.State.IsReview
                 && candidate.State.Subject.Person == review.Person
             ),
-            CaseTallyFact tally => CaseTally.Of([
+            CaseTallyFact tally => CaseTally.From([
                 .. cases
                     .Where(candidate =>
                         candidate.State.Procedure == tally.Procedure

@@ -34,7 +34,7 @@ public sealed partial class SimulatedProvince
             {
                 var subject = new Subject(Subject.Member, member.Id, null, member.Name)
                 {
-                    Facts = SubjectFacts.Of(member),
+                    Facts = SubjectFacts.From(member),
                 };
                 OpenOccasions(definition, subject, member.Cell);
             }

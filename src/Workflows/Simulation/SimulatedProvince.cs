@@ -190,7 +190,7 @@ public sealed partial class SimulatedProvince
 
     /// <summary>What a task offers now.</summary>
     public Offer Look(SimulatedCase @case, int workItem, Actor by, JsonElement? typed = null) =>
-        WithFacts(@case, facts => OfferWork.Look(@case.State, @case.Definition, facts, workItem, by, Now, typed))
+        WithFacts(@case, facts => OfferWork.Preview(@case.State, @case.Definition, facts, workItem, by, Now, typed))
             is Offered offered
             ? offered.Offer
             : throw new InvalidOperationException("An offer was not answered.");
@@ -199,7 +199,7 @@ public sealed partial class SimulatedProvince
     public Competence? CompetenceOfPaper(SimulatedCase @case, CaseState then, DateOnly on) =>
         (
             (OfferedCompetence)WithFacts(@case, facts =>
-                OfferWork.LookAtCompetence(then, @case.Definition, facts, on, Now)
+                OfferWork.PreviewCompetence(then, @case.Definition, facts, on, Now)
             )
         ).Row;
 
@@ -335,7 +335,7 @@ public sealed partial class SimulatedProvince
             case PapersHandedOver handed:
                 Handle(
                     cases.Single(candidate => candidate.Id == handed.To),
-                    TakeOverPapers.Of(
+                    TakeOverPapers.Create(
                         @case.State,
                         handed,
                         new Actor(entry.Person, entry.PersonName, entry.Role, entry.Organisation)
@@ -373,7 +373,7 @@ public sealed partial class SimulatedProvince
                 record.Replaced
             );
         else if (effect is TreeEffect tree)
-            Organisations = Organisations.With(tree.Change(TreeLook.Of(Organisations, Now)));
+            Organisations = Organisations.With(tree.Change(TreeLook.Create(Organisations, Now)));
     }
 
     private int? RungOf(SimulatedCase @case, CaseState before, Reminded reminded)
@@ -381,7 +381,7 @@ public sealed partial class SimulatedProvince
         var deadline = before.Deadlines.GetValueOrDefault(reminded.Deadline)
             ?? @case.State.Deadlines.GetValueOrDefault(reminded.Deadline);
         var ladder = deadline?.Plan.Find(Rules, deadline.Start, scene.Province);
-        return ladder?.InOrder(reminded.Due, Calendar).ElementAt(reminded.Rung).Rung.Offset;
+        return ladder?.ListInOrder(reminded.Due, Calendar).ElementAt(reminded.Rung).Rung.Offset;
     }
 
     /// <summary>Returns another open case that contains the same identity number.</summary>
@@ -396,7 +396,7 @@ public sealed partial class SimulatedProvince
         @case
             .Definition.Step(completed.Step)
             .Fields.Where(field => field.Identity)
-            .Select(field => Value.At(completed.Data, field.Id))
+            .Select(field => Value.GetValue(completed.Data, field.Id))
             .Where(value => !value.IsEmpty)
             .Select(value => value.Print());
 

@@ -53,10 +53,10 @@ public sealed class SimulatedRegister
 
     /// <summary>Returns the members of a cell on a day, by id, including temporary members.</summary>
     public ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on, Instant known) =>
-        [.. RecordsOf(cell, on, known).Select(record => RollMember.Of(record) with { HasMail = true })];
+        [.. RecordsOf(cell, on, known).Select(record => RollMember.From(record) with { HasMail = true })];
 
     /// <summary>Returns the full register data of everybody who counts in the cell on a day.</summary>
-    internal ImmutableArray<MemberRecord> In(OrganisationId cell, DateOnly on, Instant known) =>
+    internal ImmutableArray<MemberRecord> ListMembers(OrganisationId cell, DateOnly on, Instant known) =>
         [.. RecordsOf(cell, on, known).Where(record => !record.TemporaryHere)];
 
     private MemberRecord[] RecordsOf(OrganisationId cell, DateOnly on, Instant known)
@@ -128,7 +128,7 @@ public sealed class SimulatedRegister
             record.Record.Kind == number.Kind
             && record.Record.Counts
             && record.Person != number.Except
-            && Definitions.Value.At(record.Record.Data, number.Value).Print() == number.Number
+            && Definitions.Value.GetValue(record.Record.Data, number.Value).Print() == number.Number
         );
 
     /// <summary>Adds a record about a person or an organisation.</summary>

@@ -9,7 +9,7 @@ public sealed record ProcedureHead(string Id, string VersionId, int Version, str
     /// <summary>Separates the id of a procedure from the id of the step that defines an inner procedure. No procedure id contains it.</summary>
     public const char Within = '~';
 
-    public ProcedureHead Of(string step) =>
+    public ProcedureHead Get(string step) =>
         new($"{Id}{Within}{step}", $"{VersionId}{Within}{step}", Version, $"{Prefix}{Within}", Class);
 }
 

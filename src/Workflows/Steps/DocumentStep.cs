@@ -61,7 +61,7 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
         var atDecision = context.CompetenceBefore;
         var atSigning = context.Competence;
         if ((atDecision.Decider, atDecision.DeciderBody) != (atSigning.Decider, atSigning.DeciderBody))
-            errors.Add(Document.DateField ?? "", atSigning.InWords(context.On, context.Facts.Organisations));
+            errors.Add(Document.DateField ?? "", atSigning.Describe(context.On, context.Facts.Organisations));
     }
 }
 

@@ -27,7 +27,7 @@ public abstract partial record HumanStep
     /// Returns the day on which the current work is completed automatically, with the values that it has; null: it waits for a person.
     /// </summary>
     internal virtual DateOnly? AutomaticCompletionDate(StepContext context) =>
-        Outcomes.Select(outcome => outcome.ByItself?.Of(InitialValues(context)).Day).Min();
+        Outcomes.Select(outcome => outcome.ByItself?.Evaluate(InitialValues(context)).Day).Min();
 
     /// <summary>
     /// Returns the case's values before anybody has typed anything. The form then holds the values that were given when the work opened.
@@ -348,6 +348,6 @@ public abstract partial record HumanStep
     internal Part? Part(string? id) => Parts.FirstOrDefault(part => part.Id == id) ?? Parts.FirstOrDefault();
 
     /// <summary>Returns the step with the fields and event date of one of its parts.</summary>
-    internal HumanStep In(Part? part) =>
+    internal HumanStep ForPart(Part? part) =>
         part is null ? this : this with { Fields = part.Fields, EventDate = part.EventDate };
 }

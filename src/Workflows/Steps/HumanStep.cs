@@ -80,7 +80,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     }
 
     /// <summary>Returns the id of an outcome or port as people without access see it.</summary>
-    public string Told(string outcome) =>
+    public string RedactOutcome(string outcome) =>
         Outcome(outcome) is { } found && found.Class.IsNeedToKnow() ? InPlaceOf(found).Id : outcome;
 
     /// <summary>

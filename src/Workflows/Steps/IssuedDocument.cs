@@ -130,7 +130,7 @@ public sealed record IssuedDocument(
         if (NumberField is not { } field || data.ValueKind != JsonValueKind.Object)
             return data;
         if (context.Given is { } fromOutside)
-            return With(data, field, JsonValue.Create(fromOutside.In(BookOf(context, context.On))));
+            return With(data, field, JsonValue.Create(fromOutside.Format(BookOf(context, context.On))));
         if (Rows is not { } rows)
             return HasNumber(data) ? data : With(data, field, JsonValue.Create(NextNumber(context, context.On)));
         if (
@@ -170,11 +170,11 @@ public sealed record IssuedDocument(
         var papers = Rows is null
             ? [(Path: number, Json: form)]
             : Value
-                .At(form, Rows)
+                .GetValue(form, Rows)
                 .Items.OfType<ObjectValue>()
                 .Select((row, at) => (Path: $"{Rows}[{at}].{number}", row.Json));
         return from paper in papers
-            where string.IsNullOrWhiteSpace(Value.At(paper.Json, number).Print())
+            where string.IsNullOrWhiteSpace(Value.GetValue(paper.Json, number).Print())
             let day = TypedDay.Read(Value.TextAt(paper.Json, date))
             where day is not null
             select (paper.Path, day.Value);
@@ -274,7 +274,7 @@ public sealed record IssuedDocument(
             var book = BookOf(context, day);
             if (context.Facts.LastDayBefore(book, PaperNumbers.SerialOf(number)) is not { } last || last <= day)
                 continue;
-            var written = PaperNumbers.InFull(number, book.Series);
+            var written = PaperNumbers.FormatInFull(number, book.Series);
             yield return new(
                 $"Số {written} ghi ngày {day.Print()}, nhưng sổ đã có số nhỏ hơn ghi ngày {last.Print()}. Đề nghị xem lại số và ngày.",
                 $"Number {written} is dated {day.Print()}, but a lower number is dated {last.Print()}. Check the number and the date."
@@ -359,7 +359,7 @@ public sealed record IssuedDocument(
         if (context.Given is { } given)
         {
             var day = DateField is null ? given.Date : context.On;
-            yield return (NumberField ?? "number", given.In(BookOf(context, day)), day);
+            yield return (NumberField ?? "number", given.Format(BookOf(context, day)), day);
             yield break;
         }
         if (NumberField is not { } field)

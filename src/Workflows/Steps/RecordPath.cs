@@ -31,7 +31,7 @@ public sealed record RecordPath(string Path, string Type, Text Label)
     public Value Read(Value stored) => IsShare && stored.Number is { } share ? Value.Share(share, 1) : stored;
 
     /// <summary>Returns the path for one item of the list.</summary>
-    internal RecordPath Of(string id, Text name) =>
+    internal RecordPath ForItem(string id, Text name) =>
         this with
         {
             EachOf = null,

@@ -22,7 +22,7 @@ internal sealed record StepContext
         this.run = run;
         Item = item;
         Part = step.Part(item?.Part);
-        Step = StepDay.AddTo(step.In(Part), run.Definition);
+        Step = StepDay.AddTo(step.ForPart(Part), run.Definition);
     }
 
     /// <summary>The step as it applies now. For a step with parts, it has the fields and the event date of the current part.</summary>

@@ -14,17 +14,17 @@ public static class StepDay
     };
 
     /// <summary>Returns the day that a form gives for its step. Null: it gives none, so only the day of entry is known.</summary>
-    public static DateOnly? In(JsonElement form, HumanStep step)
+    public static DateOnly? Find(JsonElement form, HumanStep step)
     {
         var fields = step.Parts.Select(part => part.EventDate).Append(step.EventDate ?? FieldId).OfType<string>();
-        return fields.Select(field => Value.At(form, field).Day).LastOrDefault(day => day is not null)
+        return fields.Select(field => Value.GetValue(form, field).Day).LastOrDefault(day => day is not null)
             ?? OfLastPaper(form, step);
     }
 
     /// <summary>A step that issues a paper for each row of its form was done with the last of them.</summary>
     internal static DateOnly? OfLastPaper(JsonElement form, HumanStep step) =>
         step.Issues is { Rows: { } rows, DateField: { } field }
-            ? Value.At(form, rows).Items.OfType<ObjectValue>().Max(row => Value.At(row.Json, field).Day)
+            ? Value.GetValue(form, rows).Items.OfType<ObjectValue>().Max(row => Value.GetValue(row.Json, field).Day)
             : null;
 
     /// <summary>Returns the step with a field for its day, if it needs one and has none.</summary>

@@ -31,7 +31,7 @@ public sealed record StepDeadline(
     internal ReminderPlan Plan => new(Schedule, Remind, Ladder);
 
     internal DateOnly? StartFor(IValues values) =>
-        (When.FirstOrDefault(start => start.When.Holds(values))?.From ?? From)?.Of(values).Day;
+        (When.FirstOrDefault(start => start.When.Holds(values))?.From ?? From)?.Evaluate(values).Day;
 
     internal Duration? LengthFor(IValues values) =>
         Lasts.FirstOrDefault(length => length.When?.Holds(values) != false)?.Length;

@@ -5,7 +5,7 @@ internal static class StepDefaults
 {
     private static readonly JsonElement ByType = Load();
 
-    public static string? Of(string typeName) =>
+    public static string? Find(string typeName) =>
         ByType.TryGetProperty(typeName, out var content) ? content.GetRawText() : null;
 
     private static JsonElement Load()

@@ -55,12 +55,12 @@ public sealed record StepKind
     public ImmutableArray<RecordPath> Paths { get; init; } = [];
 
     /// <summary>The key of the step's short form in a scenario ("vote"), for <see cref="HumanStep.ApplyShortForm"/>; null: it has no short form.</summary>
-    public string? ToldAs { get; init; }
+    public string? ShortFormKey { get; init; }
 
     /// <summary>The properties that a new step starts with, as JSON; null: none.</summary>
     public string? Fresh
     {
-        get => field ?? StepDefaults.Of(TypeName);
+        get => field ?? StepDefaults.Find(TypeName);
         init;
     }
     public ImmutableArray<StepInput> Inputs { get; init; } = [];

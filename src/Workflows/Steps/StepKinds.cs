@@ -44,5 +44,5 @@ public static class StepKinds
     private static readonly FrozenDictionary<string, StepKind> ByType = All.ToFrozenDictionary(kind => kind.TypeName);
 
     /// <summary>The kind of an activity type; null: this product does not run it.</summary>
-    public static StepKind? Of(string typeName) => ByType.GetValueOrDefault(typeName);
+    public static StepKind? Find(string typeName) => ByType.GetValueOrDefault(typeName);
 }

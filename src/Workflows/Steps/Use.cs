@@ -163,7 +163,7 @@ public sealed record RuleUse(string Path, string Id, Type Content) : Use(Path);
 /// <summary>A name that is either a rule id or a path of the case.</summary>
 public sealed record EitherUse(string Path, string Named, Type Content) : Use(Path)
 {
-    public Use In(Definition definition) =>
+    public Use Choose(Definition definition) =>
         definition.Nodes.ContainsKey(Named.Split('.')[0])
             ? new LookUse(Path, [Reference.Path(Named)], [])
             : new RuleUse(Path, Named, Content);

@@ -64,7 +64,7 @@ public static class Eligibility
         on <= Sanctions.NoPostUntil(person.Sanctions(), person.Months);
 
     private static bool IsSuspended(Purpose purpose, BarFacts person) =>
-        person.Member() is { } record && IsSuspended(purpose, RollMember.Of(record));
+        person.Member() is { } record && IsSuspended(purpose, RollMember.From(record));
 
     /// <summary>
     /// A prosecuted committee member stays in Party activity (22-QĐ/TW, art. 28.2), so may still sponsor.

@@ -56,7 +56,7 @@ public static class MeetingCounting
                     )
                     : Sentence(
                         $"Có {size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
-                        $"No quorum: {Plural.Of(size, "eligible voter")}, at least {minimum} needed."
+                        $"No quorum: {Plural.Format(size, "eligible voter")}, at least {minimum} needed."
                     )
             );
         var needed = quorum?.VotesNeeded(size) ?? 1;

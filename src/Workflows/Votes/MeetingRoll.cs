@@ -28,7 +28,7 @@ public static class RollStates
     /// <summary>The states that come from the register.</summary>
     public static readonly ImmutableArray<string> Known = [Exempt, Elsewhere, Suspended];
 
-    public static Text Of(string state) => Words[state];
+    public static Text Describe(string state) => Words[state];
 
     /// <summary>
     /// Returns the state that the register already knows, for a member who is not expected to come. Null: somebody has to enter the state.
@@ -65,7 +65,7 @@ public sealed record MeetingRoll(ImmutableArray<RollRow> Rows)
     /// <summary>The most meetings in a row that one member has missed.</summary>
     public int LongestAbsence => Rows.Select(row => row.Missed).DefaultIfEmpty().Max();
 
-    public Attendance Attendance => new([.. Of(RollStates.Present)], [.. Of(RollStates.Excused)]);
+    public Attendance Attendance => new([.. ListMembers(RollStates.Present)], [.. ListMembers(RollStates.Excused)]);
 
     /// <summary>Sets how many meetings in a row each member has missed. The count of a member who was not expected stays the same.</summary>
     /// <param name="before">the counts after the previous meeting; a member who is not listed had missed none</param>
@@ -84,7 +84,7 @@ public sealed record MeetingRoll(ImmutableArray<RollRow> Rows)
             ),
         ]);
 
-    private IEnumerable<PersonId> Of(string state) =>
+    private IEnumerable<PersonId> ListMembers(string state) =>
         Rows.Where(row => row.State == state).Select(row => row.Member.Person);
 
     private int Count(string state) => Rows.Count(row => row.State == state);

@@ -5,7 +5,7 @@ namespace Procedures.Votes;
 public sealed record NeededRow(string Counted, int Needed)
 {
     /// <summary>One row for all bases that need the same: more than half of 14 and of 15 is 8.</summary>
-    public static ImmutableArray<NeededRow> Of(Threshold threshold, int least, int most) =>
+    public static ImmutableArray<NeededRow> List(Threshold threshold, int least, int most) =>
         [
             .. Enumerable
                 .Range(least, Math.Max(0, most - least + 1))

@@ -53,7 +53,7 @@ public sealed record RollMember(
     internal bool Prosecuted { get; init; }
 
     /// <summary>Creates a roll member from the register's record.</summary>
-    public static RollMember Of(MemberRecord record) =>
+    public static RollMember From(MemberRecord record) =>
         new(
             record.Id,
             record.Name,
@@ -70,7 +70,7 @@ public sealed record RollMember(
         };
 
     /// <summary>Creates the holder of a seat, without what the register says of them.</summary>
-    internal static RollMember Of(BodyMember seat) =>
+    internal static RollMember From(BodyMember seat) =>
         new(
             seat.Person,
             seat.Name,
@@ -125,19 +125,19 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
     /// are here only temporarily never count.
     /// </summary>
     /// <param name="concerned">whom the case is about</param>
-    public static VoteBase OfCell(
+    public static VoteBase ForCell(
         WhoCounts rule,
         IEnumerable<RollMember> roll,
         DateOnly on,
         Attendance attendance,
         PersonId? concerned = null
     ) =>
-        Of(roll, attendance, (member, absent) =>
+        Compute(roll, attendance, (member, absent) =>
             Eligibility.WhyNotCountedInCell(member, rule, on, attendance, absent, concerned)
         );
 
     /// <param name="reasonFor">why a member is left out when absent (true) or present (false); null: the member counts</param>
-    private static VoteBase Of(
+    private static VoteBase Compute(
         IEnumerable<RollMember> roll,
         Attendance attendance,
         Func<RollMember, bool, string?> reasonFor
@@ -172,7 +172,7 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
         IEnumerable<RollMember> roll,
         DateOnly on
     ) =>
-        !OfCell(rule, roll, on, Attendance.Of(counted))
+        !ForCell(rule, roll, on, Attendance.From(counted))
             .Counted.Select(member => member.Member)
             .Except(excluded)
             .ToHashSet()
@@ -180,18 +180,18 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
 
     /// <summary>The base of a committee while nobody knows who came.</summary>
     /// <param name="concerned">whom the case is about</param>
-    public static VoteBase OfCommittee(WhoCounts rule, IEnumerable<RollMember> members, PersonId? concerned = null) =>
-        OfCommittee(rule, members, Attendance.Unknown, concerned);
+    public static VoteBase ForCommittee(WhoCounts rule, IEnumerable<RollMember> members, PersonId? concerned = null) =>
+        ForCommittee(rule, members, Attendance.Unknown, concerned);
 
     /// <summary>The base of a committee: its members, present or not, except those whom the rule leaves out.</summary>
-    internal static VoteBase OfCommittee(
+    internal static VoteBase ForCommittee(
         WhoCounts rule,
         IEnumerable<RollMember> members,
         Attendance attendance,
         PersonId? concerned
     )
     {
-        var @base = Of(members, attendance, (member, absent) =>
+        var @base = Compute(members, attendance, (member, absent) =>
             Eligibility.WhyNotCountedInCommittee(member, rule, absent, concerned)
         );
         return @base with { Committee = true };

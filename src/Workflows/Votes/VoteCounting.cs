@@ -37,10 +37,10 @@ public static class VoteCounting
             );
         if (sheet.Present > @base)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "present",
                     $"Có mặt {sheet.Present} nhưng chỉ {@base} đồng chí được tính. Đồng chí chỉ ghi số có mặt trong những người được tính.",
-                    $"You entered {sheet.Present} present, but only {Plural.Of(@base, "member is", "members are")} eligible to vote. Count only eligible voters."
+                    $"You entered {sheet.Present} present, but only {Plural.Format(@base, "member is", "members are")} eligible to vote. Count only eligible voters."
                 )
             );
 
@@ -151,10 +151,10 @@ public static class VoteCounting
         var sum = (long)sheet.For + sheet.Against + noOpinion;
         if (sum != sheet.Present)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     FieldOfWrongSum(sheet),
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} + không có ý kiến {noOpinion} = {sum}, phải bằng số có mặt {sheet.Present}. Đồng chí đếm lại thẻ.",
-                    $"{sheet.For} for, {sheet.Against} against and {Plural.Of(noOpinion, "abstention")} add up to {sum}, but the number present is {sheet.Present}. Count the votes again."
+                    $"{sheet.For} for, {sheet.Against} against and {Plural.Format(noOpinion, "abstention")} add up to {sum}, but the number present is {sheet.Present}. Count the votes again."
                 )
             );
     }
@@ -186,31 +186,31 @@ public static class VoteCounting
 
         if (sheet.Issued > sheet.Present)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "issued",
                     $"Phát ra {sheet.Issued} phiếu nhưng chỉ {sheet.Present} đồng chí có mặt. Đồng chí kiểm tra lại số phiếu phát ra hoặc số có mặt.",
-                    $"{Plural.Of(sheet.Issued.Value, "ballot")} issued, but only {Plural.Of(sheet.Present, "voter")} present. Check both numbers."
+                    $"{Plural.Format(sheet.Issued.Value, "ballot")} issued, but only {Plural.Format(sheet.Present, "voter")} present. Check both numbers."
                 )
             );
         if (sheet.Collected > sheet.Issued)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "collected",
                     $"Thu về {sheet.Collected} phiếu, nhiều hơn {sheet.Issued} phiếu phát ra. Đồng chí đếm lại phiếu thu về.",
-                    $"{Plural.Of(sheet.Collected.Value, "ballot")} collected, but only {sheet.Issued} issued. Count the collected ballots again."
+                    $"{Plural.Format(sheet.Collected.Value, "ballot")} collected, but only {sheet.Issued} issued. Count the collected ballots again."
                 )
             );
         if (sheet.Valid > sheet.Collected)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "valid",
                     $"Hợp lệ {sheet.Valid} phiếu, nhiều hơn {sheet.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
-                    $"{Plural.Of(sheet.Valid.Value, "valid ballot")}, but only {sheet.Collected} collected. Count the valid ballots again."
+                    $"{Plural.Format(sheet.Valid.Value, "valid ballot")}, but only {sheet.Collected} collected. Count the valid ballots again."
                 )
             );
         else if (sheet.Valid is { } valid && (long)sheet.For + sheet.Against != valid)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "valid",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} = {(long)sheet.For + sheet.Against}, phải bằng số phiếu hợp lệ {valid}. Đồng chí kiểm lại phiếu.",
                     $"{sheet.For} for and {sheet.Against} against add up to {(long)sheet.For + sheet.Against}, but the number of valid ballots is {valid}. Count the ballots again."

@@ -37,7 +37,7 @@ public sealed record VoteSheet(
 /// <param name="Path">the field, "valid"; "base" when nobody is entitled to vote</param>
 public sealed record VoteProblem(string Path, string Vi, string En)
 {
-    internal static VoteProblem Of(string path, FormattableString vi, FormattableString en) =>
+    internal static VoteProblem Create(string path, FormattableString vi, FormattableString en) =>
         new(path, FormattableString.Invariant(vi), FormattableString.Invariant(en));
 
     internal static VoteProblem Negative(string path) =>

@@ -112,5 +112,5 @@ public sealed record Attendance(ImmutableHashSet<PersonId> Came, ImmutableHashSe
 
     internal bool CameAtAnyTime(PersonId person) => Came.Contains(person) || CameEarlier.Contains(person);
 
-    internal static Attendance Of(IEnumerable<PersonId> came) => new([.. came], []);
+    internal static Attendance From(IEnumerable<PersonId> came) => new([.. came], []);
 }

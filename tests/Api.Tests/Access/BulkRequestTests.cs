@@ -45,7 +45,7 @@ public sealed class BulkRequestTests(ReachableHost host)
         page.TextOf("h1").ShouldBe("Đã giao tài khoản cho 10 người");
         page.TextOf(".note.soon").ShouldNotBeNull().ShouldEndWith($": {members[1].Name}.");
         Screen.Words(page.Main).ShouldContain($"giữ nguyên: {members[0].Name}.");
-        (await accounts.OfAsync(new PersonId(members[1].Id))).ShouldBeNull();
+        (await accounts.FindByPersonAsync(new PersonId(members[1].Id))).ShouldBeNull();
         (await administrator.GetAsync("/api/outbox?kind=password&state=queued").JsonAsync())
             .Items()
             .Length.ShouldBe(10);

@@ -58,7 +58,7 @@ public sealed class LinkedAccountTests(ProviderHost host) : IClassFixture<Provid
 
         await visitor.PostAsync("/account", "own-device");
 
-        var sessions = await host.Get<SessionStore>().OfAccountAsync(host.Secretary);
+        var sessions = await host.Get<SessionStore>().ListForAccountAsync(host.Secretary);
         sessions.ShouldNotBeEmpty();
         sessions.ShouldAllBe(session => !session.IsOwnDevice && !session.HasSecondFactor);
     }
@@ -98,10 +98,10 @@ public sealed class LinkedAccountTests(ProviderHost host) : IClassFixture<Provid
         await next.SignInAsync(OidcPeer.InManyGroups);
 
         (await Phone.PostAsync(next.Browser, ("code", "12345"))).Errors().ShouldContain("không đúng");
-        (await host.Get<SessionStore>().OfAccountAsync(user))[0].HasSecondFactor.ShouldBeFalse();
+        (await host.Get<SessionStore>().ListForAccountAsync(user))[0].HasSecondFactor.ShouldBeFalse();
         await Phone.PostAsync(next.Browser, ("code", phone.RecoveryCodes[0]));
 
-        (await host.Get<SessionStore>().OfAccountAsync(user))[0].HasSecondFactor.ShouldBeTrue();
+        (await host.Get<SessionStore>().ListForAccountAsync(user))[0].HasSecondFactor.ShouldBeTrue();
     }
 
     [Theory]

@@ -72,7 +72,7 @@ public abstract class SessionTests(AccountsHost host)
         await ShouldBeSignedOutAsync(browser.Client);
 
         await host.ApiClientAsync(host.UserWith("administrator"));
-        (await host.Factory.Services.GetRequiredService<SessionStore>().OfAccountAsync(user)).ShouldBeEmpty();
+        (await host.Factory.Services.GetRequiredService<SessionStore>().ListForAccountAsync(user)).ShouldBeEmpty();
     }
 
     [Fact]

@@ -11,7 +11,7 @@ internal static class ShownSecondFactor
     /// </summary>
     public static async Task ShowSecondFactorAsync(this IServiceProvider services, string userName)
     {
-        var open = await services.GetRequiredService<SessionStore>().OfAccountAsync(userName);
+        var open = await services.GetRequiredService<SessionStore>().ListForAccountAsync(userName);
         foreach (var session in open.Where(session => !session.HasSecondFactor))
             await services.GetRequiredService<Sessions>().MarkSecondFactorAsync(session, passkey: null);
     }

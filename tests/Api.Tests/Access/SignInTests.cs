@@ -163,14 +163,14 @@ public sealed class DemoModeTests
     {
         Should
             .Throw<ConfigurationFaultException>(() =>
-                DemoMode.Of(Configuration(("Demo:Enabled", "true"), ("Public:Url", "https://thutuc.example.vn")))
+                DemoMode.Read(Configuration(("Demo:Enabled", "true"), ("Public:Url", "https://thutuc.example.vn")))
             )
             .Message.ShouldContain("https://thutuc.example.vn");
         Should.Throw<ConfigurationFaultException>(() =>
-            DemoMode.Of(Configuration(("Clock:Start", "2026-01-05T08:00")))
+            DemoMode.Read(Configuration(("Clock:Start", "2026-01-05T08:00")))
         );
-        DemoMode.Of(Configuration(("Demo:Enabled", "true"))).On.ShouldBeTrue();
-        DemoMode.Of(Configuration()).On.ShouldBeFalse();
+        DemoMode.Read(Configuration(("Demo:Enabled", "true"))).On.ShouldBeTrue();
+        DemoMode.Read(Configuration()).On.ShouldBeFalse();
     }
 
     private static IConfiguration Configuration(params (string Key, string Value)[] settings) =>

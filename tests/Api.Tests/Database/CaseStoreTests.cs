@@ -108,7 +108,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var @case = await store.OpenAsync();
         var accept = CompleteCommand(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
-        var key = Idempotency.Of(Secretary.Person!.Value, "/complete", @case.Id + "k", "body"u8);
+        var key = Idempotency.Create(Secretary.Person!.Value, "/complete", @case.Id + "k", "body"u8);
 
         var first = Done(await store.Runner.RunAsync(@case.Id, accept, key));
         var second = Done(await store.Runner.RunAsync(@case.Id, accept, key));
@@ -124,7 +124,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task The_same_opening_sent_eight_times_at_once_opens_one_case()
     {
         var name = "Người xin vào Đảng song song " + Guid.NewGuid();
-        var key = Idempotency.Of(Secretary.Person!.Value, "/api/cases", name, "body"u8);
+        var key = Idempotency.Create(Secretary.Person!.Value, "/api/cases", name, "body"u8);
 
         var results = await Task.WhenAll(
             Enumerable
@@ -216,7 +216,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var item = (await store.OpenAsync("Người Được Đếm")).WorkItems.Values.Single();
 
-        var totals = await store.Get<StepTotalStore>().OfAsync(LeaveProcedure.Id, item.OpenedOn, default);
+        var totals = await store.Get<StepTotalStore>().ListAsync(LeaveProcedure.Id, item.OpenedOn, default);
 
         totals.ShouldContain(total =>
             total.Step == item.Step && total.OpenedOn == item.OpenedOn && total.DoneOn == null
@@ -227,7 +227,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task An_upgrade_folds_a_highland_name_anew_and_keeps_the_words_that_follow_it()
     {
         var @case = await store.OpenAsync("Siu H’Ƀrơi");
-        var number = Folded.Of(@case.Number);
+        var number = Folded.Fold(@case.Number);
         var put = new Statement("update cases set search = $2:text where id = $1:case");
         await store.Store.WriteAsync([put.With(@case.Id, $"{number} siu h’ƀroi chi bo")]);
 
@@ -1138,7 +1138,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         page.Items.Length.ShouldBe(22);
         var name = page.Items[3].Name;
         (
-            await members.ListAsync(store.ScopeOf(Secretary), new MemberFilter(Query: Folded.Of(name)))
+            await members.ListAsync(store.ScopeOf(Secretary), new MemberFilter(Query: Folded.Fold(name)))
         ).Items.ShouldContain(row => row.Name == name);
         (
             await members.ListAsync(

@@ -89,7 +89,7 @@ public abstract class CompanionTests(StoreUnderTest store)
     {
         var first = await store.OpenAsync();
         var companion = await store.OpenAsync();
-        var key = Idempotency.Of(Secretary.Person!.Value, "complete", $"{first.Id}", "{}"u8);
+        var key = Idempotency.Create(Secretary.Person!.Value, "complete", $"{first.Id}", "{}"u8);
 
         await store.Runner.RunUnlessFirstRefusedAsync(
             first.Id,

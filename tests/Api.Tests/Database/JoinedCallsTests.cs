@@ -24,7 +24,7 @@ public sealed class JoinedCallsTests
             .. Enumerable.Range(2, 11).Select(number => Put.With(number, "b")),
         ];
 
-        var joined = JoinedCalls.Of(calls).ToArray();
+        var joined = JoinedCalls.Join(calls).ToArray();
 
         joined.Select(call => call.Values.Length).ShouldBe([2, 1, 16, 4, 2]);
         joined[3]
@@ -35,14 +35,14 @@ public sealed class JoinedCallsTests
             .Where(call => call.Statement != Delete)
             .SelectMany(call => call.Values.OfType<int>())
             .ShouldBe([1, .. Enumerable.Range(2, 11)]);
-        JoinedCalls.Of(calls)[3].Statement.ShouldBeSameAs(joined[3].Statement);
+        JoinedCalls.Join(calls)[3].Statement.ShouldBeSameAs(joined[3].Statement);
     }
 
     [Fact]
     public void Many_inserts_are_sent_as_one_array_per_column()
     {
         var joined = JoinedCalls
-            .Of([.. Enumerable.Range(1, 100).Select(number => Put.With(number, "a"))])
+            .Join([.. Enumerable.Range(1, 100).Select(number => Put.With(number, "a"))])
             .ShouldHaveSingleItem();
 
         joined.Statement.Sql.ShouldBe(
@@ -62,7 +62,7 @@ public sealed class JoinedCallsTests
             second.With(5),
         ];
 
-        var joined = JoinedCalls.Of(calls).ToArray();
+        var joined = JoinedCalls.Join(calls).ToArray();
 
         joined.Select(call => call.Statement.Sql.Split(' ')[2]).ShouldBe(["t", "u", "t", "u"]);
         joined.Select(call => call.Values.Length).ShouldBe([8, 4, 1, 1]);

@@ -85,7 +85,7 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
     }
 
     private Viewer Viewing(Actor actor) =>
-        Viewer.Of(actor.Name, actor.Person!.Value, actor.Name, actor.Name, store.Directory, DemoProvince.Start) with
+        Viewer.Create(actor.Name, actor.Person!.Value, actor.Name, actor.Name, store.Directory, DemoProvince.Start) with
         {
             Now = store.Get<CaseClock>().Now,
         };

@@ -50,7 +50,7 @@ public abstract class ListedRowsTests(StoreUnderTest store, string idType, strin
         foreach (var given in new[] { rows.Reverse(), rows })
             await store.Store.WriteAsync([
                 new Statement($"delete from {table}").With(),
-                .. JoinedCalls.Of(given.Select(row => put.With(row))),
+                .. JoinedCalls.Join(given.Select(row => put.With(row))),
             ]);
 
         var read = new List<object?[]>();

@@ -112,7 +112,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
     internal static Actor Officer => As(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
     internal static Actor Clerk => As(Roles.Clerk, DemoProvince.MainCommittee);
 
-    internal ReadScope ScopeOf(Actor actor) => ReadScope.Of(actor.Person!.Value, Directory, DemoProvince.Start);
+    internal ReadScope ScopeOf(Actor actor) => ReadScope.Create(actor.Person!.Value, Directory, DemoProvince.Start);
 
     internal OpenCase OpenCommand(string? name = null, CaseId? id = null) =>
         new(

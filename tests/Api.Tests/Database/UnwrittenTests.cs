@@ -25,7 +25,7 @@ public sealed class UnwrittenTests
                 }),
         ];
 
-        var unwritten = UnwrittenChanges.Of([.. openings.Select(opening => UnwrittenChanges.Of("rating", [opening]))]);
+        var unwritten = UnwrittenChanges.Combine([.. openings.Select(opening => UnwrittenChanges.From("rating", [opening]))]);
 
         openings.ShouldAllBe(opening =>
             unwritten.Changes(new OtherCaseFact(opening.Id))

@@ -25,7 +25,7 @@ public sealed class PlacingTests(AHost host)
         var definition = WorkflowDocument
             .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")))
             .ToDefinition();
-        var spots = DefaultLayout.Of(definition);
+        var spots = DefaultLayout.Arrange(definition);
         spots.Keys.ShouldBe(definition.Nodes.Keys, ignoreOrder: true);
         spots[definition.First].ShouldBe(new Spot(0, 0));
         foreach (var (id, spot) in spots)
@@ -93,7 +93,7 @@ public sealed class PlacingTests(AHost host)
         );
 
     private static Spot SpotOf(JsonObject step) =>
-        Spot.Of(step["metadata"]!["designer"]!["position"]!.AsObject())!.Value;
+        Spot.FromJson(step["metadata"]!["designer"]!["position"]!.AsObject())!.Value;
 
     private static IEnumerable<string> OverlapsIn(JsonObject workflow)
     {

@@ -309,7 +309,7 @@ public abstract class PublishingTests(AHost host)
         var me = await administrator.GetAsync("/api/me").JsonAsync();
         var person = new PersonId(me.GetProperty("person").GetInt32());
         var tree = services.GetRequiredService<ReferenceDataCache>().Current.Directory;
-        var viewer = Viewer.Of("", person, "", "Quản trị", tree, services.GetRequiredService<CaseClock>().Today);
+        var viewer = Viewer.Create("", person, "", "Quản trị", tree, services.GetRequiredService<CaseClock>().Today);
         var move = new VersionMove(id, version, "Theo bản mới", _ => true);
 
         var results = await Task.WhenAll(

@@ -64,7 +64,7 @@ public sealed class MeetingCalendarTests
 
     private static (Calendar Calendar, CalendarEvent Meeting) Read(CalendarMeeting meeting)
     {
-        var calendar = Calendar.Load(MeetingCalendar.Of(meeting, Sender, Member).Text)!;
+        var calendar = Calendar.Load(MeetingCalendar.Build(meeting, Sender, Member).Text)!;
         return (calendar, calendar.Events.Single());
     }
 }

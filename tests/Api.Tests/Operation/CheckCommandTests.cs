@@ -166,7 +166,7 @@ public sealed class CheckCommandTests : IDisposable
             file.Fault.ShouldBeNull();
             foreach (var (index, leaf) in leaves.Index())
             {
-                var line = file.At($"{leaf.GetPath()}.missing[3]", Severity.Error, "").Line;
+                var line = file.ReportProblem($"{leaf.GetPath()}.missing[3]", Severity.Error, "").Line;
                 text.Split('\n')[line - 1].ShouldContain($"Đảng {index}.");
             }
 
@@ -194,7 +194,7 @@ public sealed class CheckCommandTests : IDisposable
         using var output = new StringWriter { NewLine = "\n" };
         string[] options = strict ? ["--strict"] : [];
         using var line = CommandLine.Read(["check", .. options, folder.File(path), "--day", "2027-01-05"]);
-        var code = CheckCommand.Of(line).Run(output);
+        var code = CheckCommand.Parse(line).Run(output);
         return (code, output.ToString().Replace($"{folder.Path}/", "").TrimEnd().Split('\n'));
     }
 }

@@ -221,7 +221,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         var years = host.Get<CalendarYears>();
         var post = TimersHost.As(Roles.Administrator, DemoProvince.Province);
         var tree = host.Get<ReferenceDataCache>().Current.Directory;
-        var administrator = Viewer.Of("-", post.Person!.Value, "-", post.Name, tree, clock.Today);
+        var administrator = Viewer.Create("-", post.Person!.Value, "-", post.Name, tree, clock.Today);
         var notice = await years.FormAsync(2028) with { Issuer = "Bộ Mẫu", Number = "1/TB", Date = "1/10/2027" };
         try
         {

@@ -87,7 +87,7 @@ public sealed class PlainTextTests(PlainTextTests.Office office, PostgresServer 
         (await Get<OutboxSender>().SendDueAsync()).ShouldBe(OutboxRun.Nothing);
 
         (await outbox.CountWaitingAsync()).ShouldBeGreaterThan(0);
-        Get<PaperQrCodes>().Of(default, "decision", "<div class=\"sign\">").ShouldBeNull();
+        Get<PaperQrCodes>().Render(default, "decision", "<div class=\"sign\">").ShouldBeNull();
         var urgent = (await Get<Doctor>().CheckAsync()).Where(check => check.Urgency == Urgency.Now);
         ((string[])["address", "keys", "backup-copy", "verification"]).ShouldBeSubsetOf(
             urgent.Select(check => check.Id)

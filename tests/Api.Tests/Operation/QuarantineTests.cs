@@ -66,7 +66,7 @@ public abstract class QuarantineTests(StoreUnderTest store) : IAsyncLifetime
         (await CheckAsync()).Urgency.ShouldBe(Urgency.Now);
         await new SetAsideChecks(Store).TryAgainAsync();
         (await RunAsync(Succeed)).ShouldBeEmpty();
-        (await Store.OfAsync(WorkKind.Search, default)).ShouldBeEmpty();
+        (await Store.ListAsync(WorkKind.Search, default)).ShouldBeEmpty();
     }
 
     [Fact]

@@ -41,7 +41,7 @@ public sealed class SetAsideWorkTests(AHost host)
         await timers.Get<DueWork>().RunDueAsync(timers.Clock.Now);
 
         (await timers.StateAsync(damaged.Id)).Version.ShouldBeGreaterThan(damaged.Version);
-        (await timers.Get<SetbackStore>().OfAsync(WorkKind.Deadlines, default)).ShouldBeEmpty();
+        (await timers.Get<SetbackStore>().ListAsync(WorkKind.Deadlines, default)).ShouldBeEmpty();
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class SetAsideWorkTests(AHost host)
 
         var keys = commands.Select(command => new ReroutedCase(new(Guid.NewGuid()), command).Key).ToArray();
 
-        keys.Select(key => ReroutedCase.Of(key).Key).ShouldBe(keys);
+        keys.Select(key => ReroutedCase.From(key).Key).ShouldBe(keys);
         keys.Select(key => key.Split(' ')[1]).ShouldBeUnique();
     }
 }

@@ -137,7 +137,7 @@ public sealed class DisciplinePaperTests
         var province = ScenarioPapers.ProvinceAfter("member-discipline/scenarios/01-added-up-to-a-warning.json");
         var @case = province.Cases[0];
         var paper = SimulatedPapers
-            .Of(province, ScenarioPapers.Citations)
+            .List(province, ScenarioPapers.Citations)
             .First(printed => printed.Paper.Definition.Code == "KL-8")
             .Paper;
         var issuingEntry = @case.Entries.Single(entry => entry.Number == paper.Entry);
@@ -156,7 +156,7 @@ public sealed class DisciplinePaperTests
     {
         var province = ScenarioPapers.ProvinceAfter("member-discipline/scenarios/10-expelled.json");
         var (_, decision, writer) = SimulatedPapers
-            .Of(province, ScenarioPapers.Citations)
+            .List(province, ScenarioPapers.Citations)
             .Last(printed => printed.Paper.Definition.Code == "KL-8");
         var amendment = new PaperAmendment(decision.Number!, "200", "20", "Gõ nhầm");
         var correction = decision with { Correction = new(decision, amendment.Reason, Step: null, amendment) };

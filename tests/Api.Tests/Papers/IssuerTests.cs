@@ -73,11 +73,11 @@ public sealed class IssuerTests
     public void A_paper_of_an_edition_without_a_revision_keeps_its_body()
     {
         var province = ScenarioPapers.ProvinceAfter("training-course/scenarios/27-certificates.json");
-        var decision = SimulatedPapers.Of(province, ScenarioPapers.Citations, province.Cases[0]).First().Paper;
+        var decision = SimulatedPapers.List(province, ScenarioPapers.Citations, province.Cases[0]).First().Paper;
         var state = PaperPrinter.AsOf(province.Cases[0].Entries, decision.Entry);
 
-        MergeFieldRevisions.Of(Shipped.None).ShouldBe(MergeFieldRevision.First);
-        MergeFieldRevisions.Of(ScenarioPapers.Files.Shipped).ShouldBe(Enum.GetValues<MergeFieldRevision>().Max());
+        MergeFieldRevisions.Detect(Shipped.None).ShouldBe(MergeFieldRevision.First);
+        MergeFieldRevisions.Detect(ScenarioPapers.Files.Shipped).ShouldBe(Enum.GetValues<MergeFieldRevision>().Max());
         new PaperSigner(decision, state, province.Organisations).Behalf.ShouldBe("T/M ĐẢNG ỦY");
         new PaperSigner(decision, state, province.Organisations) { IsOfFirstRevision = true }.Behalf.ShouldBe(
             "T/M BAN THƯỜNG VỤ"
@@ -113,7 +113,7 @@ public sealed class IssuerTests
     /// <summary>Null if the paper's organisation has no such body.</summary>
     private static Issuer? IssuerNamed(string name, ScenarioPapers.ScenarioPaper paper)
     {
-        var committeeName = CommitteeNames.Of(paper.Tree.NameOf(paper.Issuer)).ToUpperInvariant();
+        var committeeName = CommitteeNames.GetName(paper.Tree.NameOf(paper.Issuer)).ToUpperInvariant();
         var isProvince = paper.Issuer == paper.Tree.Root;
         if (name.StartsWith("ĐẠI HỘI", StringComparison.Ordinal))
             return new("ĐH", "ĐOÀN CHỦ TỊCH", "BAN KIỂM PHIẾU", "CHI BỘ", "BAN CHẤP HÀNH");

@@ -45,7 +45,7 @@ public sealed class PaperPartyTests
         var province = ScenarioPapers.ProvinceAfter(OfSecretary);
         var @case = province.Cases[0];
         var decision = SimulatedPapers
-            .Of(province, ScenarioPapers.Citations)
+            .List(province, ScenarioPapers.Citations)
             .First(printed => printed.Paper.Definition.Code == "KL-8")
             .Paper;
         var deputy = province.Organisations.PostAt(decision.Issuer, Roles.CellDeputy, decision.Date).Single();
@@ -66,7 +66,7 @@ public sealed class PaperPartyTests
             """ "clock": "2026-10-01" """,
             """{ "do": "open" }, { "do": "complete", "step": "meeting" }"""
         );
-        var paper = SimulatedPapers.Of(run.Province, ScenarioPapers.Citations).First().Paper;
+        var paper = SimulatedPapers.List(run.Province, ScenarioPapers.Citations).First().Paper;
         var entry = run.Case!.Entries.Single(made => made.Number == paper.Entry);
         var secretary = run.Province.Organisations.PostAt(paper.Issuer, Roles.CellSecretary, paper.Date).Single();
         var tree = run.Province.Organisations.Replacing([], [secretary.EndedBefore(paper.Date)]);
@@ -111,7 +111,7 @@ public sealed class PaperPartyTests
         var printed = PaperParties.WithoutAddressee(marked, "Chi bộ Mẫu");
 
         FreePassages.PlainText(printed).ShouldBe($"Kính gửi: {expected}");
-        BlankMarks.In(printed).Any(place => place.IsBlank).ShouldBe(expected == TemplateCatalogue.Blank);
+        BlankMarks.List(printed).Any(place => place.IsBlank).ShouldBe(expected == TemplateCatalogue.Blank);
     }
 
     [Fact]

@@ -89,7 +89,7 @@ public sealed class RatingPaperTests
     {
         var province = ScenarioPapers.ProvinceAfter("organisation-rating/scenarios/07-a-leader-was-disciplined.json");
         var rated = province.Cases.First(@case => @case.Definition.Id == "organisation-rating");
-        var papers = SimulatedPapers.Of(province, ScenarioPapers.Citations, rated).Select(printed => printed.Paper);
+        var papers = SimulatedPapers.List(province, ScenarioPapers.Citations, rated).Select(printed => printed.Paper);
         var minutes = papers.Where(paper => paper.Definition.Code == "BB-KP").ToArray();
 
         minutes.Select(paper => ListedCases.IsRepeated(paper, minutes)).ShouldBe([true, false]);
@@ -122,7 +122,7 @@ public sealed class RatingPaperTests
             .ShouldHaveSingleItem();
 
         total["count"].ShouldBe(1);
-        total["share"].ShouldBe(Percent.Of(1, 1));
+        total["share"].ShouldBe(Percent.Format(1, 1));
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class RatingPaperTests
     {
         var province = ScenarioPapers.ProvinceAfter("member-rating/scenarios/01-typed-three-days-later.json");
         var rated = province.Cases.Single(@case => @case.Definition.Id == "member-rating");
-        var papers = SimulatedPapers.Of(province, ScenarioPapers.Citations, rated).Select(printed => printed.Paper);
+        var papers = SimulatedPapers.List(province, ScenarioPapers.Citations, rated).Select(printed => printed.Paper);
         var own = papers.Single(paper => paper.Definition.Code == "BC-XL");
         var ofAnotherCell = own with { Issuer = new(own.Issuer.Value + 1) };
 

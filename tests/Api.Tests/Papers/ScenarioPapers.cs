@@ -60,7 +60,7 @@ internal static class ScenarioPapers
     public static SimulatedProvince ProvinceAfter(string file)
     {
         var scenario = Scenario.Read(File.ReadAllText(Path.Combine(Folder, file)));
-        return ScenarioRun.Of(scenario, scenario.Cases[0], Tables, All).Province;
+        return ScenarioRun.Run(scenario, scenario.Cases[0], Tables, All).Province;
     }
 
     public static ScenarioRun Run(string procedure, string given, string steps)
@@ -68,7 +68,7 @@ internal static class ScenarioPapers
         var scenario = Scenario.Read(
             $$"""{ "specification": 0, "name": "papers", "procedure": "{{procedure}}", "cases": [ { "name": "papers", "given": { {{given}} }, "steps": [ {{steps}} ] } ] }"""
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Tables, All);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Tables, All);
         run.Failures.ShouldBeEmpty();
         return run;
     }
@@ -76,7 +76,7 @@ internal static class ScenarioPapers
     public static IReadOnlyList<ScenarioPaper> Of(string file)
     {
         var scenario = Scenario.Read(File.ReadAllText(Path.Combine(Folder, file)));
-        var runs = scenario.Cases.Select(variant => ScenarioRun.Of(scenario, variant, Tables, All));
+        var runs = scenario.Cases.Select(variant => ScenarioRun.Run(scenario, variant, Tables, All));
         return [.. runs.SelectMany(run => Printed(run.Province))];
     }
 
@@ -86,8 +86,8 @@ internal static class ScenarioPapers
         var scenario = Scenario.Read(File.ReadAllText(file));
         foreach (var variant in scenario.Cases)
         {
-            var ground = ScenarioGround.Of(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Tables);
-            var run = ScenarioRun.Of(scenario, variant, ground, All, checksReplay: false);
+            var ground = ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Tables);
+            var run = ScenarioRun.Run(scenario, variant, ground, All, checksReplay: false);
             run.Failures.ShouldBeEmpty($"{file}: {variant.Name}");
             if (run.Case is { } open)
                 CompleteWithExamples(run.Province, open);
@@ -127,7 +127,7 @@ internal static class ScenarioPapers
     public static List<ScenarioPaper> Printed(SimulatedProvince province) =>
         [
             .. SimulatedPapers
-                .Of(province, Citations)
+                .List(province, Citations)
                 .Select(printed => new ScenarioPaper(
                     printed.Procedure,
                     printed.Paper.Definition.Code,

@@ -145,7 +145,7 @@ public sealed class ShippedTemplateTests
     {
         var printed = ScenarioPapers.Templates.PrintMarked(paper.Template, paper.Writer.Build());
         var blanks = BlankMarks
-            .In(printed)
+            .List(printed)
             .Where(place => place.IsBlank && paper.HasReviewPage)
             .Where(place => place.IsLiteral || MayBeAsked.IsMatch(place.Name));
         foreach (var place in blanks.Reverse())

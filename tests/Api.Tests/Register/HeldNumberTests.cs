@@ -80,7 +80,7 @@ public abstract class HeldNumberTests(StoreUnderTest store)
     {
         var history = await new FactLoader(Database.Reader(), Now).HistoryAsync(new(person));
         var row = history[^1] with { Record = history[^1].Record with { MemberNumber = number }, RecordedAt = Now };
-        return [.. RegisterRows.Of(history, [row], store.Get<ReferenceDataCache>().Current.Directory, Now)];
+        return [.. RegisterRows.BuildCalls(history, [row], store.Get<ReferenceDataCache>().Current.Directory, Now)];
     }
 
     private Task<int[]> IssueCardAsync(int person, string number)

@@ -411,7 +411,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             store.Get<TwoPersonRule>()
         );
         var holder = StoreUnderTest.Holder(Roles.ProvincialOrganisationOfficer, store.Directory.Root);
-        var officer = Viewer.Of("", holder.Person, "", holder.Name, store.Directory, DemoProvince.Start);
+        var officer = Viewer.Create("", holder.Person, "", holder.Name, store.Directory, DemoProvince.Start);
         var @case = await store.OpenAsync();
         var from = StoreUnderTest.Cell;
         var into = store

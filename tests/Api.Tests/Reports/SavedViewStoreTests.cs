@@ -25,7 +25,7 @@ public abstract class SavedViewStoreTests(StoreUnderTest store)
         await Views.DeleteAsync(view.Id, default);
 
         (await Views.TryChangeAsync(view, default)).ShouldBeFalse();
-        (await Views.OfAsync(view.Owner, _ => false, default)).ShouldBeEmpty();
+        (await Views.ListAsync(view.Owner, _ => false, default)).ShouldBeEmpty();
     }
 
     private static SavedView NewView(int owner) =>

@@ -154,7 +154,7 @@ public sealed class YearTests(Installations installations) : IClassFixture<Insta
 
     private static async Task<YearView> YearAsync(Installation office, OrganisationId unit, int? year = null) =>
         (
-            await office.Get<YearQueries>().OfAsync(office.Administrator, unit.Value, year, Language.Vietnamese)
+            await office.Get<YearQueries>().FindAsync(office.Administrator, unit.Value, year, Language.Vietnamese)
         ).ShouldNotBeNull();
 
     private static async Task EnterAsync(

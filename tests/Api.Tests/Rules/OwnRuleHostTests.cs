@@ -32,7 +32,7 @@ public abstract class OwnRuleHostTests
     private protected static Viewer As(TimersHost host, string role, OrganisationId? organisation = null)
     {
         var post = TimersHost.As(role, organisation ?? DemoProvince.Province);
-        return Viewer.Of(
+        return Viewer.Create(
             "-",
             post.Person!.Value,
             "-",
@@ -88,7 +88,7 @@ public abstract class OwnRuleHostTests
         var editor = As(host, Roles.ProvincialOrganisationHead);
 
         var (preview, refused) = await host.Get<OverridePreviews>()
-            .OfAsync(editor, "rule", Hold, "", request, Language.Vietnamese);
+            .PreviewAsync(editor, "rule", Hold, "", request, Language.Vietnamese);
         refused.ShouldBeNull();
         preview!.After.ShouldBe(
             "Lễ kết nạp trong 20 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026)"
@@ -161,7 +161,7 @@ public abstract class OwnRuleHostTests
             .Value!.ShouldHaveSingleItem()
             .Known.ShouldBeFalse();
         (await exchange.ImportAsync(editor, "quy-dinh.json", file, null, null)).ShouldBe(1);
-        commune.Get<ReferenceDataCache>().Current.Rules.At(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
+        commune.Get<ReferenceDataCache>().Current.Rules.GetValue(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
 
         (
             await commune
@@ -175,8 +175,8 @@ public abstract class OwnRuleHostTests
                 )
         ).Refusal.ShouldBeNull();
         var rules = commune.Get<ReferenceDataCache>().Current.Rules;
-        rules.At(Hold, new(2026, 2, 28)).Duration.Duration.Amount.ShouldBe(20);
-        rules.At(Hold, new(2026, 3, 1)).Duration.Duration.Amount.ShouldBe(30);
+        rules.GetValue(Hold, new(2026, 2, 28)).Duration.Duration.Amount.ShouldBe(20);
+        rules.GetValue(Hold, new(2026, 3, 1)).Duration.Duration.Amount.ShouldBe(30);
     }
 
     private protected static JsonElement With(JsonElement form, string field, JsonNode value)
@@ -232,8 +232,8 @@ public sealed class PostgresOwnRuleHostTests(PostgresServer server) : OwnRuleHos
             );
 
         var rules = (await other.Get<ReferenceDataCache>().RefreshAsync()).Rules;
-        rules.At("vote.cell.admit", new(2026, 1, 31)).Threshold.Threshold.Vi.ShouldBe("ít nhất 2/3");
-        rules.At("vote.cell.admit", new(2026, 2, 1)).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
+        rules.GetValue("vote.cell.admit", new(2026, 1, 31)).Threshold.Threshold.Vi.ShouldBe("ít nhất 2/3");
+        rules.GetValue("vote.cell.admit", new(2026, 2, 1)).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
         var rule = (
             await other.Get<OverrideQueries>().FindAsync(editor, "rule", "vote.cell.admit", Language.Vietnamese)
         )!;

@@ -68,7 +68,7 @@ internal static class Filler
             );
             var rows = new StepRows(cipher: new());
             rows.AddEntry(after.Id, entry, head);
-            rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, before is null), now);
+            rows.AddProjected(after, entry, Projection.Compute(before, after, entry, definition, path, before is null), now);
             calls.AddRange(rows.Calls);
             head = rows.Head;
             before = after;
@@ -79,7 +79,7 @@ internal static class Filler
         last.AddSubject(
             null,
             before!,
-            SubjectKeys.Of(open.Subject, host.Get<SettingStore>().SubjectKey),
+            SubjectKeys.Create(open.Subject, host.Get<SettingStore>().SubjectKey),
             isNamesake: false
         );
         calls.AddRange(

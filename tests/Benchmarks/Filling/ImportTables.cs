@@ -24,7 +24,7 @@ internal static partial class ImportTables
             if (call.Statement == StepStatements.DropDrafts)
                 continue;
             var (statement, keyLength) = keyLengths.FirstOrDefault(entry =>
-                entry.Key == call.Statement || entry.Key.OfNew() == call.Statement
+                entry.Key == call.Statement || entry.Key.ForNew() == call.Statement
             );
             if (statement is null)
                 throw new InvalidOperationException($"No open case writes this: {call.Statement.Sql}");

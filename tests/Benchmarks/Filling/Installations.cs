@@ -134,7 +134,7 @@ internal sealed class Installations(Databases databases)
         {
             Absences = [],
             Records = province.Congresses(),
-            MemberRecords = DemoRatings.Of(province.Members()).Where(rating => rating.Record.From.Year == lastYear),
+            MemberRecords = DemoRatings.Build(province.Members()).Where(rating => rating.Record.From.Year == lastYear),
         };
         await host.Get<BulkRegister>().WriteAsync(seed);
     }

@@ -80,7 +80,7 @@ internal static class TenfoldJobs
     {
         var tree = host.ReferenceData.Directory;
         var officer = Host.Province.Positions.First(post => post.Role == Roles.ProvincialOrganisationOfficer);
-        var viewer = Viewer.Of("", officer.Person, "", officer.Name, tree, Morning.Day);
+        var viewer = Viewer.Create("", officer.Person, "", officer.Name, tree, Morning.Day);
         // two cells of one committee cannot have the same name
         var cell = tree.All.Last(unit =>
             tree.TypeAt(unit.Id, Morning.Day) == OrganisationTypes.Cell

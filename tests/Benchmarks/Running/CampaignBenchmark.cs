@@ -77,7 +77,7 @@ internal static class CampaignBenchmark
         var sample = new Sample();
         var queries = host.Get<CampaignQueries>();
         var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
-        var viewer = Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
+        var viewer = Viewer.Create("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
         for (var i = 0; i < WarmUpRounds + Rounds; i++)
         {
             var requestStart = Stopwatch.GetTimestamp();

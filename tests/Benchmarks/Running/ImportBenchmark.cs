@@ -24,7 +24,7 @@ internal static class ImportBenchmark
         await host.SeedAsync();
         var directory = host.ReferenceData.Directory;
         var officer = directory.PostAt(directory.Root, Roles.ProvincialOrganisationOfficer, host.Clock.Today).First();
-        var viewer = Viewer.Of("officer", officer.Person, "officer", officer.Name, directory, host.Clock.Today);
+        var viewer = Viewer.Create("officer", officer.Person, "officer", officer.Name, directory, host.Clock.Today);
         var path = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
         try
         {

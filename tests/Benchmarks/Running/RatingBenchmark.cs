@@ -219,6 +219,6 @@ internal static class RatingBenchmark
     private static Viewer ViewerOf(string role, Host host)
     {
         var post = PostOf(role, host);
-        return Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
+        return Viewer.Create("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
     }
 }

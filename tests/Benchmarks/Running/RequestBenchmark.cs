@@ -116,7 +116,7 @@ internal static class RequestBenchmark
         );
         await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
         var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
-        var officer = Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
+        var officer = Viewer.Create("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
         NewQuestion[] questions =
         [
             new("Số tiền ủng hộ"),
@@ -144,7 +144,7 @@ internal static class RequestBenchmark
         async Task AnswerBelowAsync(CaseId asking)
         {
             await host.Get<CampaignLauncher>().RunAsync();
-            foreach (var row in await host.Get<AnswerStore>().OfAsync([asking], default))
+            foreach (var row in await host.Get<AnswerStore>().ListAsync([asking], default))
             {
                 if (row.Answer.IsPassedOn)
                 {

@@ -42,7 +42,7 @@ internal static class PartsBenchmark
         {
             var current = command;
             var previous = before;
-            var packed = previous is null ? [] : Packed.Of(CaseJson.WriteUtf8(previous));
+            var packed = previous is null ? [] : Packed.Pack(CaseJson.WriteUtf8(previous));
             var accepted = (Accepted)Decide(previous, current);
             var after = accepted.State;
             var entry = new CaseEntry(
@@ -57,19 +57,19 @@ internal static class PartsBenchmark
             );
             var payload = CaseJson.WriteUtf8(accepted.Events);
             var state = CaseJson.WriteUtf8(after);
-            var (packedPayload, packedState) = (Packed.Of(payload), Packed.Of(state));
+            var (packedPayload, packedState) = (Packed.Pack(payload), Packed.Pack(state));
             table.Row(
                 current is OpenCase ? "open" : previous!.WorkItems.First().Value.Step,
                 previous is null ? "" : Microseconds(() => CaseJson.ReadState(Packed.Open(packed))),
                 Microseconds(() => Decide(previous, current)),
                 Microseconds(() => CaseJson.WriteUtf8(after)),
                 Microseconds(() => CaseJson.WriteUtf8(accepted.Events)),
-                Microseconds(() => (Packed.Of(payload), Packed.Of(state))),
+                Microseconds(() => (Packed.Pack(payload), Packed.Pack(state))),
                 Microseconds(() => (cipher.Encrypt(packedPayload), cipher.Encrypt(packedState))),
                 Microseconds(() =>
                     EventChain.HashOf(after.Id, entry, 1, EventChain.DigestOf(payload), EventChain.Start)
                 ),
-                Microseconds(() => Projection.Of(previous, after, entry, definition, "/1/2/3/", previous is null)),
+                Microseconds(() => Projection.Compute(previous, after, entry, definition, "/1/2/3/", previous is null)),
                 Microseconds(() =>
                 {
                     var rows = new StepRows(cipher: new());
@@ -78,7 +78,7 @@ internal static class PartsBenchmark
                     rows.AddProjected(
                         after,
                         entry,
-                        Projection.Of(previous, after, entry, definition, "/1/2/3/", previous is null),
+                        Projection.Compute(previous, after, entry, definition, "/1/2/3/", previous is null),
                         now
                     );
                     return rows;

@@ -56,7 +56,7 @@ internal sealed class PostgresBaseline(Database database, Trace trace) : Contend
                     [Column.Case]
                 )
             );
-            commits = [.. trace.Commits.Select(calls => JoinedCalls.Of(calls).ToArray())];
+            commits = [.. trace.Commits.Select(calls => JoinedCalls.Join(calls).ToArray())];
             writes =
             [
                 .. commits.Select(calls =>

@@ -203,7 +203,7 @@ internal sealed record BlueprintStep(
 
     internal static BlueprintStep Of(JsonObject activity)
     {
-        var kind = StepKinds.Of(activity["type"]!.GetValue<string>())!;
+        var kind = StepKinds.Find(activity["type"]!.GetValue<string>())!;
         var metadata = activity["metadata"]!.AsObject();
         string[] nonInputs = ["id", "name", "type", "version", "customProperties", "metadata", "en"];
         var inputs = activity

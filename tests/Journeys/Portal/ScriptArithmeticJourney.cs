@@ -64,7 +64,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
         ).ToArray();
         var boxes = string.Concat(ballot.Select(grade => $"<input data-grade='{grade.Grade.Id}'>"));
         var page = await PageWithAsync(
-            $"<div data-ballot='{BallotScriptData.Of(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>"
+            $"<div data-ballot='{BallotScriptData.Serialize(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>"
         );
 
         var scriptResults = await page.EvaluateAsync<string[]>(
@@ -108,7 +108,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             Groups: []
         );
         var page = await PageWithAsync(
-            $"<ul data-quota='{QuotaScriptData.Of(quota, Language.Vietnamese)}'></ul><section></section>"
+            $"<ul data-quota='{QuotaScriptData.Serialize(quota, Language.Vietnamese)}'></ul><section></section>"
         );
 
         var scriptResults = await page.EvaluateAsync<string[]>(

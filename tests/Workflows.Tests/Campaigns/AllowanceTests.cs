@@ -11,16 +11,16 @@ public sealed class AllowanceTests
     [Fact]
     public void The_allowance_is_rounded_down_for_each_group() =>
         Allowance
-            .Of(Fifth, new Dictionary<string, int> { ["leaders"] = 9, ["others"] = 63 }, ["leaders", "others"])
+            .Compute(Fifth, new Dictionary<string, int> { ["leaders"] = 9, ["others"] = 63 }, ["leaders", "others"])
             .ShouldBe(1 + 12);
 
     [Fact]
     public void A_group_of_four_is_counted_with_the_next_of_thirty() =>
         Allowance
-            .Of(Fifth, new Dictionary<string, int> { ["small"] = 4, ["next"] = 30 }, ["small", "next"])
+            .Compute(Fifth, new Dictionary<string, int> { ["small"] = 4, ["next"] = 30 }, ["small", "next"])
             .ShouldBe(6);
 
     [Fact]
     public void Without_any_group_the_allowance_is_zero() =>
-        Allowance.Of(Fifth, new Dictionary<string, int>(), []).ShouldBe(0);
+        Allowance.Compute(Fifth, new Dictionary<string, int>(), []).ShouldBe(0);
 }

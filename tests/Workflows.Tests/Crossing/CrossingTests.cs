@@ -137,7 +137,7 @@ public sealed class CrossingTests(ITestOutputHelper output)
     private static IEnumerable<Course> CoursesOf(string procedure, DateOnly day)
     {
         var ofTargets = CompetenceTargets.All.Select(target => new Course(target));
-        var sanctions = Shipped.Tables.Rules.At("grades.member", day).Grades.Grades;
+        var sanctions = Shipped.Tables.Rules.GetValue("grades.member", day).Grades.Grades;
         return procedure switch
         {
             "member-rating" => ofTargets,

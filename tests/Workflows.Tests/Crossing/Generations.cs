@@ -15,7 +15,7 @@ internal static class Generations
         var days =
             from row in table.GetProperty("rows").EnumerateArray()
             where row.GetProperty("matters").EnumerateArray().Any(matter => matter.ValueEquals(procedure.Matter))
-            from day in Bounds(Value.At(row, "from").Day, Value.At(row, "to").Day)
+            from day in Bounds(Value.GetValue(row, "from").Day, Value.GetValue(row, "to").Day)
             select day;
         var changesOfType = UnitKind
             .All.SelectMany(unit => unit.Built.Organisations.All)
@@ -43,9 +43,9 @@ internal static class Generations
         from file in Directory.EnumerateFiles(Path.Combine(Shipped.Folder, procedure.Id, "scenarios"))
         let scenario = Scenario.Read(File.ReadAllText(file))
         let given = scenario.Cases[0].Given
-        let ground = ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), Shipped.Tables)
+        let ground = ScenarioGround.Create(given.Scene ?? new(), given.Subject ?? new(), Shipped.Tables)
         from @case in ScenarioRun
-            .Of(scenario, scenario.Cases[0], ground, [procedure], checksReplay: false)
+            .Run(scenario, scenario.Cases[0], ground, [procedure], checksReplay: false)
             .Province.Cases
         from rule in @case.State.RulesUsed
         select rule.Split('@')[0];

@@ -237,7 +237,7 @@ public sealed class WhoStartsTests
                 .Select(post => post with { Id = -post.Id, Role = Roles.PropagandaOfficer });
             var posts = tree
                 .AllPosts.Concat(propaganda)
-                .Where(post => tree.Roles.At(tree.TypeAt(post.Organisation, day)).Contains(post.Role));
+                .Where(post => tree.Roles.ListForType(tree.TypeAt(post.Organisation, day)).Contains(post.Role));
             return scene with { Organisations = new(1, tree.All, posts, [], tree.AllSeats) };
         }
     }

@@ -30,14 +30,14 @@ public sealed class CalendarsTests
         new(organisation is { } id ? ATree.Id(id) : null, day, null);
 
     private static bool Works(Calendars calendars, int organisation, DateOnly day) =>
-        calendars.Of(ATree.Id(organisation), ATree.Directory(), ATree.BeforeReform).IsWorkingDay(day);
+        calendars.Get(ATree.Id(organisation), ATree.Directory(), ATree.BeforeReform).IsWorkingDay(day);
 
     [Fact]
     public void Without_overrides_an_organisation_uses_the_shipped_calendar()
     {
-        var calendars = Calendars.Of(ShippedRules.Calendar);
+        var calendars = Calendars.From(ShippedRules.Calendar);
         calendars
-            .Of(ATree.Id(6), ATree.Directory(), ATree.BeforeReform)
+            .Get(ATree.Id(6), ATree.Directory(), ATree.BeforeReform)
             .Version.ShouldBe(ShippedRules.Calendar.Version);
         calendars.Edits.ShouldBeEmpty();
     }
@@ -45,7 +45,7 @@ public sealed class CalendarsTests
     [Fact]
     public void An_override_applies_only_to_its_organisation_and_those_below_it()
     {
-        var calendars = Calendars.Of(ShippedRules.Calendar).With(Off(3, Monday));
+        var calendars = Calendars.From(ShippedRules.Calendar).With(Off(3, Monday));
         foreach (
             var (organisation, works) in new[]
             {
@@ -67,7 +67,7 @@ public sealed class CalendarsTests
     public void The_override_of_the_nearest_organisation_wins()
     {
         var calendars = Calendars
-            .Of(ShippedRules.Calendar)
+            .From(ShippedRules.Calendar)
             .With(Off(null, Monday))
             .With(Working(2, Monday))
             .With(Removed(6, Monday))
@@ -83,8 +83,8 @@ public sealed class CalendarsTests
     [Fact]
     public void A_removed_holiday_returns_when_the_override_is_deleted()
     {
-        var without = Calendars.Of(ShippedRules.Calendar).With(Removed(null, NewYear));
-        Works(Calendars.Of(ShippedRules.Calendar), 6, NewYear).ShouldBeFalse();
+        var without = Calendars.From(ShippedRules.Calendar).With(Removed(null, NewYear));
+        Works(Calendars.From(ShippedRules.Calendar), 6, NewYear).ShouldBeFalse();
         Works(without, 6, NewYear).ShouldBeTrue();
         without.EditOf(null, NewYear).ShouldNotBeNull();
         Works(without.Without(null, NewYear), 6, NewYear).ShouldBeFalse();
@@ -98,5 +98,5 @@ public sealed class CalendarsTests
 
     [Fact]
     public void An_unknown_organisation_uses_the_provincial_calendar() =>
-        Works(Calendars.Of(ShippedRules.Calendar).With(Off(null, Monday)), 99, Monday).ShouldBeFalse();
+        Works(Calendars.From(ShippedRules.Calendar).With(Off(null, Monday)), 99, Monday).ShouldBeFalse();
 }

@@ -34,20 +34,20 @@ public sealed class DeadlineArithmeticTests
     [InlineData("CV goes stale", "dossier.stale", "10-02-2025", "10-02-2026")]
     public void A_rule_and_a_start_date_give_the_due_date(string what, string rule, string start, string due) =>
         DeadlineArithmetic
-            .Due(Day(start), Book.At(rule, Day(start)).Duration.Duration, Calendar)
+            .Due(Day(start), Book.GetValue(rule, Day(start)).Duration.Duration, Calendar)
             .ShouldBe(Day(due), what);
 
     // 294-QĐ/TW, 4.3.1
     [Fact]
     public void An_extension_counts_from_the_original_due_date() =>
         DeadlineArithmetic
-            .Due(Day("14-04-2026"), Book.At("decide.extension", Day("10-04-2026")).Extension.AtMost, Calendar)
+            .Due(Day("14-04-2026"), Book.GetValue("decide.extension", Day("10-04-2026")).Extension.AtMost, Calendar)
             .ShouldBe(Day("08-05-2026"));
 
     [Fact]
     public void Without_the_swap_of_2_and_10_January_the_ceremony_is_due_after_Tet()
     {
-        var limit = Book.At("ceremony.hold", Day("05-01-2026")).Duration.Duration;
+        var limit = Book.GetValue("ceremony.hold", Day("05-01-2026")).Duration.Duration;
         var without = Calendar.Without(Day("02-01-2026")).Without(Day("10-01-2026"));
         DeadlineArithmetic.Due(Day("05-01-2026"), limit, without).ShouldBe(Day("23-02-2026"));
     }
@@ -57,7 +57,7 @@ public sealed class DeadlineArithmeticTests
     {
         var ahead = DeadlineArithmetic.Due(
             Day("26-03-2027"),
-            Book.At("recognition.open-before", Day("26-03-2027")).Duration.Duration,
+            Book.GetValue("recognition.open-before", Day("26-03-2027")).Duration.Duration,
             Calendar
         );
         ahead.ShouldBe(Day("26-12-2026")); // a Saturday

@@ -5,7 +5,7 @@ namespace Procedures.Workflows.Tests.Deadlines;
 
 public sealed class LadderTests
 {
-    private static Ladder Of(string id) => Book.At(id, Day("01-02-2026")).Ladder;
+    private static Ladder Of(string id) => Book.GetValue(id, Day("01-02-2026")).Ladder;
 
     [Fact]
     public void The_statutory_schedule_reminds_the_assignee_four_times_and_then_escalates()

@@ -10,7 +10,7 @@ public sealed class TriedDeadlineTests
 {
     private static (TriedDeadline? Tried, string? Refused) Try(string deadline, string given = "{}")
     {
-        var (tried, refusal) = TriedDeadline.Of(
+        var (tried, refusal) = TriedDeadline.Try(
             JsonElement.Parse(deadline),
             ShippedRules.Day("02-03-2026"),
             JsonSerializer.Deserialize<ImmutableSortedDictionary<string, JsonElement>>(given)!,

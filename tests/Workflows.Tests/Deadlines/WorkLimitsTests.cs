@@ -43,7 +43,7 @@ public sealed class WorkLimitsTests
         var limits = LimitsOf(step, own, statutory);
 
         var shortfall = Shortfall.Find(step, limits, Admission, Today, ShippedRules.Calendar, rule =>
-            ShippedRules.Book.At(rule, Today)
+            ShippedRules.Book.GetValue(rule, Today)
         );
 
         (shortfall?.DaysNeeded).ShouldBe(needed);
@@ -59,7 +59,7 @@ public sealed class WorkLimitsTests
         var limits = LimitsOf("decision", 1, statutory);
 
         var risk = LimitRisk.Find("decision", limits, Admission, Today, ShippedRules.Calendar, rule =>
-            ShippedRules.Book.At(rule, Today)
+            ShippedRules.Book.GetValue(rule, Today)
         );
 
         (risk is { Limit.Statutory: true, DaysNeeded: null }).ShouldBe(isAtRisk);
@@ -115,6 +115,6 @@ public sealed class WorkLimitsTests
                 Statutory: true
             ),
         ];
-        return WorkLimits.Of(step, running, Admission);
+        return WorkLimits.Compute(step, running, Admission);
     }
 }

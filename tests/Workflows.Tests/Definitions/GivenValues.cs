@@ -10,7 +10,7 @@ internal sealed class GivenValues(string json, string rules = "{}") : IValues
         ruleValues = JsonElement.Parse(rules);
     private JsonElement? row;
 
-    public Value At(string path) =>
+    public Value GetValue(string path) =>
         row is { } r && r.TryGetProperty(path, out var inRow) ? Value.From(inRow)
         : values.TryGetProperty(path, out var value) ? Value.From(value)
         : Value.Empty;

@@ -45,7 +45,7 @@ public sealed class PatternTests
               { "do": "open" }, { "do": "go", "to": "{{end}}", "expect": { "state": "finished", "result": "{{end}}" } } ] } ] }
             """
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [definition!]);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, [definition!]);
         run.Failures.ShouldBeEmpty();
         run.Province.Cases.Single().State.Title.ShouldNotBeNullOrEmpty("the case is called by what it is about");
     }

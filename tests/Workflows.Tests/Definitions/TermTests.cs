@@ -98,7 +98,7 @@ public sealed class TermTests
     [InlineData("{\"addDays\":[\"friday\",{\"value\":99999}]}", "17/10/2299")]
     [InlineData("{\"addMonths\":[\"friday\",{\"value\":99999}]}", "")] // beyond the calendar
     public void Each_kind_of_term_evaluates_to_the_expected_value(string json, string printed) =>
-        Term.Parse(JsonElement.Parse(json)).Of(Values).Print().ShouldBe(printed);
+        Term.Parse(JsonElement.Parse(json)).Evaluate(Values).Print().ShouldBe(printed);
 
     [Theory]
     [InlineData("\"a.b\"")]

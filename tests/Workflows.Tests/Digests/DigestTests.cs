@@ -103,7 +103,7 @@ public sealed class DigestTests
         (both.IsNews, both.Units.ShouldHaveSingleItem().Late).ShouldBe((true, 2));
 
         MorningPlan Plan(params DigestItem[] items) =>
-            Morning.Of(
+            Morning.Plan(
                 leader,
                 [],
                 Digest.Lines(items, [], ShippedRules.Day("23-02-2026"), Soon),
@@ -118,8 +118,8 @@ public sealed class DigestTests
     {
         var rows = Enumerable.Range(1, 11).Select(number => Work(number) with { Sheet = "cell-papers.6" });
 
-        Morning.InLines([Work(20), .. rows, Work(21)]).Select(line => line.Length).ShouldBe([1, 11, 1]);
-        Morning.InLines(rows.Take(3)).Count().ShouldBe(3);
+        Morning.GroupIntoLines([Work(20), .. rows, Work(21)]).Select(line => line.Length).ShouldBe([1, 11, 1]);
+        Morning.GroupIntoLines(rows.Take(3)).Count().ShouldBe(3);
 
         static OwnWork Work(int number) =>
             new(new CaseId(new Guid(number, 0, 0, new byte[8])), 1, "self-review", Due, false, false, false);
@@ -174,7 +174,7 @@ public sealed class DigestTests
     // Recipients
 
     private static ImmutableArray<Leader> Leaders(params Absence[] absences) =>
-        Leader.Of(ATree.Directory(absences: absences), Due);
+        Leader.List(ATree.Directory(absences: absences), Due);
 
     private static Leader Of(int person, params Absence[] absences) =>
         Leaders(absences).Single(leader => leader.Person.Value == person);

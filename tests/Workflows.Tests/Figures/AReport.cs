@@ -35,7 +35,7 @@ internal sealed class AReport
             Members(cell, 1);
             rows[^1] = rows[^1] with
             {
-                Record = rows[^1].Record with { Details = DetailValues.Of([new(detail, value)]) },
+                Record = rows[^1].Record with { Details = DetailValues.From([new(detail, value)]) },
             };
         }
         return this;
@@ -88,17 +88,17 @@ internal sealed class AReport
     public AReport Lock(FigurePeriod period, params int[] units)
     {
         foreach (var unit in units)
-            locked[new(unit)] = Of(period).Of(new(unit));
+            locked[new(unit)] = Of(period).GetFigures(new(unit));
         return this;
     }
 
     /// <param name="today">by default, the day after the period</param>
     public ReportBook Of(FigurePeriod period, DateOnly? today = null)
     {
-        var book = MemberBook.Of(
+        var book = MemberBook.From(
             rows.GroupBy(row => row.Person)
                 .OrderBy(history => history.Key.Value)
-                .SelectMany(person => CountedMember.Of([.. person], new Instant(long.MaxValue)))
+                .SelectMany(person => CountedMember.ListFromHistory([.. person], new Instant(long.MaxValue)))
         );
         var on = period.Until(today ?? period.Last.AddDays(1)).Last;
         return new(
@@ -122,5 +122,5 @@ internal sealed class AReport
 internal static class ReadFigures
 {
     public static long? At(this ReportBook book, int unit, string figure) =>
-        book.Of(new OrganisationId(unit)).GetValueOrDefault(figure).N;
+        book.GetFigures(new OrganisationId(unit)).GetValueOrDefault(figure).N;
 }

@@ -15,7 +15,7 @@ public sealed class CellProfileTests
         var scenario = Shipped.Scenarios().Single(shipped => shipped.Scenario.Procedure == "cell-profile").Scenario;
         var runs = scenario
             .Cases.Select(variant =>
-                ScenarioRun.Of(scenario, variant, Shipped.Tables, [Shipped.Definition("cell-profile")])
+                ScenarioRun.Run(scenario, variant, Shipped.Tables, [Shipped.Definition("cell-profile")])
             )
             .ToArray();
         runs.SelectMany(run => run.Failures).ShouldBeEmpty();
@@ -42,7 +42,7 @@ public sealed class CellProfileTests
               "records": [ { "of": "@cell", "record": "profile", "from": "2027-01-11", "values": { "villages": [ { "name": "Thôn 1", "headIsMember": true }, { "name": "Thôn 2" } ] } } ] } } ] }
             """
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Shipped.Definition("cell-dissolve")]);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, [Shipped.Definition("cell-dissolve")]);
         var item = run.Case!.WorkItemOf("plan")!;
         run.Province.Look(
                 run.Case,

@@ -26,7 +26,7 @@ public sealed class FigureFeedTests
     {
         var shipped = Read(procedure);
 
-        FigureFeed.Of([shipped with { Feeds = null }]).ShouldNotBeNull().ShouldBe(shipped.Feeds);
+        FigureFeed.Find([shipped with { Feeds = null }]).ShouldNotBeNull().ShouldBe(shipped.Feeds);
     }
 
     [Fact]
@@ -35,8 +35,8 @@ public sealed class FigureFeedTests
         var shipped = Read("admission");
         var transfers = new FigureFeed(FigureFeed.Transfers);
 
-        FigureFeed.Of([shipped with { Feeds = transfers }, shipped]).ShouldBe(transfers);
-        FigureFeed.Of([shipped with { Feeds = null }, shipped]).ShouldBeNull();
+        FigureFeed.Find([shipped with { Feeds = transfers }, shipped]).ShouldBe(transfers);
+        FigureFeed.Find([shipped with { Feeds = null }, shipped]).ShouldBeNull();
     }
 
     [Fact]
@@ -44,8 +44,8 @@ public sealed class FigureFeedTests
     {
         var copy = Read("admission") with { Id = "our-admission" };
 
-        FigureFeed.Of([copy]).ShouldBe(new FigureFeed(FigureFeed.Admissions));
-        FigureFeed.Of([copy with { Feeds = null }]).ShouldBeNull();
+        FigureFeed.Find([copy]).ShouldBe(new FigureFeed(FigureFeed.Admissions));
+        FigureFeed.Find([copy with { Feeds = null }]).ShouldBeNull();
     }
 
     private static Definition Read(string procedure) =>

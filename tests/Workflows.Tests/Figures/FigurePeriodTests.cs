@@ -35,5 +35,5 @@ public sealed class FigurePeriodTests
 
     [Fact]
     public void A_period_cannot_end_before_it_begins() =>
-        FigurePeriod.Of(Day(2027, 2, 1), Day(2027, 1, 31)).ShouldBeNull();
+        FigurePeriod.Create(Day(2027, 2, 1), Day(2027, 1, 31)).ShouldBeNull();
 }

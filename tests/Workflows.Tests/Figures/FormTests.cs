@@ -23,9 +23,9 @@ public sealed class FormTests
             .Becomes(1, MemberStates.Deceased, 6, new(2026, 4, 1))
             .Becomes(2, MemberStates.Official, 12, new(2026, 5, 1))
             .Of(First);
-        MovementBalance.Of(report.Of(new(1))).Words.Vi.ShouldBe("8 + 1 − 1 = 8");
-        MovementBalance.Of(report.Of(new(2))).Words.Vi.ShouldBe("5 + 1 − 2 = 4");
-        MovementBalance.Of(report.Of(new(11))).Words.Vi.ShouldBe("3 + 1 − 0 = 4");
+        MovementBalance.Build(report.GetFigures(new(1))).Words.Vi.ShouldBe("8 + 1 − 1 = 8");
+        MovementBalance.Build(report.GetFigures(new(2))).Words.Vi.ShouldBe("5 + 1 − 2 = 4");
+        MovementBalance.Build(report.GetFigures(new(11))).Words.Vi.ShouldBe("3 + 1 − 0 = 4");
         report
             .At(1, "members.arrived-within")
             .ShouldBe(0, "who goes from commune to commune has neither come to the province nor gone");
@@ -45,9 +45,9 @@ public sealed class FormTests
             .Admitted(12, new(2026, 2, 1))
             .Admitted(12, new(2026, 5, 1))
             .Of(First);
-        MovementBalance.Of(report.Of(new(11))).Words.Vi.ShouldBe("6 + 1 − 5 = 2");
-        MovementBalance.Of(report.Of(new(2))).Words.Vi.ShouldBe("0 + 6 − 0 = 6");
-        MovementBalance.Of(report.Of(new(1))).Words.Vi.ShouldBe("6 + 2 − 0 = 8");
+        MovementBalance.Build(report.GetFigures(new(11))).Words.Vi.ShouldBe("6 + 1 − 5 = 2");
+        MovementBalance.Build(report.GetFigures(new(2))).Words.Vi.ShouldBe("0 + 6 − 0 = 6");
+        MovementBalance.Build(report.GetFigures(new(1))).Words.Vi.ShouldBe("6 + 2 − 0 = 8");
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class FormTests
                 "kind-cells",
             }
         )
-            before.Of(new(1)).GetValueOrDefault(figure).IsKnown.ShouldBeFalse(figure);
+            before.GetFigures(new(1)).GetValueOrDefault(figure).IsKnown.ShouldBeFalse(figure);
         var began = report.Of(FigurePeriod.HalfYear(2025, 2));
         (began.At(1, Figure.Members), began.At(1, MovementForm.Opening), began.At(1, "members.deceased")).ShouldBe(
             (5L, null, null)
@@ -118,7 +118,7 @@ public sealed class FormTests
             .Admitted(6, First.First)
             .Admitted(6, new(2026, 3, 3))
             .Of(First);
-        MovementBalance.Of(report.Of(new(1))).Words.Vi.ShouldBe("5 + 2 − 0 = 7");
+        MovementBalance.Build(report.GetFigures(new(1))).Words.Vi.ShouldBe("5 + 2 − 0 = 7");
     }
 
     [Fact]
@@ -132,14 +132,14 @@ public sealed class FormTests
     [Fact]
     public void Figures_outside_the_register_stay_unknown_and_empty_groups_get_no_row()
     {
-        var figures = new AReport().Members(6, 5).Of(First).Of(new(1));
+        var figures = new AReport().Members(6, 5).Of(First).GetFigures(new(1));
         var look = new FormLook(
             AReport.Bands,
             [],
             figures.Where(figure => figure.Value.N > 0).Select(figure => figure.Key).ToHashSet()
         );
         var rows = ReportForm.All.SelectMany(form => form.Rows(look)).ToArray();
-        rows.Single(row => row.Figure == "members.work-farmer").In(figures).IsKnown.ShouldBeFalse();
+        rows.Single(row => row.Figure == "members.work-farmer").GetNumber(figures).IsKnown.ShouldBeFalse();
         rows.ShouldContain(row => row.Figure == "ethnicity.kinh");
         rows.ShouldNotContain(row => row.Figure == "ethnicity.jrai" || row.Figure == MovementForm.Adjusted);
     }

@@ -21,9 +21,9 @@ public sealed class MemberBookTests
         new(record, from, to, Instant.StartOf(recorded ?? from), "import");
 
     private static MemberBook Book(params IEnumerable<MemberRow> rows) =>
-        MemberBook.Of(
+        MemberBook.From(
             rows.GroupBy(row => row.Person)
-                .SelectMany(person => CountedMember.Of([.. person], new Instant(long.MaxValue)))
+                .SelectMany(person => CountedMember.ListFromHistory([.. person], new Instant(long.MaxValue)))
         );
 
     private static readonly MemberRow Old = Row(Member(1, MemberStates.Official, new(1999, 9, 2)), FirstList);
@@ -146,7 +146,7 @@ public sealed class MemberBookTests
             var changed = book.With(
                 people,
                 people.SelectMany(person =>
-                    CountedMember.Of(
+                    CountedMember.ListFromHistory(
                         [rows[person.Value - 1], Row(Member(person.Value, MemberStates.Left), new(2027, 1, 1))],
                         new Instant(long.MaxValue)
                     )
@@ -164,7 +164,7 @@ public sealed class MemberBookTests
     {
         CountedMember Born(DateOnly day, KnownPart known) =>
             CountedMember
-                .Of(
+                .ListFromHistory(
                     [Row(Member(1, MemberStates.Official) with { BirthDate = day, BirthKnown = known }, FirstList)],
                     new Instant(long.MaxValue)
                 )

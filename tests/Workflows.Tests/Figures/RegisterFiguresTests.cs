@@ -35,7 +35,7 @@ public sealed class RegisterFiguresTests
             DecisionDate = Decided,
         };
         return new(
-            MemberBook.Of([.. people, admitted]),
+            MemberBook.From([.. people, admitted]),
             ATree.Directory(),
             new Dictionary<OrganisationId, CellProfile>()
         )
@@ -47,8 +47,8 @@ public sealed class RegisterFiguresTests
     [Fact]
     public void No_cell_is_counted_for_a_year_before_the_register_began()
     {
-        Register().Of(Province, FigurePeriod.Year(2025)).ShouldContainKey(Figure.Cells);
-        Register().Of(Province, FigurePeriod.Year(2024)).ShouldNotContainKey(Figure.Cells);
+        Register().Count(Province, FigurePeriod.Year(2025)).ShouldContainKey(Figure.Cells);
+        Register().Count(Province, FigurePeriod.Year(2024)).ShouldNotContainKey(Figure.Cells);
     }
 
     [Fact]
@@ -57,11 +57,11 @@ public sealed class RegisterFiguresTests
         var register = Register();
         foreach (var period in new[] { Year, FigurePeriod.Year(2027) })
         {
-            register.Of(Province, period)[Figure.SmallCells].N.ShouldBe(1, "a probationer does not help");
+            register.Count(Province, period)[Figure.SmallCells].N.ShouldBe(1, "a probationer does not help");
             register.Organisations(Figure.SmallCells, Province, period).ShouldBe([Small]);
         }
-        register.Of(new(11), Year)[Figure.SmallCells].N.ShouldBe(0);
-        (register with { LeastOfficials = 0 }).Of(Province, Year).ShouldNotContainKey(Figure.SmallCells);
+        register.Count(new(11), Year)[Figure.SmallCells].N.ShouldBe(0);
+        (register with { LeastOfficials = 0 }).Count(Province, Year).ShouldNotContainKey(Figure.SmallCells);
     }
 
     [Fact]
@@ -70,12 +70,12 @@ public sealed class RegisterFiguresTests
         var register = Register();
         var next = FigurePeriod.Year(2027);
         (
-            register.Of(Province, Year)[Figure.AdmittedDecided].N,
-            register.Of(Province, Year)[Figure.Admitted].N
+            register.Count(Province, Year)[Figure.AdmittedDecided].N,
+            register.Count(Province, Year)[Figure.Admitted].N
         ).ShouldBe((1, 0));
         (
-            register.Of(Province, next)[Figure.AdmittedDecided].N,
-            register.Of(Province, next)[Figure.Admitted].N
+            register.Count(Province, next)[Figure.AdmittedDecided].N,
+            register.Count(Province, next)[Figure.Admitted].N
         ).ShouldBe((0, 1));
         register
             .People(Figure.AdmittedDecided, Province, Year)
@@ -90,7 +90,7 @@ public sealed class RegisterFiguresTests
     public void The_list_of_organisations_is_as_long_as_its_figure()
     {
         var register = Register();
-        var figures = Register().Of(Province, Year);
+        var figures = Register().Count(Province, Year);
         foreach (var figure in new[] { Figure.Committees, Figure.Grassroots, Figure.Cells })
             register.Organisations(figure, Province, Year).Count().ShouldBe((int)figures[figure].N!, figure);
     }

@@ -45,7 +45,7 @@ public sealed class ReportBookTests
         var report = Province.Lock(Period, 2).Becomes(1, MemberStates.Official, 14, new(2026, 12, 1)).Of(Period);
         report.At(1, Figure.Members).ShouldBe(11, "both communes count the member");
         report.At(1, MovementForm.Adjusted).ShouldBe(1);
-        MovementBalance.Of(report.Of(new(1))).Off.ShouldBe(0);
+        MovementBalance.Build(report.GetFigures(new(1))).Off.ShouldBe(0);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class ReportBookTests
             report.At(2, MovementForm.Adjusted),
             report.At(2, Figure.Members)
         ).ShouldBe((5, 1, 1, 7));
-        MovementBalance.Of(report.Of(new(2))).Off.ShouldBe(0);
+        MovementBalance.Build(report.GetFigures(new(2))).Off.ShouldBe(0);
     }
 
     [Fact]
@@ -132,6 +132,6 @@ public sealed class ReportBookTests
             );
         report.Of(Period).At(1, Figure.Members).ShouldBe(10);
         report.Of(Period).At(2, Figure.Members).ShouldBe(5, "it has locked without the others");
-        report.Of(Next, new(2027, 3, 1)).Register.Of(new(2))[Figure.Members].N.ShouldBe(8);
+        report.Of(Next, new(2027, 3, 1)).Register.Count(new(2))[Figure.Members].N.ShouldBe(8);
     }
 }

@@ -31,8 +31,8 @@ public sealed class SourceFiguresTests
     public void A_register_of_the_same_size_reproduces_the_published_figures()
     {
         var register = ReportedProvince.Register();
-        var november = register.Of(ReportedProvince.Root, FigurePeriod.YearTo(ReportedProvince.FirstList));
-        var january = register.Of(ReportedProvince.Root, FigurePeriod.YearTo(new(2026, 1, 21)));
+        var november = register.Count(ReportedProvince.Root, FigurePeriod.YearTo(ReportedProvince.FirstList));
+        var january = register.Count(ReportedProvince.Root, FigurePeriod.YearTo(new(2026, 1, 21)));
         string[] Printed(params string[] figures) =>
             [.. figures.Select(figure => $"{january[figure].Words.Vi} {january[figure].Percent}".TrimEnd())];
         Printed(Figure.Committees, Figure.Grassroots, Figure.Members).ShouldBe(["139", "1.950", "147.994"]);
@@ -53,7 +53,7 @@ public sealed class SourceFiguresTests
     public void A_half_year_is_compared_with_the_annual_target_and_the_same_half_of_last_year()
     {
         var half = FigurePeriod.HalfYear(2026, 1);
-        var known = new KnownFigures(half, ReportedProvince.Register().Of(ReportedProvince.Root, half));
+        var known = new KnownFigures(half, ReportedProvince.Register().Count(ReportedProvince.Root, half));
         var lines = known.Lines(
             [Figure.Find(Figure.Admitted)!, Figure.Find(Figure.StruckOff)!],
             new(half.YearBefore, new Dictionary<string, FigureNumber>()),

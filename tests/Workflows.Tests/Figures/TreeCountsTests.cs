@@ -65,7 +65,7 @@ public sealed class TreeCountsTests
     private static Dictionary<string, FigureNumber> On(
         DateOnly day,
         IReadOnlyDictionary<OrganisationId, CellProfile>? profiles = null
-    ) => TreeCounts.Of(Province, Tree, day, profiles ?? new Dictionary<OrganisationId, CellProfile>());
+    ) => TreeCounts.Count(Province, Tree, day, profiles ?? new Dictionary<OrganisationId, CellProfile>());
 
     [Fact]
     public void An_organisation_that_changed_its_type_in_mid_year_counts_as_what_it_was_on_the_last_day()
@@ -118,7 +118,7 @@ public sealed class TreeCountsTests
             []
         );
 
-        var counted = TreeCounts.Of(Province, tree, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>());
+        var counted = TreeCounts.Count(Province, tree, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>());
 
         counted[Figure.VillageCommittees].IsKnown.ShouldBeFalse();
     }
@@ -134,7 +134,7 @@ public sealed class TreeCountsTests
             []
         );
         TreeCounts
-            .Of(Province, empty, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>())[
+            .Count(Province, empty, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>())[
                 Figure.VillageCommittees
             ]
             .Words.Vi.ShouldBe("–");

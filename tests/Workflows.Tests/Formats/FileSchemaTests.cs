@@ -44,7 +44,7 @@ public sealed partial class FileSchemaTests
     {
         ProcedureFiles.ShouldNotBeEmpty();
         ProcedureFiles
-            .SelectMany(file => UnknownProperties.In(WorkflowDocument.Parse(File.ReadAllText(file))), Described)
+            .SelectMany(file => UnknownProperties.List(WorkflowDocument.Parse(File.ReadAllText(file))), Described)
             .ShouldBeEmpty();
     }
 
@@ -66,7 +66,7 @@ public sealed partial class FileSchemaTests
         var files = Files.Where(file => FolderOf(file) == "scenarios").ToArray();
         files.ShouldNotBeEmpty();
         files
-            .SelectMany(file => UnknownProperties.InScenario(JsonElement.Parse(File.ReadAllText(file))), Described)
+            .SelectMany(file => UnknownProperties.CheckScenario(JsonElement.Parse(File.ReadAllText(file))), Described)
             .ShouldBeEmpty();
         files.Where(file => !Accepts(Scenario, File.ReadAllText(file))).ShouldBeEmpty();
     }
@@ -86,7 +86,7 @@ public sealed partial class FileSchemaTests
 
         Accepts(Procedure, misspelt).ShouldBeFalse();
         UnknownProperties
-            .In(WorkflowDocument.Parse(misspelt))
+            .List(WorkflowDocument.Parse(misspelt))
             .ShouldHaveSingleItem()
             .Sentence.En.ShouldBe($"Unknown property “{wrong}”. Did you mean “{right}”?");
     }
@@ -102,7 +102,7 @@ public sealed partial class FileSchemaTests
 
         Accepts(Scenario, misspelt).ShouldBeFalse();
         UnknownProperties
-            .InScenario(JsonElement.Parse(misspelt))
+            .CheckScenario(JsonElement.Parse(misspelt))
             .ShouldHaveSingleItem()
             .Sentence.En.ShouldEndWith($"“{right}”?");
     }

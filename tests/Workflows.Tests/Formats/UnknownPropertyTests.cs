@@ -16,7 +16,7 @@ public sealed class UnknownPropertyTests
 
     private static IEnumerable<string> In(string step) =>
         UnknownProperties
-            .In(WorkflowDocument.Parse($$"""{ "root": { "activities": [{{step}}] } }"""))
+            .List(WorkflowDocument.Parse($$"""{ "root": { "activities": [{{step}}] } }"""))
             .Select(problem => $"{problem.Node} {problem.Path["$.root.activities[0].".Length..]}");
 
     [Theory]
@@ -24,7 +24,7 @@ public sealed class UnknownPropertyTests
     [InlineData("other-systems")]
     [InlineData("small-election")]
     public void Workflows_from_the_designer_have_no_unknown_properties(string name) =>
-        UnknownProperties.In(WorkflowDocument.Parse(Drawing(name))).ShouldBeEmpty();
+        UnknownProperties.List(WorkflowDocument.Parse(Drawing(name))).ShouldBeEmpty();
 
     [Theory]
     [InlineData("privat", Severity.Error)]
@@ -35,7 +35,7 @@ public sealed class UnknownPropertyTests
         var workflow = Drawing("visit-money").Replace(TextField, $"\"{name}\": true, {TextField}");
 
         UnknownProperties
-            .In(WorkflowDocument.Parse(workflow))
+            .List(WorkflowDocument.Parse(workflow))
             .Select(problem => problem.Severity)
             .Distinct()
             .ShouldBe([severity]);
@@ -93,7 +93,7 @@ public sealed class UnknownPropertyTests
                 continue;
             Rename(objects[path], name, swapped);
             UnknownProperties
-                .In(document)
+                .List(document)
                 .ShouldContain(problem => problem.Sentence.En.EndsWith($"“{name}”?"), $"{path}.{swapped}");
             Rename(objects[path], swapped, name);
         }
@@ -154,7 +154,7 @@ public sealed class UnknownPropertyTests
             """;
         Scenario.Read(json).Procedure.ShouldBe("b");
         UnknownProperties
-            .InScenario(JsonElement.Parse(json))
+            .CheckScenario(JsonElement.Parse(json))
             .Select(problem => problem.Path)
             .ShouldBe(["$.cases[0].steps[0].vote.agianst", "$.cases[0].steps[1].counts.dnoe"]);
     }

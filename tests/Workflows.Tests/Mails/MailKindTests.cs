@@ -15,7 +15,7 @@ public sealed class MailKindTests
 
     private static OwnContentOf Typed(params (string Field, string Words)[] changed)
     {
-        var now = Office.AsDelivered.Shipped.Of(Mails)["morning"][0].Content;
+        var now = Office.AsDelivered.Shipped.Read(Mails)["morning"][0].Content;
         var typed = Mails.Fill("morning", now, Office.AsDelivered);
         foreach (var (field, words) in changed)
             typed[field] = words;

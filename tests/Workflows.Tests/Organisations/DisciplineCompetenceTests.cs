@@ -205,7 +205,7 @@ public sealed class DisciplineCompetenceTests
             ]
         );
         string? Target(int person, string state = MemberStates.Official, bool isManagedAbove = false) =>
-            CompetenceTargets.Of(Person(person), state, isManagedAbove, AfterReform, seated);
+            CompetenceTargets.Find(Person(person), state, isManagedAbove, AfterReform, seated);
         (
             Target(200, MemberStates.Probationary),
             Target(200),

@@ -12,7 +12,7 @@ public sealed class KindChangeTests
 
     private static OrganisationDecision Edit(Organisation organisation, string? kind, DateOnly? from)
     {
-        var seen = OrganisationProfile.Of(organisation, Today);
+        var seen = OrganisationProfile.From(organisation, Today);
         return OrganisationActs.Decide(
             new EditOrganisation(organisation.Id, seen, seen with { Kind = kind }, from, Reason: "Ghi nhầm"),
             new(ATree.Directory().Replacing([organisation], []), Today, Instant.StartOf(Today))

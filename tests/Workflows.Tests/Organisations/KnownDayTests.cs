@@ -45,7 +45,7 @@ public class KnownDayTests
     [Fact]
     public void A_year_alone_is_printed_but_gives_conditions_no_date()
     {
-        var facts = SubjectFacts.Of(Old with { BirthKnown = KnownPart.Year });
+        var facts = SubjectFacts.From(Old with { BirthKnown = KnownPart.Year });
 
         Value.Of(facts.Born).Day.ShouldBeNull();
         Value.Of(facts.Born).Print().ShouldBe("1961");

@@ -9,7 +9,7 @@ public sealed class ListedDetailTests
     private static readonly DateOnly Day = new(2026, 1, 5);
     private static readonly MemberRecord Member = new(new(1), "Hồ Văn Mẫu", null, "", "", MemberStates.Official, new(6))
     {
-        Details = DetailValues.Of([new(MemberDetails.Phone, "0900"), new("own:Tổ", "1")]),
+        Details = DetailValues.From([new(MemberDetails.Phone, "0900"), new("own:Tổ", "1")]),
     };
 
     [Fact]
@@ -29,13 +29,13 @@ public sealed class ListedDetailTests
         MemberRow[] rows = [new(Member, Day, null, new(1), "first")];
         var changed = Compare(MemberDetails.Religion, "Không").Followed;
         rows = [.. rows, .. FollowedHistory.Follow(rows, Member, changed, Day, new(2), "second")];
-        var (undone, _) = MemberUndo.Of(rows, new HashSet<string> { "second" }, ATree.Directory(), new(3), "undo");
+        var (undone, _) = MemberUndo.BuildRows(rows, new HashSet<string> { "second" }, ATree.Directory(), new(3), "undo");
         undone.ShouldHaveSingleItem().Record.ShouldBe(Member);
     }
 
     private static Compared Compare(string detail, string value)
     {
-        var line = new ListedMember(Member.Name, null, [], Details: DetailValues.Of([new(detail, value)]));
-        return Comparison.Of(line, personal: false, new(Member), openCase: null, _ => "", probation: 12);
+        var line = new ListedMember(Member.Name, null, [], Details: DetailValues.From([new(detail, value)]));
+        return Comparison.Compare(line, personal: false, new(Member), openCase: null, _ => "", probation: 12);
     }
 }

@@ -113,7 +113,7 @@ public sealed class MemberRulesTests
             TemporaryHere = true,
         };
 
-        foreach (var field in order.Split(' ').Select(MemberField.Of))
+        foreach (var field in order.Split(' ').Select(MemberField.Get))
             stored = Correct(stored, field.Take(stored, right)).Added.ShouldHaveSingleItem().Record;
 
         stored.ShouldBe(right);

@@ -18,7 +18,7 @@ public sealed class NameOrderTests
     [InlineData("Bùi Thị Mai|Bùi Văn Mai|Trần Thị Mai", "then by family name, then by what is between")]
     public void Names_are_sorted_in_Vietnamese_order(string names, string why)
     {
-        string.Join('|', names.Split('|').Reverse().OrderBy(NameOrder.Of, StringComparer.Ordinal)).ShouldBe(names, why);
+        string.Join('|', names.Split('|').Reverse().OrderBy(NameOrder.GetKey, StringComparer.Ordinal)).ShouldBe(names, why);
     }
 
     [Theory]
@@ -26,5 +26,5 @@ public sealed class NameOrderTests
     [InlineData("Đa\u0323\u0306ng Văn Tìm")]
     [InlineData("ĐẶNG  VĂN TÌM")]
     public void Case_spacing_and_Unicode_form_do_not_affect_the_order(string typed) =>
-        NameOrder.Of(typed).ShouldBe(NameOrder.Of("Đặng Văn Tìm"));
+        NameOrder.GetKey(typed).ShouldBe(NameOrder.GetKey("Đặng Văn Tìm"));
 }

@@ -51,7 +51,7 @@ public sealed class PostBookTests
         "committee-secretary standing-deputy-secretary provincial-organisation-head provincial-organisation-officer clerk inspection-head inspection-officer propaganda-officer administrator"
     )]
     public void An_organisation_has_the_posts_of_its_type_the_highest_first(string type, string posts) =>
-        string.Join(" ", Roles.Shipped.At(type)).ShouldBe(posts);
+        string.Join(" ", Roles.Shipped.ListForType(type)).ShouldBe(posts);
 
     [Fact]
     public void An_assignee_named_by_a_field_has_the_title_Member() =>
@@ -70,7 +70,7 @@ public sealed class PostBookTests
         OrganisationDirectory Tree(params Absence[] absences) =>
             new(1, Units, [.. Posts, held, officer], absences, [], known);
 
-        Tree().Roles.At(OrganisationTypes.GrassrootsCommittee)[^1].ShouldBe(Deputy);
+        Tree().Roles.ListForType(OrganisationTypes.GrassrootsCommittee)[^1].ShouldBe(Deputy);
         Tree()
             .Holders(Deputy, Id(3), BeforeReform)
             .ShouldHaveSingleItem()
@@ -98,7 +98,7 @@ public sealed class PostBookTests
     public void A_removed_custom_post_is_no_longer_offered_but_keeps_its_name()
     {
         var known = PostBook.Shipped.Over(Entered((Deputy, DeputyOfPropaganda), (Deputy, null)));
-        known.Roles.At(OrganisationTypes.GrassrootsCommittee).ShouldNotContain(Deputy);
+        known.Roles.ListForType(OrganisationTypes.GrassrootsCommittee).ShouldNotContain(Deputy);
         known.Roles.NameOf(Deputy).ShouldBe("Phó ban tuyên giáo");
     }
 

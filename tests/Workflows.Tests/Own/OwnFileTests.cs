@@ -26,7 +26,7 @@ public sealed class OwnFileTests
             State = line.State,
             Reason = line.Reason,
         };
-        Look("02-10-2026", taken).Rules.At(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
+        Look("02-10-2026", taken).Rules.GetValue(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
 
         OwnFile.Read("quy-dinh.json", file, Look("02-10-2026", taken)).ShouldHaveSingleItem().IsKnown.ShouldBeTrue();
     }
@@ -34,7 +34,7 @@ public sealed class OwnFileTests
     [Fact]
     public void Importing_an_edited_rule_file_takes_only_the_changed_rules()
     {
-        var shipped = Files.In("rules", ".json").First(file => file.Name == "deadlines").Text;
+        var shipped = Files.ReadFolder("rules", ".json").First(file => file.Name == "deadlines").Text;
         OwnFile.Read("deadlines.json", shipped, Look("01-10-2026")).ShouldBeEmpty();
 
         // the shipped 45 working days are those of 294-QĐ/TW, 4.3.1
@@ -57,7 +57,7 @@ public sealed class OwnFileTests
     [Fact]
     public void Importing_an_edited_template_keeps_its_name()
     {
-        var shipped = Files.In("templates", ".html").First(file => file.Name == "ballot").Text;
+        var shipped = Files.ReadFolder("templates", ".html").First(file => file.Name == "ballot").Text;
         OwnFile.Read("ballot.html", shipped, Look("01-10-2026")).ShouldBeEmpty();
         var line = OwnFile
             .Read("ballot.html", shipped + "<p>Phiếu do đơn vị in.</p>\n", Look("01-10-2026"))

@@ -14,7 +14,7 @@ public sealed class OwnLayerTests
         new(number, "template", "ballot", Day(from), to is null ? null : Day(to), content);
 
     private static string? ContentOn(OwnLayer layer, string on) =>
-        layer.At("template", "ballot", Day(on))?.Content?.GetString();
+        layer.Find("template", "ballot", Day(on))?.Content?.GetString();
 
     [Fact]
     public void An_override_applies_from_its_start_date_until_the_next_one()
@@ -90,7 +90,7 @@ public sealed class OwnLayerTests
             new Dictionary<string, string>
             {
                 ["rules/votes.json"] = Files
-                    .In("rules", ".json")
+                    .ReadFolder("rules", ".json")
                     .First(file => file.Name == "votes")
                     .Text.Replace(
                         "Kết nạp: ít nhất 2/3 đảng viên",

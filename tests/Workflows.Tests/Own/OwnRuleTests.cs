@@ -19,8 +19,8 @@ public sealed class OwnRuleTests
             Entry(1, Admit, "01-09-2026", Change(look, Admit, "01-09-2026", ("part", 3), ("whole", 4)))
         ).Rules;
 
-        book.At(Admit, Day("31-08-2026")).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
-        var now = book.At(Admit, Day("01-09-2026"));
+        book.GetValue(Admit, Day("31-08-2026")).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
+        var now = book.GetValue(Admit, Day("01-09-2026"));
         now.Threshold.Threshold.VotesNeeded(20).ShouldBe(15);
         now.Vi.ShouldBe("Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành");
         now.Basis!.InFull.ShouldBe("Quy định số 300-QĐ/TW, ngày 1-8-2026 của Ban Chấp hành Trung ương, điểm 5");
@@ -38,7 +38,7 @@ public sealed class OwnRuleTests
             Entry(1, Admit, "01-09-2026", first),
             Entry(2, Admit, "01-09-2026", second)
         ).Rules;
-        book.At(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 4/5");
+        book.GetValue(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 4/5");
         book.Find($"{Admit}@own.1")!.Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
         // one override, and the shipped versions before, under and after 06-HD/TW, 3.6b
         book.All.Count(value => value.Id == Admit).ShouldBe(4);

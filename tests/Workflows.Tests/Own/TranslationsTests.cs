@@ -18,7 +18,7 @@ public sealed class TranslationsTests
     {
         var content = Office.Change(Office.Look("01-08-2026"), Rule, "01-09-2026", ("part", 3), ("whole", 4));
         var context = Office.Look("01-10-2026", Office.Entry(1, Rule, "01-09-2026", content));
-        var votes = Office.Files.In("rules", ".json").Single(file => file.Name == "votes").Text;
+        var votes = Office.Files.ReadFolder("rules", ".json").Single(file => file.Name == "votes").Text;
         votes.ShouldContain(before);
 
         var edited = votes.Replace(before, after, StringComparison.Ordinal);

@@ -19,7 +19,7 @@ public sealed class PaperFieldsTests
     {
         var definition = Scenarios.Shipped.Definitions.Single(shipped => shipped.Id == procedure);
         foreach (var paper in definition.Papers)
-        foreach (var field in PaperFields.Of([(definition, paper)], Scenarios.Shipped.Tables.Rules))
+        foreach (var field in PaperFields.Build([(definition, paper)], Scenarios.Shipped.Tables.Rules))
         {
             PaperWords
                 .Knows(definition, paper, new TemplatePlace(field.Path, [], !field.Columns.IsEmpty))
@@ -39,7 +39,7 @@ public sealed class PaperFieldsTests
         var missing =
             from papers in definition.Papers.GroupBy(paper => paper.Template ?? TemplateTexts.Plain)
             let offered = PaperFields
-                .Of([.. papers.Select(paper => (definition, paper))], Scenarios.Shipped.Tables.Rules)
+                .Build([.. papers.Select(paper => (definition, paper))], Scenarios.Shipped.Tables.Rules)
                 .Select(field => field.Path)
                 .ToHashSet()
             from place in Scenarios.Shipped.Templates[papers.Key].Places
@@ -51,7 +51,7 @@ public sealed class PaperFieldsTests
     [Fact]
     public void Numbers_and_dates_of_earlier_papers_are_offered_under_their_names()
     {
-        var fields = PaperFields.Of([Paper("admission", "admission-decision")], Scenarios.Shipped.Tables.Rules);
+        var fields = PaperFields.Build([Paper("admission", "admission-decision")], Scenarios.Shipped.Tables.Rules);
         fields
             .Single(field => field.Path == "cell-resolution.paper.number")
             .Label.Vi.ShouldBe("Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên");
@@ -67,7 +67,7 @@ public sealed class PaperFieldsTests
             )
         )
             PaperFields
-                .Of([(definition, paper)], Scenarios.Shipped.Tables.Rules)
+                .Build([(definition, paper)], Scenarios.Shipped.Tables.Rules)
                 .GroupBy(field => (field.Group.Vi, field.Label.Vi))
                 .Where(same => same.Count() > 1)
                 .Select(same => $"{definition.Id} {paper.Code}: {same.Key}")
@@ -80,13 +80,13 @@ public sealed class PaperFieldsTests
         var ofAdmission = Paper("admission", "vote-minutes");
         var ofRecognition = Paper("recognition", "vote-minutes");
         var shared = PaperFields
-            .Of([ofAdmission, ofRecognition], Scenarios.Shipped.Tables.Rules)
+            .Build([ofAdmission, ofRecognition], Scenarios.Shipped.Tables.Rules)
             .Select(field => field.Path)
             .ToArray();
         shared.ShouldContain("step.vote.needed");
         shared.ShouldNotContain("open-dossier.birthDate");
         PaperFields
-            .Of([ofAdmission], Scenarios.Shipped.Tables.Rules)
+            .Build([ofAdmission], Scenarios.Shipped.Tables.Rules)
             .ShouldContain(field => field.Path == "open-dossier.birthDate");
     }
 
@@ -94,11 +94,11 @@ public sealed class PaperFieldsTests
     public void A_list_is_inserted_as_a_loop_and_a_yes_no_field_as_an_if_block()
     {
         PaperFields
-            .Of([], Scenarios.Shipped.Tables.Rules)
+            .Build([], Scenarios.Shipped.Tables.Rules)
             .Single(field => field.Path == "fields")
             .Mark.ShouldBe("{{#each fields}}<p>- {{label}}, {{words}}</p>{{/each}}");
         PaperFields
-            .Of([Paper("admission", "vote-minutes")], Scenarios.Shipped.Tables.Rules)
+            .Build([Paper("admission", "vote-minutes")], Scenarios.Shipped.Tables.Rules)
             .Single(field => field.Path == "step.vote.reached")
             .Mark.ShouldBe("{{#if step.vote.reached}}…{{/if}}");
     }

@@ -126,7 +126,7 @@ public class PaperLedgerTests
     [InlineData("1-99999", "")]
     [InlineData("QĐ", "")]
     public void Numbers_are_read_as_clerks_write_them(string typed, string numbers) =>
-        string.Join(' ', BookNumber.Read(typed, Book.Series).Select(number => number.In(Book.Series)))
+        string.Join(' ', BookNumber.Read(typed, Book.Series).Select(number => number.Format(Book.Series)))
             .ShouldBe(numbers);
 
     private static string Gaps(PaperLedger book) => NumberRange.Written(book.Gaps(Today));

@@ -7,7 +7,7 @@ public class PaperSummaryTests
     [Fact]
     public void The_summary_is_extracted_from_the_text_of_the_paper() =>
         PaperSummary
-            .Of(
+            .From(
                 """
                 <header class="heads"><div><strong>ĐẢNG ỦY XÃ MẪU</strong></div></header>
                 <h1>Quyết định</h1>
@@ -33,12 +33,12 @@ public class PaperSummaryTests
     [Fact]
     public void The_body_in_bold_is_not_taken_for_the_signer_of_a_vacant_post() =>
         PaperSummary
-            .Of("""<div class="sign"><p><strong>T/M CHI BỘ</strong><br>BÍ THƯ</p><p class="room">(ký)</p></div>""")
+            .From("""<div class="sign"><p><strong>T/M CHI BỘ</strong><br>BÍ THƯ</p><p class="room">(ký)</p></div>""")
             .Signer.ShouldBeNull();
 
     [Fact]
     public void Parts_missing_from_the_paper_are_null_in_the_summary() =>
         PaperSummary
-            .Of("""<h1>Công văn</h1><ul class="to"><li>Nơi nhận:</li><li>- Như trên;</li><li>- Lưu.</li></ul>""")
+            .From("""<h1>Công văn</h1><ul class="to"><li>Nơi nhận:</li><li>- Như trên;</li><li>- Lưu.</li></ul>""")
             .ShouldBe(new PaperSummary("Công văn", null, null, "Như trên", null));
 }

@@ -15,7 +15,7 @@ public sealed class TemplateKindTests
             .Read(
                 key,
                 JsonSerializer.SerializeToElement(new { html }),
-                Office.AsDelivered.Shipped.Of(Templates)[key][0].Content,
+                Office.AsDelivered.Shipped.Read(Templates)[key][0].Content,
                 Office.AsDelivered
             )
             .Errors.Select(error => $"{error.Path}: {error.Sentence.Vi}");
@@ -23,7 +23,7 @@ public sealed class TemplateKindTests
     [Fact]
     public void Every_shipped_template_may_be_saved_as_it_is()
     {
-        foreach (var (key, stretches) in Office.AsDelivered.Shipped.Of(Templates))
+        foreach (var (key, stretches) in Office.AsDelivered.Shipped.Read(Templates))
         {
             var filled = JsonSerializer.SerializeToElement(
                 Templates.Fill(key, stretches[0].Content, Office.AsDelivered)
@@ -58,7 +58,7 @@ public sealed class TemplateKindTests
     public void Every_template_has_a_unique_name_in_both_languages()
     {
         var names = Office
-            .AsDelivered.Shipped.Of(Templates)
+            .AsDelivered.Shipped.Read(Templates)
             .Select(template => (template.Key, Name: Templates.NameOf(template.Key, template.Value[0].Content)))
             .ToArray();
         names.Where(template => template.Name.Vi == template.Key || template.Name.English is null).ShouldBeEmpty();

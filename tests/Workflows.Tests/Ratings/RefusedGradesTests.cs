@@ -96,7 +96,7 @@ public sealed class RefusedGradesTests
             { "specification": 0, "name": "refused", "procedure": "{{procedure}}", "cases": [ { "name": "refused", "given": { "clock": "{{clock}}", "subject": {{subject}}, "records": {{records}} }, "steps": [ {{steps}} ] } ] }
             """
         );
-        ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions).Failures.ShouldBeEmpty();
+        ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions).Failures.ShouldBeEmpty();
     }
 
     private static string Over(string usual, string typed)

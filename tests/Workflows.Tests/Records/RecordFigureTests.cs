@@ -144,5 +144,5 @@ public sealed class RecordFigureTests
     }
 
     private static string Share(RecordCount count) =>
-        $"{count.Number}/{count.Whole} {Percent.InFull(count.Number, count.Whole!.Value)}";
+        $"{count.Number}/{count.Whole} {Percent.FormatInFull(count.Number, count.Whole!.Value)}";
 }

@@ -10,7 +10,7 @@ public sealed class RegulationTests
     {
         var scenario = Shipped.ScenarioNamed("02-amendment");
 
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions);
 
         var regulations = run.Province.Register.Records("regulation", null, SceneTree.Commune);
         regulations.Select(record => record.To).ShouldBe([AProvince.Day("2027-09-05"), null]);

@@ -65,7 +65,7 @@ public sealed class VisitTests
 
         var visit = province.Simulated.Register.Records("visit", null, SceneTree.Cell).ShouldHaveSingleItem();
         visit.From.ShouldBe(AProvince.Day("2027-01-08"));
-        Value.At(visit.Data, "visitor").Whole.ShouldBe(First);
+        Value.GetValue(visit.Data, "visitor").Whole.ShouldBe(First);
         province.Simulated.Register.Records("visit", null, SceneTree.Offices).ShouldBeEmpty();
     }
 

@@ -188,6 +188,6 @@ public sealed class RehearsalTests
     private static CaseState Play(Definition drawing, IEnumerable<ScenarioStep> steps)
     {
         var variant = new ScenarioCase("", new(Rehearsed.Today), [.. steps]);
-        return ScenarioRun.Of(new(0, "", drawing.Id, [variant]), variant, Shipped.Tables, [drawing]).Case!.State;
+        return ScenarioRun.Run(new(0, "", drawing.Id, [variant]), variant, Shipped.Tables, [drawing]).Case!.State;
     }
 }

@@ -15,10 +15,10 @@ internal static class Rehearsed
         RehearsalPlaces
             .SampleSubjects(drawing, Shipped.Tables, Today)
             .Select(subject =>
-                Rehearsal.Of(drawing, new(Today, Subject: subject), Ground(subject), [drawing], Cancellation)
+                Rehearsal.Run(drawing, new(Today, Subject: subject), Ground(subject), [drawing], Cancellation)
             )
             .FirstOrDefault(rehearsal => rehearsal is not null);
 
     public static ScenarioGround Ground(ScenarioSubject? subject = null) =>
-        ScenarioGround.Of(new(), subject ?? new(), Shipped.Tables);
+        ScenarioGround.Create(new(), subject ?? new(), Shipped.Tables);
 }

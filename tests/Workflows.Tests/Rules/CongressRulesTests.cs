@@ -27,7 +27,7 @@ public sealed class CongressRulesTests
     [InlineData("a committee's congress is announced", "congress.notice.committee", "18-05-2027", "01-04-2027")]
     public void Each_congress_deadline_falls_on_the_expected_date(string what, string id, string from, string due)
     {
-        var limit = Book.At(id, Day(from)).Duration.Duration;
+        var limit = Book.GetValue(id, Day(from)).Duration.Duration;
         // a deadline before an event is stored as a notice period in days
         var counted = id.StartsWith("congress.notice", StringComparison.Ordinal)
             ? limit with
@@ -40,7 +40,7 @@ public sealed class CongressRulesTests
 
     [Fact]
     public void A_campaign_reminds_twenty_ten_and_five_working_days_before_on_the_day_and_after_it() =>
-        Book.At("ladder.congress", Congress)
+        Book.GetValue("ladder.congress", Congress)
             .Ladder.Reminders(Day("30-06-2027"), Calendar)
             .Select(rung => rung.On)
             .ShouldBe([Day("02-06-2027"), Day("16-06-2027"), Day("23-06-2027"), Day("30-06-2027"), Day("01-07-2027")]);
@@ -52,15 +52,15 @@ public sealed class CongressRulesTests
     [InlineData(15, 4, 2)]
     public void The_surplus_is_a_share_of_the_seats_cut_off_and_at_least_one(int seats, int most, int prepared)
     {
-        Book.At("surplus.max", Congress).Cap.Allowed(seats).ShouldBe(most);
-        Book.At("surplus.prepared", Congress).Cap.Allowed(seats).ShouldBe(prepared);
+        Book.GetValue("surplus.max", Congress).Cap.Allowed(seats).ShouldBe(most);
+        Book.GetValue("surplus.prepared", Congress).Cap.Allowed(seats).ShouldBe(prepared);
     }
 
     [Theory]
     [InlineData("30-06-2025", 30)]
     [InlineData("01-07-2025", 60)]
     public void A_term_lasts_as_long_as_the_rules_of_its_first_day_say(string on, int months) =>
-        Book.At("congress.term.cell", Day(on)).Duration.Duration.ShouldBe(new Duration(months, DeadlineUnit.Months));
+        Book.GetValue("congress.term.cell", Day(on)).Duration.Duration.ShouldBe(new Duration(months, DeadlineUnit.Months));
 
     [Theory]
     [InlineData("committee.min-official", 9)]
@@ -69,19 +69,19 @@ public sealed class CongressRulesTests
     [InlineData("election.secretary.rounds", 3)]
     [InlineData("congress.delegates-from", 200)]
     public void Each_congress_count_has_the_expected_value(string id, int count) =>
-        Book.At(id, Congress).Count.ShouldBe(count);
+        Book.GetValue(id, Congress).Count.ShouldBe(count);
 
     // 294-QĐ/TW, 9.3.1 and 9.3.2
     [Fact]
     public void The_election_base_is_the_congress_base_without_excused_members_and_absent_delegates()
     {
-        Book.At("vote.base.election", Congress)
+        Book.GetValue("vote.base.election", Congress)
             .Items.ShouldBe([
-                .. Book.At("vote.base.congress", Congress).Items,
+                .. Book.GetValue("vote.base.congress", Congress).Items,
                 "minus-excused",
                 "minus-absent-delegates",
             ]);
-        Book.At("vote.election", Congress).Threshold.Base.ShouldBe("vote.base.election");
-        Book.At("quorum.congress", Congress).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
+        Book.GetValue("vote.election", Congress).Threshold.Base.ShouldBe("vote.base.election");
+        Book.GetValue("quorum.congress", Congress).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
     }
 }

@@ -37,7 +37,7 @@ public sealed class GradingRulesTests
         var bands = Read(
             """{"kind":"bands","bands":[{"id":"completed","vi":"Đạt","en":"Done","from":50},{"id":"excellent","vi":"Xuất sắc","en":"Excellent","from":90}]}"""
         ).Bands;
-        (bands.Of(89.9m)!.Id, bands.Of(90m)!.Id, bands.Of(49.9m)).ShouldBe(("completed", "excellent", null));
+        (bands.Find(89.9m)!.Id, bands.Find(90m)!.Id, bands.Find(49.9m)).ShouldBe(("completed", "excellent", null));
     }
 
     [Fact]

@@ -17,20 +17,20 @@ public sealed class RatingRulesTests
     [InlineData("the complaint is answered", "rating.complaint.answer", "05-01-2027", "23-02-2027")]
     [InlineData("a quarter is decided", "leader.quarter.due", "30-09-2026", "14-10-2026")]
     public void Each_rating_deadline_falls_on_the_expected_date(string what, string id, string from, string due) =>
-        DeadlineArithmetic.Due(Day(from), Book.At(id, Day(from)).Duration.Duration, Calendar).ShouldBe(Day(due), what);
+        DeadlineArithmetic.Due(Day(from), Book.GetValue(id, Day(from)).Duration.Duration, Calendar).ShouldBe(Day(due), what);
 
     [Fact]
     public void A_score_of_78_is_good_in_2026_and_completed_from_2027()
     {
-        Book.At("rating.bands", Year2026).Bands.Of(78)!.Id.ShouldBe("good");
-        Book.At("rating.bands", Year2027).Bands.Of(78)!.Id.ShouldBe("completed");
-        Book.At("rating.bands", Year2027).Bands.Of(80)!.Id.ShouldBe("good");
+        Book.GetValue("rating.bands", Year2026).Bands.Find(78)!.Id.ShouldBe("good");
+        Book.GetValue("rating.bands", Year2027).Bands.Find(78)!.Id.ShouldBe("completed");
+        Book.GetValue("rating.bands", Year2027).Bands.Find(80)!.Id.ShouldBe("good");
     }
 
     [Fact]
     public void A_fifth_of_those_rated_good_may_be_excellent_and_small_groups_are_combined()
     {
-        var quota = Book.At("rating.quota", Year2026).Cap;
+        var quota = Book.GetValue("rating.quota", Year2026).Cap;
         quota.Allowed(63).ShouldBe(12);
         (quota with { Of = CapRule.Others }).Allowed(63).ShouldBe(10);
         quota.Allowed(4).ShouldBe(0);
@@ -47,7 +47,7 @@ public sealed class RatingRulesTests
     {
         foreach (var year in new[] { Year2026, Year2027 })
         foreach (var (group, points) in new[] { ("general", 30m), ("results", 70m) })
-            Book.At(id, year)
+            Book.GetValue(id, year)
                 .Criteria.Criteria.Where(criterion => criterion.Group == group)
                 .Sum(criterion => criterion.Max)
                 .ShouldBe(points, group);
@@ -56,10 +56,10 @@ public sealed class RatingRulesTests
     [Fact]
     public void A_rating_needs_a_majority_of_a_base_that_includes_the_rated_member()
     {
-        var vote = Book.At("vote.rating.cell", Year2026).Threshold;
+        var vote = Book.GetValue("vote.rating.cell", Year2026).Threshold;
         vote.Threshold.VotesNeeded(20).ShouldBe(11);
         // 294-QĐ/TW, 9.3.2
-        Book.At(vote.Base, Year2026).Items.ShouldBe(Book.At("vote.base.cell", Year2026).Items.ToArray());
-        Book.At(vote.Base, Year2026).Items.ShouldContain("with-person-concerned");
+        Book.GetValue(vote.Base, Year2026).Items.ShouldBe(Book.GetValue("vote.base.cell", Year2026).Items.ToArray());
+        Book.GetValue(vote.Base, Year2026).Items.ShouldContain("with-person-concerned");
     }
 }

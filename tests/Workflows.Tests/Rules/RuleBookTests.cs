@@ -15,43 +15,43 @@ public sealed class RuleBookTests
     [InlineData("01-01-2030", "b")]
     public void The_day_of_the_event_picks_the_value(string on, string version) =>
         RuleBook
-            .Of([Value("x", "a", "01-01-2020", "25-07-2026"), Value("x", "b", "26-07-2026")])
-            .At("x", Day(on))
+            .Create([Value("x", "a", "01-01-2020", "25-07-2026"), Value("x", "b", "26-07-2026")])
+            .GetValue("x", Day(on))
             .Version.ShouldBe(version);
 
     [Fact]
     public void A_newer_value_ends_an_open_one() =>
         RuleBook
-            .Of([Value("x", "a", "01-01-2020"), Value("x", "b", "26-07-2026")])
-            .At("x", Day("26-07-2026"))
+            .Create([Value("x", "a", "01-01-2020"), Value("x", "b", "26-07-2026")])
+            .GetValue("x", Day("26-07-2026"))
             .Version.ShouldBe("b");
 
     [Fact]
     public void An_older_value_does_not_return_when_its_successor_ends()
     {
-        var book = RuleBook.Of([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2026", "31-01-2026")]);
+        var book = RuleBook.Create([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2026", "31-01-2026")]);
         book.TryAt("x", Day("01-02-2026"), out _).ShouldBeFalse();
     }
 
     [Fact]
     public void A_provincial_value_overrides_the_national_one_only_in_that_province()
     {
-        var book = RuleBook.Of([Value("x", "country", "01-01-2020"), Value("x", "ours", "01-01-2026", scope: "64")]);
-        book.At("x", Day("01-02-2026"), "64").Version.ShouldBe("ours");
-        book.At("x", Day("01-02-2025"), "64").Version.ShouldBe("country");
-        book.At("x", Day("01-02-2026"), "48").Version.ShouldBe("country");
-        book.At("x", Day("01-02-2026")).Version.ShouldBe("country");
+        var book = RuleBook.Create([Value("x", "country", "01-01-2020"), Value("x", "ours", "01-01-2026", scope: "64")]);
+        book.GetValue("x", Day("01-02-2026"), "64").Version.ShouldBe("ours");
+        book.GetValue("x", Day("01-02-2025"), "64").Version.ShouldBe("country");
+        book.GetValue("x", Day("01-02-2026"), "48").Version.ShouldBe("country");
+        book.GetValue("x", Day("01-02-2026")).Version.ShouldBe("country");
     }
 
     [Fact]
     public void An_unknown_rule_throws_with_its_id_and_date()
     {
-        var unknown = Should.Throw<UnknownRule>(() => Book.At("vote.cell.admitt", Day("03-02-2026")));
+        var unknown = Should.Throw<UnknownRule>(() => Book.GetValue("vote.cell.admitt", Day("03-02-2026")));
         unknown.RuleId.ShouldBe("vote.cell.admitt");
         unknown.Sentence.Vi.ShouldBe(
             "Chưa có giá trị của quy định “vote.cell.admitt” cho ngày 03/02/2026. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung quy định."
         );
-        Should.Throw<UnknownRule>(() => Book.At("vote.cell.admit", Day("18-01-2011")));
+        Should.Throw<UnknownRule>(() => Book.GetValue("vote.cell.admit", Day("18-01-2011")));
     }
 
     [Fact]
@@ -59,17 +59,17 @@ public sealed class RuleBookTests
     {
         Should
             .Throw<FormatException>(() =>
-                RuleBook.Of([Value("x", "a", "01-01-2020", "26-07-2026"), Value("x", "b", "26-07-2026")])
+                RuleBook.Create([Value("x", "a", "01-01-2020", "26-07-2026"), Value("x", "b", "26-07-2026")])
             )
             .Message.ShouldContain("both in force on 2026-07-26");
         Should
-            .Throw<FormatException>(() => RuleBook.Of([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2020")]))
+            .Throw<FormatException>(() => RuleBook.Create([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2020")]))
             .Message.ShouldContain("both in force");
         Should
-            .Throw<FormatException>(() => RuleBook.Of([Value("x", "a", "01-01-2020"), Value("x", "a", "01-01-2021")]))
+            .Throw<FormatException>(() => RuleBook.Create([Value("x", "a", "01-01-2020"), Value("x", "a", "01-01-2021")]))
             .Message.ShouldContain("version a");
         Should
-            .Throw<FormatException>(() => RuleBook.Of([Value("x", "a", "02-01-2020", "01-01-2020")]))
+            .Throw<FormatException>(() => RuleBook.Create([Value("x", "a", "02-01-2020", "01-01-2020")]))
             .Message.ShouldContain("ends before it begins");
     }
 
@@ -95,7 +95,7 @@ public sealed class RuleBookTests
     [Fact]
     public void Reading_a_rule_as_the_wrong_kind_throws_with_its_id() =>
         Should
-            .Throw<UnfitRule>(() => Book.At("vote.cell.admit", Day("03-02-2026")).Count)
+            .Throw<UnfitRule>(() => Book.GetValue("vote.cell.admit", Day("03-02-2026")).Count)
             .Message.ShouldContain("vote.cell.admit");
 
     [Fact]
@@ -121,7 +121,7 @@ public sealed class RuleBookTests
 
     [Fact]
     public void A_basis_is_cited_by_number_and_date() =>
-        Book.At("ceremony.hold", Day("26-07-2026")).Basis!.ToString().ShouldBe("208-QĐ/TW, 26-7-2026");
+        Book.GetValue("ceremony.hold", Day("26-07-2026")).Basis!.ToString().ShouldBe("208-QĐ/TW, 26-7-2026");
 
     private static RuleValue Value(
         string id,

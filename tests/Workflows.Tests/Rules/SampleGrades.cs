@@ -8,7 +8,7 @@ internal static class SampleGrades
     private const string Words =
         """ "basis": null, "scope": "country", "state": "assumed", "vi": "x", "en": "x", "from": """;
 
-    public static readonly RuleBook Book = RuleBook.Of([
+    public static readonly RuleBook Book = RuleBook.Create([
         .. ShippedRules.Book.All,
         .. RuleBook
             .Load([

@@ -27,7 +27,7 @@ public sealed class ShippedRulesTests
     {
         foreach (var on in new[] { Before, After })
         {
-            var rule = Book.At(id, on).Threshold;
+            var rule = Book.GetValue(id, on).Threshold;
             rule.Threshold.ShouldBe(new Threshold(part, whole, strict));
             rule.Base.ShouldBe(@base);
         }
@@ -47,8 +47,8 @@ public sealed class ShippedRulesTests
     [InlineData("meeting.minutes-combined", 120)]
     public void Each_count_has_the_expected_value(string id, int count)
     {
-        Book.At(id, Before).Count.ShouldBe(count);
-        Book.At(id, After).Count.ShouldBe(count);
+        Book.GetValue(id, Before).Count.ShouldBe(count);
+        Book.GetValue(id, After).Count.ShouldBe(count);
     }
 
     [Theory]
@@ -72,8 +72,8 @@ public sealed class ShippedRulesTests
     {
         foreach (var on in new[] { Before, After })
         {
-            Book.At(id, on).Duration.Duration.ShouldBe(new Duration(amount, unit));
-            Book.At(id, on).Duration.CountedFrom.ShouldBe(countedFrom);
+            Book.GetValue(id, on).Duration.Duration.ShouldBe(new Duration(amount, unit));
+            Book.GetValue(id, on).Duration.CountedFrom.ShouldBe(countedFrom);
         }
     }
 
@@ -88,7 +88,7 @@ public sealed class ShippedRulesTests
         string basis
     )
     {
-        var rule = Book.At("ceremony.hold", Day(signedOn));
+        var rule = Book.GetValue("ceremony.hold", Day(signedOn));
         rule.Duration.Duration.ShouldBe(new Duration(30, DeadlineUnit.WorkingDays));
         rule.Duration.CountedFrom.ShouldBe(countedFrom);
         rule.Duration.ChosenBy.ShouldBe("signedOn");
@@ -98,19 +98,19 @@ public sealed class ShippedRulesTests
     // 294-QĐ/TW, 4.3.1
     [Fact]
     public void An_extension_is_given_once_and_for_fifteen_working_days_at_most() =>
-        Book.At("decide.extension", Before)
+        Book.GetValue("decide.extension", Before)
             .Extension.ShouldBe(new ExtensionRule(new(15, DeadlineUnit.WorkingDays), 1, "committee-secretary@decider"));
 
     [Theory]
     [InlineData("return.pauses-span", false)]
     [InlineData("recognition.course-required", true)]
-    public void Each_flag_has_the_expected_value(string id, bool on) => Book.At(id, Before).On.ShouldBe(on);
+    public void Each_flag_has_the_expected_value(string id, bool on) => Book.GetValue(id, Before).On.ShouldBe(on);
 
     [Theory]
     [InlineData("party-age.from", "decisionDate")]
     [InlineData("official.from", "probationEnd")]
     public void Each_date_rule_names_the_expected_field(string id, string date) =>
-        Book.At(id, After).Date.ShouldBe(date);
+        Book.GetValue(id, After).Date.ShouldBe(date);
 
     [Theory]
     [InlineData("vote.base.cell", 7)] // 294-QĐ/TW, 9.3.2
@@ -119,7 +119,7 @@ public sealed class ShippedRulesTests
     [InlineData("ceremony.late", 1)]
     [InlineData("readmit.barred", 5)]
     [InlineData("deadline.count", 4)]
-    public void A_list_has_its_items(string id, int items) => Book.At(id, Before).Items.Length.ShouldBe(items);
+    public void A_list_has_its_items(string id, int items) => Book.GetValue(id, Before).Items.Length.ShouldBe(items);
 
     // 294-QĐ/TW, 4.3.1
     [Fact]
@@ -135,9 +135,9 @@ public sealed class ShippedRulesTests
             "submit-to-body",
             "decision",
         ];
-        var sum = steps.Sum(step => Book.At("sla.admission." + step, Before).Duration.Duration.Amount);
+        var sum = steps.Sum(step => Book.GetValue("sla.admission." + step, Before).Duration.Duration.Amount);
         sum.ShouldBe(45);
-        sum.ShouldBeLessThanOrEqualTo(Book.At("admission.decide", Before).Duration.Duration.Amount);
+        sum.ShouldBeLessThanOrEqualTo(Book.GetValue("admission.decide", Before).Duration.Duration.Amount);
     }
 
     [Fact]
@@ -153,9 +153,9 @@ public sealed class ShippedRulesTests
             "decision-vote",
             "decision",
         ];
-        var sum = steps.Sum(step => Book.At("sla.recognition." + step, After).Duration.Duration.Amount);
+        var sum = steps.Sum(step => Book.GetValue("sla.recognition." + step, After).Duration.Duration.Amount);
         sum.ShouldBe(30);
-        sum.ShouldBeLessThanOrEqualTo(Book.At("recognition.decide", After).Duration.Duration.Amount);
+        sum.ShouldBeLessThanOrEqualTo(Book.GetValue("recognition.decide", After).Duration.Duration.Amount);
     }
 
     [Fact]

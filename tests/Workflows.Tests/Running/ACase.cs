@@ -256,10 +256,10 @@ internal sealed class ACase
             ATree.Directory(posts, absences, Seats, WithoutAccount),
             ATree.Competences(),
             Rules,
-            Calendars.Of(ShippedRules.Calendar)
+            Calendars.From(ShippedRules.Calendar)
         )
         {
-            Drawings = version =>
+            FindVersion = version =>
                 version == Definition.VersionId ? Definition
                 : version == ParentDefinition?.VersionId ? ParentDefinition
                 : earlierVersions.GetValueOrDefault(version),
@@ -280,17 +280,17 @@ internal sealed class ACase
             ATree.Directory(posts, absences, Seats, WithoutAccount),
             ATree.Competences(),
             Rules,
-            Calendars.Of(ShippedRules.Calendar)
+            Calendars.From(ShippedRules.Calendar)
         );
         for (; ; )
         {
             if (
-                OfferWork.Look(State, Definition, facts, Item(step).Id, Secretary, Now, JsonElement.Parse(typed))
+                OfferWork.Preview(State, Definition, facts, Item(step).Id, Secretary, Now, JsonElement.Parse(typed))
                 is not OfferNeeds needs
             )
                 return (
                     (Offered)
-                        OfferWork.Look(
+                        OfferWork.Preview(
                             State,
                             Definition,
                             facts,
@@ -369,7 +369,7 @@ internal sealed class ACase
                     }
                 )
                 .LastOrDefault(launch => launch?.Step == launched.Step),
-            StaysInsideFact inside => StaysInsideFact.Of(Entries[inside.Entry - 1]),
+            StaysInsideFact inside => StaysInsideFact.IsTrueOf(Entries[inside.Entry - 1]),
             HistoryFact => Entries.ToImmutableArray(),
             MemberRowsFact => ImmutableArray<MemberRow>.Empty,
             StateBeforeFact before => CaseEntry.Fold(Entries.Take(before.Event - 1)),

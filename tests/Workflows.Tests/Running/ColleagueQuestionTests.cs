@@ -36,13 +36,13 @@ public sealed class ColleagueQuestionTests
         @case.Does(Answering);
 
         CaseJson.Write(@case.State with { Version = before.Version }).ShouldBe(CaseJson.Write(before));
-        Exchange.In(@case.Entries).ShouldHaveSingleItem().Answer.ShouldBe(Answering.Text);
+        Exchange.List(@case.Entries).ShouldHaveSingleItem().Answer.ShouldBe(Answering.Text);
     }
 
     [Fact]
     public void A_closed_case_can_be_asked_about() =>
         Exchange
-            .In(FixtureCase().Entries)
+            .List(FixtureCase().Entries)
             .Select(exchange => (exchange.Asked.AfterClosing, exchange.IsWithdrawn))
             .ShouldBe([(false, false), (true, true)]);
 

@@ -105,7 +105,7 @@ public sealed class ConsultationTests
         ended.Answer.Explanation!.Vi.ShouldBe(
             "Trả lời 19/30, đạt 63,33 %; đồng ý 12/30; đồng ý, có sửa đổi 5/30; không đồng ý 2/30; im lặng 11/30"
         );
-        Value.At(ended.State.Visits["ask"].Record!.Value, "silent").Number.ShouldBe(11);
+        Value.GetValue(ended.State.Visits["ask"].Record!.Value, "silent").Number.ShouldBe(11);
     }
 
     [Fact]
@@ -138,7 +138,7 @@ public sealed class ConsultationTests
         var (asking, answer) = Both();
         answer.State.Number.ShouldBe($"{asking.State.Number}-12");
         answer.DeadlineOf("answer").Due.ShouldBe(new(2027, 1, 18));
-        Value.At(answer.Preview("answer", "{}").Prefill, "draft").Print().ShouldBe("Quy chế mới");
+        Value.GetValue(answer.Preview("answer", "{}").Prefill, "draft").Print().ShouldBe("Quy chế mới");
         answer.On("11-01-2027").FireDueTimers().Events.OfType<Reminded>().Single().Due.ShouldBe(new(2027, 1, 18));
     }
 
@@ -149,7 +149,7 @@ public sealed class ConsultationTests
         answer.RefusesAt("text", answer.Completing("answer", "changes")).ShouldBe("Describe the changes you propose.");
         answer.Completes("answer", "changes", data: """{"text":"Bỏ điều 3"}""");
         answer.State.Parent!.Progress!.Done.ShouldBe(new DateOnly(2027, 1, 4));
-        Value.At(answer.State.Parent.Progress.Shown!.Value, "answer").Print().ShouldBe("changes");
+        Value.GetValue(answer.State.Parent.Progress.Shown!.Value, "answer").Print().ShouldBe("changes");
     }
 
     [Fact]
@@ -230,7 +230,7 @@ public sealed class ConsultationTests
         ReachedAndExpected().ShouldBe((16, 19));
         answer.OpenSteps.ShouldBe("absentees");
         Value
-            .At(answer.Preview("absentees", "{}").Prefill, "members.member")
+            .GetValue(answer.Preview("absentees", "{}").Prefill, "members.member")
             .Items.Select(member => member.Whole)
             .ShouldBe([205, 206, 207]);
         const string two =
@@ -249,8 +249,8 @@ public sealed class ConsultationTests
 
         (decimal?, decimal?) ReachedAndExpected() =>
             (
-                Value.At(answer.State.Parent!.Progress!.Shown!.Value, "reached").Number,
-                Value.At(answer.State.Parent.Progress.Shown.Value, "expected").Number
+                Value.GetValue(answer.State.Parent!.Progress!.Shown!.Value, "reached").Number,
+                Value.GetValue(answer.State.Parent.Progress.Shown.Value, "expected").Number
             );
     }
 }

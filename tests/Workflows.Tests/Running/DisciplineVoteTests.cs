@@ -97,7 +97,7 @@ public sealed class DisciplineVoteTests
         $$"""{"meetingDate":"{{on ?? $"{@case.Today:yyyy-MM-dd}"}}","chair":{{first + 3}},"minutesTaker":{{first + 4}},"present":{{present}},"votes":{{votes}},"tellers":[{"member":{{first + 5}}},{"member":{{first + 6}}}],"secondPerson":{{first + 7}}}""";
 
     private static Value Found(ACase @case, string step, string path) =>
-        Value.At(@case.State.Visits[step].Record!.Value, path);
+        Value.GetValue(@case.State.Visits[step].Record!.Value, path);
 
     private static string? Grade(ACase @case, string step) =>
         Found(@case, step, "grade") is { IsEmpty: false } grade ? grade.Print() : null;
@@ -229,7 +229,7 @@ public sealed class DisciplineVoteTests
         (Grade(@case, "cell-vote"), Found(@case, "cell-vote", "sum").Number).ShouldBe(("warning", 17));
 
         // if the subject had no vote, thirteen of nineteen would be enough
-        var without = RuleBook.Of(
+        var without = RuleBook.Create(
             ShippedRules.Book.All.Select(value =>
                 value.Id == "vote.base.discipline"
                     ? value with

@@ -50,8 +50,8 @@ public sealed class ElectionTests
         Listed(@case).Answer.Explanation!.Vi.ShouldStartWith("Danh sách 4 người, cần bầu 3, số dư 1/1.");
         Ballot(@case, "committee", 17, [16, 14, 11, 8]).Answer.Outcome.ShouldBe("complete");
         var record = @case.State.Visits["committee"].Record!.Value;
-        Value.At(record, "elected.member").Items.Select(value => value.Whole).ShouldBe([203, 204, 205]);
-        Value.At(record, "open").Number.ShouldBe(0);
+        Value.GetValue(record, "elected.member").Items.Select(value => value.Whole).ShouldBe([203, 204, 205]);
+        Value.GetValue(record, "open").Number.ShouldBe(0);
 
         Listed(@case, "secretary", """{ "board":[{"member":217,"head":true},{"member":216}]}""");
         var answer = @case
@@ -78,7 +78,7 @@ public sealed class ElectionTests
             .Completes("committee", data: Data(15, """[{"member":205,"for":8},{"member":206,"for":7}]"""))
             .Answer.Outcome.ShouldBe("complete");
         Value
-            .At(@case.State.Visits["committee"].Record!.Value, "elected.round")
+            .GetValue(@case.State.Visits["committee"].Record!.Value, "elected.round")
             .Items.Select(value => value.Whole)
             .ShouldBe([1, 1, 2]);
     }
@@ -97,7 +97,7 @@ public sealed class ElectionTests
         @case
             .Completes("committee", data: Data(17, counts, more: """ "next":"stop" """))
             .Answer.Outcome.ShouldBe("incomplete");
-        Value.At(@case.State.Visits["committee"].Record!.Value, "open").Number.ShouldBe(1);
+        Value.GetValue(@case.State.Visits["committee"].Record!.Value, "open").Number.ShouldBe(1);
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class ElectionTests
         Listed(@case, "secretary", """{ "board":[{"member":217,"head":true},{"member":216}]}""");
         var late = @case.Preview("secretary", """{"rollChanges":[{"member":220,"now":"came"}]}""").Sheet!;
         (Number(late, "base"), Number(late, "present"), Number(late, "needed")).ShouldBe((18, 18, 10));
-        Value.At(@case.State.Visits["committee"].Record!.Value, "base").Number.ShouldBe(17);
+        Value.GetValue(@case.State.Visits["committee"].Record!.Value, "base").Number.ShouldBe(17);
     }
 
     [Fact]
@@ -182,12 +182,12 @@ public sealed class ElectionTests
         Ballot(@case, "committee", 17, [16, 14, 11, 8]);
         var record = @case.State.Visits["committee"].Record!.Value;
         Value
-            .At(record, "shares.counted")
+            .GetValue(record, "shares.counted")
             .Items.Select(value => value.Print())
             .ShouldBe(["14–15", "16–17", "18–19", "20"]);
-        Value.At(record, "shares.needed").Items.Select(value => value.Whole).ShouldBe([8, 9, 10, 11]);
-        (Value.At(record, "voided").IsEmpty, Value.At(record, "complaint").IsEmpty).ShouldBe((true, true));
-        var rounds = Value.At(record, "held.words").Items.Select(value => value.Print()).ToArray();
+        Value.GetValue(record, "shares.needed").Items.Select(value => value.Whole).ShouldBe([8, 9, 10, 11]);
+        (Value.GetValue(record, "voided").IsEmpty, Value.GetValue(record, "complaint").IsEmpty).ShouldBe((true, true));
+        var rounds = Value.GetValue(record, "held.words").Items.Select(value => value.Print()).ToArray();
         rounds[0].ShouldBe("đã hủy (Thừa một phiếu)");
         rounds[1].ShouldContain("cần 9/17 phiếu; trúng cử: ");
     }

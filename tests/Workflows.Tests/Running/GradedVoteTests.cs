@@ -33,7 +33,7 @@ public sealed class GradedVoteTests
     private static string Sheet(string votes, int present = 17, string more = "") =>
         $$"""{"meetingDate":"2026-03-01","chair":101,"minutesTaker":204,"present":{{present}},"votes":{{votes}},"tellers":[{"member":205},{"member":206}],"secondPerson":203{{more}}}""";
 
-    private static Value Found(ACase @case, string path) => Value.At(@case.State.Visits["vote"].Record!.Value, path);
+    private static Value Found(ACase @case, string path) => Value.GetValue(@case.State.Visits["vote"].Record!.Value, path);
 
     [Theory]
     [InlineData("""{"excellent":12,"good":4,"completed":1}""", "excellent", "majority", 12)]
@@ -65,7 +65,7 @@ public sealed class GradedVoteTests
 
         var prefill = @case.Preview("vote", "{}").Prefill;
 
-        Value.At(prefill, "minutesTaker").Whole.ShouldBe(isProposed ? person : null);
+        Value.GetValue(prefill, "minutesTaker").Whole.ShouldBe(isProposed ? person : null);
     }
 
     [Theory]
@@ -75,7 +75,7 @@ public sealed class GradedVoteTests
     {
         var prefill = WithExemptMember(absentee).Preview("vote", "{}").Prefill;
 
-        Value.At(prefill, "alsoPresent").Items.Length.ShouldBe(rows);
+        Value.GetValue(prefill, "alsoPresent").Items.Length.ShouldBe(rows);
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class GradedVoteTests
         var events = @case.Does(MovedDay() with { IsFollowUp = false }).Events;
 
         var proposed = events.OfType<CorrectionProposed>().ShouldHaveSingleItem().Correction;
-        Value.At(proposed.Record!.Value, "base").Number.ShouldBe(@base);
+        Value.GetValue(proposed.Record!.Value, "base").Number.ShouldBe(@base);
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed class GradedVoteTests
 
         @case.Does(MovedDay());
 
-        Value.At(@case.State.Visits["vote"].Data, "alsoPresent").IsEmpty.ShouldBeFalse();
+        Value.GetValue(@case.State.Visits["vote"].Data, "alsoPresent").IsEmpty.ShouldBeFalse();
     }
 
     private static CorrectStep MovedDay() =>
@@ -211,7 +211,7 @@ public sealed class GradedVoteTests
         @case
             .Completes("vote", data: Sheet("""{"good":17}""", more: ""","standIn":207"""))
             .Answer.Outcome.ShouldBe("proposed");
-        Value.At(@case.State.Visits["vote"].Data, "minutesTaker").Number.ShouldBe(207);
+        Value.GetValue(@case.State.Visits["vote"].Data, "minutesTaker").Number.ShouldBe(207);
         Found(@case, "base").Number.ShouldBe(20, "the subject counts too: 294-QĐ/TW, 9.3.2");
     }
 
@@ -221,7 +221,7 @@ public sealed class GradedVoteTests
         var @case = Opened(""","together":{"sheet":"sitting"}""", subject: 205);
         @case.Completes("vote", data: Sheet("""{"good":17}"""));
         Found(@case, "base").Number.ShouldBe(20);
-        Value.At(@case.State.Visits["vote"].Data, "tellers.member").Print().ShouldBe("206");
+        Value.GetValue(@case.State.Visits["vote"].Data, "tellers.member").Print().ShouldBe("206");
     }
 
     [Fact]

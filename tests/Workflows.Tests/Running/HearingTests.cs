@@ -143,7 +143,7 @@ public sealed class HearingTests
                 }
             );
         @case.Does("hearing", "absent", data: Sheet(Hearer(@case), "2026-11-23", Three));
-        Value.At(@case.State.Visits["hearing"].Record!.Value, "invited").Whole.ShouldBe(3);
+        Value.GetValue(@case.State.Visits["hearing"].Record!.Value, "invited").Whole.ShouldBe(3);
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public sealed class HearingTests
         Errors(@case.Tries("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-20", [])))
             .Keys.ShouldBe(["heardOn"]);
         Value
-            .At(
+            .GetValue(
                 @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill,
                 "invitations.forDate"
             )
@@ -218,9 +218,9 @@ public sealed class HearingTests
         @case.Does("hearing", "declined", data: sheet);
         var typed = @case.State.Visits["hearing"].Data;
         (
-            Value.At(typed, "statement").IsEmpty,
-            Value.At(typed, "signedByPerson").IsEmpty,
-            Value.At(typed, "minutesKeptAt").Print()
+            Value.GetValue(typed, "statement").IsEmpty,
+            Value.GetValue(typed, "signedByPerson").IsEmpty,
+            Value.GetValue(typed, "minutesKeptAt").Print()
         ).ShouldBe((true, true, "Tủ hồ sơ"));
     }
 
@@ -232,7 +232,7 @@ public sealed class HearingTests
             .Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-26", Three))
             .Does("decide", "up", data: """{ "meetingDate": "2026-11-26" }""");
         var start = @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill;
-        (Value.At(start, "invitations").IsEmpty, Value.At(start, "statement").IsEmpty).ShouldBe((true, true));
+        (Value.GetValue(start, "invitations").IsEmpty, Value.GetValue(start, "statement").IsEmpty).ShouldBe((true, true));
     }
 
     [Theory, InlineData("heard"), InlineData("written"), InlineData("declined"), InlineData("absent")]

@@ -140,7 +140,7 @@ public sealed class MeetingTests
 
         @case.On("13-03-2026").Completes("meeting", data: Result());
 
-        Value.At(@case.State.Visits["meeting"].Record!.Value, "announced").YesNo.ShouldBe(expected);
+        Value.GetValue(@case.State.Visits["meeting"].Record!.Value, "announced").YesNo.ShouldBe(expected);
     }
 
     [Fact]
@@ -201,11 +201,11 @@ public sealed class MeetingTests
         @case.State.Outcome.ShouldBe("with");
         var record = @case.State.Visits["meeting"].Record!.Value;
         (
-            Value.At(record, "attended").Whole,
-            Value.At(record, "due").Whole,
-            Value.At(record, "share").Number,
-            Value.At(record, "absent").Whole,
-            Value.At(record, "motions.resolution.for").Whole
+            Value.GetValue(record, "attended").Whole,
+            Value.GetValue(record, "due").Whole,
+            Value.GetValue(record, "share").Number,
+            Value.GetValue(record, "absent").Whole,
+            Value.GetValue(record, "motions.resolution.for").Whole
         ).ShouldBe((20, 20, 1, 0, 20));
     }
 
@@ -247,7 +247,7 @@ public sealed class MeetingTests
                 )
             );
         var record = @case.State.Visits["meeting"].Record!.Value;
-        (Value.At(record, "motions.resolution.adopted").YesNo, Value.At(record, "attended").Whole).ShouldBe(
+        (Value.GetValue(record, "motions.resolution.adopted").YesNo, Value.GetValue(record, "attended").Whole).ShouldBe(
             (false, 10)
         );
         (@case.OpenSteps, @case.Item("meeting").Part).ShouldBe(("meeting", "hold"));
@@ -259,7 +259,7 @@ public sealed class MeetingTests
     {
         var @case = Opened(convened: false);
         var offer = @case.Preview("meeting", "{}");
-        offer.Prefill.GetProperty("roll").EnumerateArray().ShouldAllBe(row => Value.At(row, "state").IsEmpty);
+        offer.Prefill.GetProperty("roll").EnumerateArray().ShouldAllBe(row => Value.GetValue(row, "state").IsEmpty);
         @case
             .RefusesAt(
                 "roll",

@@ -56,7 +56,7 @@ public sealed class MigrationPropertyTests
         moved.State.Visits.Values.ShouldAllBe(visit => visit.Count == 1, seed);
         foreach (var step in fresh.State.Visits.Keys)
         foreach (var field in fresh.Definition.Step(step).Fields.Where(field => field.Required))
-            Value.At(moved.State.Visits[step].Data, field.Id).IsEmpty.ShouldBeFalse(seed);
+            Value.GetValue(moved.State.Visits[step].Data, field.Id).IsEmpty.ShouldBeFalse(seed);
     }
 
     /// <summary>Completes open tasks in any order. A field always gets the same answer.</summary>

@@ -142,7 +142,7 @@ public sealed class OtherSystemsTests
         );
 
         return ScenarioRun
-            .Of(scenario, scenario.Cases[0], Shipped.Tables, [definition])
+            .Run(scenario, scenario.Cases[0], Shipped.Tables, [definition])
             .Failures.Select(failure => failure.Explanation.Vi);
     }
 

@@ -57,8 +57,8 @@ public sealed class PartsTests
         (
             visit.Count,
             visit.EventDate,
-            Value.At(visit.Data, "plannedOn").Day,
-            Value.At(visit.Data, "listeners").Whole
+            Value.GetValue(visit.Data, "plannedOn").Day,
+            Value.GetValue(visit.Data, "listeners").Whole
         ).ShouldBe((1, new DateOnly(2026, 3, 5), new DateOnly(2026, 3, 5), 15));
         @case.State.Parts.ShouldBeNull();
         // the decision looked at what the step found
@@ -117,6 +117,6 @@ public sealed class PartsTests
         @case.Completes("reading", data: """{"plannedOn":"2026-03-06"}""");
         @case.State.Parts!["reading"].Finished.Select(part => part.Voided).ShouldBe(["Nhầm ngày", null]);
         @case.On("06-03-2026").Completes("reading", data: Listened(14, "2026-03-06"));
-        Value.At(@case.State.Visits["reading"].Data, "plannedOn").Day.ShouldBe(new DateOnly(2026, 3, 6));
+        Value.GetValue(@case.State.Visits["reading"].Data, "plannedOn").Day.ShouldBe(new DateOnly(2026, 3, 6));
     }
 }

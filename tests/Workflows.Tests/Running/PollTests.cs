@@ -87,7 +87,7 @@ public sealed class PollTests
             ? visit.Outcome
             : string.Concat(
                 Value
-                    .At(visit.Record!.Value, "passed.member")
+                    .GetValue(visit.Record!.Value, "passed.member")
                     .Items.Select(id => (char)('A' + id.Whole!.Value - Member('A')))
             );
     }
@@ -164,9 +164,9 @@ public sealed class PollTests
               { "do": "complete", "step": "poll0", "poll": { "summoned": 20, "present": 18, "votes": [7, 11] } } ] } ] }
             """
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Drawing(OneName).Build()]);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, [Drawing(OneName).Build()]);
         run.Failures.ShouldBeEmpty();
-        Value.At(run.Case!.State.Visits["poll0"].Record!.Value, "passed.name").Print().ShouldBe("Đảng viên 0006");
+        Value.GetValue(run.Case!.State.Visits["poll0"].Record!.Value, "passed.name").Print().ShouldBe("Đảng viên 0006");
     }
 
     [Fact]

@@ -66,7 +66,7 @@ public sealed class RankingTests
     private static (string Passed, string Reserve) Rank(ASimulatedCase @case, string data = "{}")
     {
         var record = @case.Does("rank", null!, data: data).State.Visits["rank"].Record!.Value;
-        return (Value.At(record, "passed.name").Print(), Value.At(record, "reserve.name").Print());
+        return (Value.GetValue(record, "passed.name").Print(), Value.GetValue(record, "reserve.name").Print());
     }
 
     [Theory, InlineData("72,5", "A, C", "B"), InlineData("73", "A, B", "C")]
@@ -100,7 +100,7 @@ public sealed class RankingTests
         var @case = Marked(Row("A", "80"), Row("B", "70"), Row("B", "70"));
         @case.Tries("rank", null!).ShouldBeOfType<Refused>().Refusal.Errors.Keys.ShouldBe(["chosen", "reason"]);
         Rank(@case, """{ "chosen": [ "3. B – Văn thư" ], "reason": "Đúng chuyên ngành" }""");
-        Value.At(@case.State.Visits["rank"].Record!.Value, "passed.number").Print().ShouldBe("1, 3");
+        Value.GetValue(@case.State.Visits["rank"].Record!.Value, "passed.number").Print().ShouldBe("1, 3");
     }
 
     [Fact]

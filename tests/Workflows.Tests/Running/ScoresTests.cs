@@ -41,7 +41,7 @@ public sealed class ScoresTests
         $$"""{"assigned":20,"above":{{above}},"points":{{points}}{{more}}}""";
 
     private static string Of(ACase @case, string path, string step = "review") =>
-        Value.At(@case.State.Visits[step].Data, $"points.{path}").Print();
+        Value.GetValue(@case.State.Visits[step].Data, $"points.{path}").Print();
 
     [Theory]
     [InlineData(27.4, 62.5, 6, "89,9", "good", "good")]
@@ -71,7 +71,7 @@ public sealed class ScoresTests
             (sum, band, ceiling, "62,5")
         );
         Value
-            .At(@case.State.Visits["review"].Data, "proposed")
+            .GetValue(@case.State.Visits["review"].Data, "proposed")
             .Print()
             .ShouldBe(ceiling, "it is filled in from the points");
     }
@@ -93,7 +93,7 @@ public sealed class ScoresTests
             .Single()
             .Vi.ShouldBe(
                 "Người xin vào Đảng 500 không xếp được mức Xuất sắc, vì mới "
-                    + Percent.Of(5, 20)
+                    + Percent.Format(5, 20)
                     + " nhiệm vụ vượt yêu cầu, cần 30 %."
             );
     }
@@ -158,7 +158,7 @@ public sealed class ScoresTests
             .Single()
             .Vi.ShouldBe("Người xin vào Đảng 500: mức đề nghị khác với tự nhận; đồng chí ghi lý do.");
         @case.Completes("cell", data: """{"points":75,"reason":"Còn việc chậm"}""");
-        (Value.At(@case.State.Visits["cell"].Data, "points.differs").YesNo, Of(@case, "grade", "cell")).ShouldBe(
+        (Value.GetValue(@case.State.Visits["cell"].Data, "points.differs").YesNo, Of(@case, "grade", "cell")).ShouldBe(
             (true, "good")
         );
     }

@@ -41,7 +41,7 @@ public sealed class TrueRecordTests
         );
 
     private static string Recorded(ACase @case, string step, string field) =>
-        Value.At(@case.State.Visits[step].Data, field).Print();
+        Value.GetValue(@case.State.Visits[step].Data, field).Print();
 
     [Theory]
     [InlineData("on-paper", "on-paper")]
@@ -105,7 +105,7 @@ public sealed class TrueRecordTests
 
         @case.Completes("apply", data: $$"""{"on":"{{applied}}"}""");
 
-        Value.At(@case.Preview("submit", "{}").Prefill, StepDay.FieldId).Print().ShouldBe(suggested);
+        Value.GetValue(@case.Preview("submit", "{}").Prefill, StepDay.FieldId).Print().ShouldBe(suggested);
     }
 
     [Fact]
@@ -118,7 +118,7 @@ public sealed class TrueRecordTests
         @case.Completes("submit", data: """{"doneOn":"2026-01-12"}""");
 
         @case.State.Visits["submit"].EventDate.ShouldBe(new(2026, 1, 12));
-        Value.At(@case.Preview("receive", "{}").Prefill, "on").IsEmpty.ShouldBeTrue();
+        Value.GetValue(@case.Preview("receive", "{}").Prefill, "on").IsEmpty.ShouldBeTrue();
     }
 
     [Theory]
@@ -178,7 +178,7 @@ public sealed class TrueRecordTests
             .ToDictionary(file => Path.GetRelativePath(Scenarios.Shipped.Folder, file), File.ReadAllText);
         var rules = new Procedures.Own.Shipped(files).Rules;
 
-        $"{rules.At("vote.cell.ordinary", DateOnly.Parse(day, null)).Basis}".ShouldBe(source);
+        $"{rules.GetValue("vote.cell.ordinary", DateOnly.Parse(day, null)).Basis}".ShouldBe(source);
     }
 
     [Fact]

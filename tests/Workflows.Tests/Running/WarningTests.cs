@@ -59,7 +59,7 @@ public sealed class WarningTests
     {
         var scenario = Shipped.ScenarioNamed("01-earlier-decisions");
         var opened = scenario.Cases[0] with { Steps = [scenario.Cases[0].Steps[0]] };
-        var run = ScenarioRun.Of(scenario, opened, Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Run(scenario, opened, Shipped.Tables, Shipped.Definitions);
         var item = run.Case!.WorkItemOf("enter")!;
         var typed = JsonElement.Parse($$"""{"tenures":[{"member":5,"firstDay":"{{firstDay}}"}]}""");
 
@@ -79,7 +79,7 @@ public sealed class WarningTests
         {
             Steps = [.. scenario.Cases[0].Steps.TakeWhile(step => step.Step != "ratification")],
         };
-        var run = ScenarioRun.Of(scenario, until, Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Run(scenario, until, Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
         var item = run.Case!.WorkItemOf("ratification")!;
         var warnings = run

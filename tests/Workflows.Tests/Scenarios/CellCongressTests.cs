@@ -11,7 +11,7 @@ public sealed class CellCongressTests
     private static SimulatedProvince RunScenario(int variant)
     {
         var scenario = Shipped.ScenarioNamed("21-who-leads-afterwards");
-        var run = ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
         return run.Province;
     }
@@ -63,8 +63,8 @@ public sealed class CellCongressTests
         );
         var congress = province.Cases.Single().State.Visits["congress"].Record!.Value;
         (
-            Value.At(congress, "motions.agenda.adopted").YesNo,
-            Value.At(congress, "motions.seats.adopted").IsEmpty
+            Value.GetValue(congress, "motions.agenda.adopted").YesNo,
+            Value.GetValue(congress, "motions.seats.adopted").IsEmpty
         ).ShouldBe((true, true));
     }
 }

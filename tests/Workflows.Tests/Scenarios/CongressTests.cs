@@ -13,7 +13,7 @@ public sealed class CongressTests
     private static SimulatedProvince RunScenario(string file, int variant)
     {
         var scenario = Shipped.ScenarioNamed(file);
-        var run = ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
         return run.Province;
     }
@@ -137,9 +137,9 @@ public sealed class CongressTests
         int[] Rows(string field) =>
             [
                 .. Value
-                    .At(offered, field)
+                    .GetValue(offered, field)
                     .Items.OfType<ObjectValue>()
-                    .Select(row => Value.At(row.Json, "member").Whole!.Value),
+                    .Select(row => Value.GetValue(row.Json, "member").Whole!.Value),
             ];
         int[] Noted(string? substitute) =>
             [

@@ -12,7 +12,7 @@ public sealed class DisciplineTests
     [Fact]
     public void Where_the_person_concerned_has_no_vote_thirteen_of_nineteen_propose_to_expel()
     {
-        var without = RuleBook.Of(
+        var without = RuleBook.Create(
             ShippedRules.Book.All.Select(value =>
                 value is { Id: "vote.base.discipline", Content: ListRule counted }
                     ? value with
@@ -33,7 +33,7 @@ public sealed class DisciplineTests
             ] } ] }
             """
         );
-        ScenarioRun.Of(scenario, scenario.Cases[0], tables, Shipped.Definitions).Failures.ShouldBeEmpty();
+        ScenarioRun.Run(scenario, scenario.Cases[0], tables, Shipped.Definitions).Failures.ShouldBeEmpty();
     }
 
     [Theory]

@@ -174,7 +174,7 @@ public sealed class EligibilityTests
         var @case = run.Case!;
         var naming = @case.State.Visits.Where(visit =>
             @case.Definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep step
-            && Nominations.In(@case.Definition, step, visit.Value.Data).Any()
+            && Nominations.List(@case.Definition, step, visit.Value.Data).Any()
         );
         var attempts =
             from visit in naming
@@ -264,10 +264,10 @@ public sealed class EligibilityTests
         select (change.Step, person.Value);
 
     private static ScenarioRun Play(Scenario scenario, ScenarioCase variant) =>
-        ScenarioRun.Of(
+        ScenarioRun.Run(
             scenario,
             variant,
-            ScenarioGround.Of(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Shipped.Tables),
+            ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Shipped.Tables),
             Shipped.Definitions.Add(Restricted),
             checksReplay: false
         );

@@ -66,7 +66,7 @@ public sealed class EverydayTests
             .. cell.Roll,
             .. cell.Roll.Take(2).Select((member, at) => member with { Person = new PersonId(300 + at) }),
         ];
-        Value.At(cell.Preview("answer", "{}").Prefill, "text").Print().ShouldBe("Bản nông thôn");
+        Value.GetValue(cell.Preview("answer", "{}").Prefill, "text").Print().ShouldBe("Bản nông thôn");
         cell.On("03-02-2027")
             .Completes(
                 "answer",
@@ -101,8 +101,8 @@ public sealed class EverydayTests
     private static (int?, int?, string) Reached(ACase cell)
     {
         var shown = cell.State.Parent!.Progress!.Shown!.Value;
-        var reached = Value.At(shown, "reached").Whole;
-        var expected = Value.At(shown, "expected").Whole;
+        var reached = Value.GetValue(shown, "reached").Whole;
+        var expected = Value.GetValue(shown, "expected").Whole;
         return (reached, expected, new Share(reached ?? 0, expected ?? 1).Percent);
     }
 
@@ -120,7 +120,7 @@ public sealed class EverydayTests
         until = ShippedRules.Calendar.AddWorkingDays(
             ShippedRules.Day(day),
             ShippedRules
-                .Book.At(((Consultation)asking.Nodes[step]).AnswerWithin, ShippedRules.Day(day))
+                .Book.GetValue(((Consultation)asking.Nodes[step]).AnswerWithin, ShippedRules.Day(day))
                 .Duration.Duration.Amount
         );
         var @case = ACase.Unopened(drawn);

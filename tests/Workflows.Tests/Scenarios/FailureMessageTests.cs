@@ -25,7 +25,7 @@ public sealed class FailureMessageTests
               "steps": [ { "do": "open", "expect": {{expectation}} } ] } ] }
             """
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Shipped.Definition("admission")]);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, [Shipped.Definition("admission")]);
         run.Failures[^1].Explanation.Vi.ShouldContain(words);
     }
 }

@@ -10,7 +10,7 @@ public sealed class InterruptionTests
         var scenario = Scenario.Read(
             $$"""{ "specification": 0, "name": "between", "procedure": "{{procedure}}", "cases": [ { "name": "between", "given": { {{given}} }, "steps": [ {{steps}} ] } ] }"""
         );
-        ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions).Failures.ShouldBeEmpty();
+        ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions).Failures.ShouldBeEmpty();
     }
 
     private static void Admission(string steps, string scene = "{}") =>

@@ -223,7 +223,7 @@ public sealed class MembershipTests
                 .. province
                     .Simulated.SuggestedAbout(
                         "removal",
-                        new Subject(Subject.Member, Fifth, null, record.Name) { Facts = SubjectFacts.Of(record) },
+                        new Subject(Subject.Member, Fifth, null, record.Name) { Facts = SubjectFacts.From(record) },
                         record.Cell
                     )
                     .Select(suggestion => suggestion.Words.Vi),
@@ -271,9 +271,9 @@ public sealed class MembershipTests
     private static int[] Listed(AProvince province, SimulatedCase round, string step = "badge-list") =>
         [
             .. Value
-                .At(province.Simulated.Look(round, round.WorkItemOf(step)!.Id, Actor.Clock).Prefill, "rows")
+                .GetValue(province.Simulated.Look(round, round.WorkItemOf(step)!.Id, Actor.Clock).Prefill, "rows")
                 .Items.OfType<ObjectValue>()
-                .Select(row => (int)Value.At(row.Json, "member").Number!.Value),
+                .Select(row => (int)Value.GetValue(row.Json, "member").Number!.Value),
         ];
 
     [Fact]
@@ -457,7 +457,7 @@ public sealed class MembershipTests
         [
             .. province
                 .Simulated.Register.Records(RecordKinds.Badge, SceneTree.Official(official), null)
-                .Select(badge => Value.At(badge.Data, "number").Print()),
+                .Select(badge => Value.GetValue(badge.Data, "number").Print()),
         ];
 
     [Fact]

@@ -53,7 +53,7 @@ public sealed class RatingTests
             .Assignees.ShouldAllBe(assignee => assignee.Organisation == SceneTree.Commune);
         province.RunsTo(rating, "rated");
         Value
-            .At(province.Simulated.Register.Records(RecordKinds.Rating, Fifth, null).Single().Data, "year")
+            .GetValue(province.Simulated.Register.Records(RecordKinds.Rating, Fifth, null).Single().Data, "year")
             .Whole.ShouldBe(2026);
     }
 

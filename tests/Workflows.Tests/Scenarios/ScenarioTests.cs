@@ -25,7 +25,7 @@ public sealed class ScenarioTests
     public void A_shipped_scenario_passes(string file, int variant)
     {
         var scenario = Shipped.ScenarioNamed(file);
-        var run = ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
         // the cached serialisation must match the uncached one
         foreach (var entry in run.Province.Cases.SelectMany(@case => @case.Entries))
@@ -39,7 +39,7 @@ public sealed class ScenarioTests
         return from count in Enumerable.Range(1, @case.Entries.Count)
             let state = CaseEntry.Fold(@case.Entries.Take(count))
             from item in state.WorkItems.Values
-            where WorkLimits.Of(item, state, @case.Definition).Binding is null
+            where WorkLimits.Compute(item, state, @case.Definition).Binding is null
             where
                 @case.Definition.Nodes.GetValueOrDefault(item.Step)
                     is HumanStep { Deadline: null, Campaign: null }

@@ -32,7 +32,7 @@ public sealed class StraightRunTests
             ] } ] }
             """
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
         run.Province.Cases.SelectMany(@case => @case.State.Faults).ShouldBeEmpty();
     }

@@ -68,9 +68,9 @@ public sealed class UnitWorkTests
             .RunsTo(inspection, "self-report");
         var form = Form(province, inspection, "self-report");
         string[] fields = ["meetingsDue", "meetingsHeld", "attendance", "proposals", "proposalsAnswered", "overdue"];
-        fields.Select(field => Value.At(form, field).Print()).ShouldBe(["2", "1", "100 %", "1", "0", "0"]);
+        fields.Select(field => Value.GetValue(form, field).Print()).ShouldBe(["2", "1", "100 %", "1", "0", "0"]);
         province.Does(inspection, "self-report", data: new { comment = "Đúng" });
-        Value.At(inspection.State.Visits["self-report"].Data, "meetingsHeld").Whole.ShouldBe(1);
+        Value.GetValue(inspection.State.Visits["self-report"].Data, "meetingsHeld").Whole.ShouldBe(1);
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class UnitWorkTests
         var text = ((Consultation)Shipped.Definition("dissemination").Nodes["reach"])
             .Form.Single(field => field.Id == "text")
             .Prefill!;
-        text.Of(
+        text.Evaluate(
                 new Definitions.GivenValues(
                     new JsonObject
                     {
@@ -202,7 +202,7 @@ public sealed class UnitWorkTests
         text.State.Outcome.ShouldBe("superseded");
         var newer = province.Simulated.Cases.Single(@case => @case.State.Procedure == "dissemination" && @case != text);
         var form = Form(province, newer, "received");
-        (Value.At(form, "number").Print(), Value.At(form, "audience").Print()).ShouldBe(
+        (Value.GetValue(form, "number").Print(), Value.GetValue(form, "audience").Print()).ShouldBe(
             ("51-CT/TW", "ethnic-minority")
         );
     }
@@ -250,9 +250,9 @@ public sealed class UnitWorkTests
             .AsObject();
         province.Simulated.Complete(asking, "ask", new ExampleWork { Told = answers }).ShouldBeOfType<Accepted>();
         var points = Value
-            .At(Form(province, asking, "summary"), "points")
+            .GetValue(Form(province, asking, "summary"), "points")
             .Items.OfType<ObjectValue>()
-            .Select(row => Value.At(row.Json, "point").Print());
+            .Select(row => Value.GetValue(row.Json, "point").Print());
         points.ShouldBe(["Bỏ điều 3"]);
         province
             .Does(
@@ -305,7 +305,7 @@ public sealed class UnitWorkTests
             .Does(course, "opening", data: new { learners = new[] { new { member = 5 }, new { member = 6 } } });
         var taught = new { chair = 1, minutesTaker = 1 };
         province.Does(course, "session", data: taught);
-        Value.At(Form(province, course, "session"), "chair").Whole.ShouldBe(1);
+        Value.GetValue(Form(province, course, "session"), "chair").Whole.ShouldBe(1);
         province
             .Does(
                 course,
@@ -320,13 +320,13 @@ public sealed class UnitWorkTests
             .Does(course, "session", "postpone", new { newDate = "2027-03-24" });
         province.Does(course, "session", data: taught);
         var rows = Value
-            .At(Form(province, course, "attendance"), "learners")
+            .GetValue(Form(province, course, "attendance"), "learners")
             .Items.OfType<ObjectValue>()
             .Select(row =>
                 (
-                    Value.At(row.Json, "member").Whole,
-                    Value.At(row.Json, "came").Whole,
-                    Value.At(row.Json, "missed").Whole
+                    Value.GetValue(row.Json, "member").Whole,
+                    Value.GetValue(row.Json, "came").Whole,
+                    Value.GetValue(row.Json, "missed").Whole
                 )
             );
         rows.ShouldBe([(5, 3, 0), (6, 2, 1)], ignoreOrder: true);
@@ -336,7 +336,7 @@ public sealed class UnitWorkTests
             data: new { learners = new[] { new { member = 5, missed = 0 }, new { member = 6, missed = 1 } } }
         );
         Value
-            .At(Form(province, course, "certificates"), "learners.member")
+            .GetValue(Form(province, course, "certificates"), "learners.member")
             .Items.Select(member => member.Whole)
             .ShouldBe([5]);
         province.Does(course, "certificates");
@@ -382,9 +382,9 @@ public sealed class UnitWorkTests
                 call,
                 CaseJson.Empty,
                 null,
-                call.Form.Single(field => field.Id == "learners").Prefill!.Of
+                call.Form.Single(field => field.Id == "learners").Prefill!.Evaluate
             );
-            return [.. learners.Items.OfType<ObjectValue>().Select(row => Value.At(row.Json, "member").Whole ?? 0)];
+            return [.. learners.Items.OfType<ObjectValue>().Select(row => Value.GetValue(row.Json, "member").Whole ?? 0)];
         }
     }
 
@@ -426,12 +426,12 @@ public sealed class UnitWorkTests
             province.Simulated.Organisations,
             province.Simulated.Competence,
             province.Simulated.Rules,
-            Calendars.Of(province.Simulated.Calendar)
+            Calendars.From(province.Simulated.Calendar)
         );
         OfferResult offered;
         while (
             (
-                offered = OfferWork.Look(
+                offered = OfferWork.Preview(
                     next.State,
                     next.Definition,
                     facts,
@@ -445,9 +445,9 @@ public sealed class UnitWorkTests
             foreach (var key in needs.Keys)
                 facts.Add(key, Answer(key));
         Value
-            .At(((Offered)offered).Offer.Prefill, "tasks")
+            .GetValue(((Offered)offered).Offer.Prefill, "tasks")
             .Items.OfType<ObjectValue>()
-            .Select(row => (Value.At(row.Json, "title").Print(), Value.At(row.Json, "dueOn").Print()))
+            .Select(row => (Value.GetValue(row.Json, "title").Print(), Value.GetValue(row.Json, "dueOn").Print()))
             .ShouldBe([("Tổng kết năm", "31/12/2027"), ("Đề án dở dang", "31/12/2027")]);
 
         object? Answer(FactKey key) =>
@@ -455,7 +455,7 @@ public sealed class UnitWorkTests
             {
                 EarlierCasesFact => ImmutableArray.Create(new EarlierCase(last.Id, "2026", null)),
                 OtherCaseFact => last.State,
-                ScopeFact scope => new ScopeStanding(ScopeKey.Of(scope.Row).Id == 3 ? "open" : "done", null, null),
+                ScopeFact scope => new ScopeStanding(ScopeKey.From(scope.Row).Id == 3 ? "open" : "done", null, null),
                 _ => null,
             };
     }
@@ -489,7 +489,7 @@ public sealed class UnitWorkTests
             .Does(first, "handle", "forward")
             .Does(first, "handle-above", "answer", new { reply = "Khởi công trong tháng 6" });
         foreach (var proposal in new[] { first, second })
-            Value.At(Form(province, proposal, "told"), "reply").Print().ShouldBe("Khởi công trong tháng 6");
+            Value.GetValue(Form(province, proposal, "told"), "reply").Print().ShouldBe("Khởi công trong tháng 6");
         province
             .Simulated.Mails.Where(mail => mail.Of == "tell")
             .SelectMany(mail => mail.To)

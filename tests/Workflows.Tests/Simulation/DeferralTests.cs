@@ -31,7 +31,7 @@ public sealed class DeferralTests
             .OpenedAbout();
 
     private static string Limit(ASimulatedCase @case) =>
-        Value.At(@case.Does("screen").State.Visits["screen"].Data, "limit").Print();
+        Value.GetValue(@case.Does("screen").State.Visits["screen"].Data, "limit").Print();
 
     [Fact]
     public void A_deferral_extends_the_limit_and_reminds_the_assignee_on_the_next_working_day()

@@ -80,7 +80,7 @@ public sealed class MonthlyMeetingTests
                 "2027-01",
                 @case.State.Outcome
             ));
-        MeetingRhythm.Of(owed, ["2027-01"]).Owing.ShouldNotContain(cell => cell.Cell == New);
+        MeetingRhythm.From(owed, ["2027-01"]).Owing.ShouldNotContain(cell => cell.Cell == New);
     }
 
     [Fact]
@@ -154,7 +154,7 @@ public sealed class MonthlyMeetingTests
                 .ShouldBeOfType<Accepted>();
         }
         var march = Of(province, SceneTree.Cell).Single(@case => @case.State.Occasion!.Period!.Id == "2027-03");
-        Value.At(march.State.Visits["meeting"].Record!.Value, "longestAbsence").Whole.ShouldBe(3);
+        Value.GetValue(march.State.Visits["meeting"].Record!.Value, "longestAbsence").Whole.ShouldBe(3);
     }
 
     [Fact]

@@ -51,8 +51,8 @@ public sealed class ProvinceTests
             )
             .ShouldBeOfType<Accepted>();
         var prefill = province.Look(second, second.WorkItemOf("cell-vote")!.Id, ASimulatedCase.Secretary).Prefill;
-        Value.At(prefill, "place").Print().ShouldBe("Nhà văn hóa thôn 1");
-        Value.At(prefill, "for").IsEmpty.ShouldBeTrue();
+        Value.GetValue(prefill, "place").Print().ShouldBe("Nhà văn hóa thôn 1");
+        Value.GetValue(prefill, "for").IsEmpty.ShouldBeTrue();
     }
 
     [Fact]
@@ -145,7 +145,7 @@ public sealed class ProvinceTests
               { "do": "open", "expect": { "waitsAt": ["cell-vote"] } }, { "do": "complete", "step": "cv" } ] } ] }
             """
         );
-        var failures = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions).Failures;
+        var failures = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions).Failures;
         failures[0].ToString().ShouldBe("step 1: the current step is open-dossier, not cell-vote");
         failures[1].ToString().ShouldContain("step 2: complete cv was refused: already-done");
     }

@@ -222,7 +222,7 @@ public sealed class RegisterEffectTests
         @case.Does("decide", "again").On("2026-02-02").Does("decide");
         @case
             .Province.Register.Records(RecordKinds.Sanction, SceneTree.Official(5), null)
-            .Select(record => Value.At(record.Data, "grade").Print())
+            .Select(record => Value.GetValue(record.Data, "grade").Print())
             .ShouldBe(["removal", "reprimand"]);
     }
 
@@ -255,9 +255,9 @@ public sealed class RegisterEffectTests
         @case.Does("decide", "again").On("2026-01-12").Does("decide");
         var row = @case.Province.Register.Records(RecordKinds.Congress, null, SceneTree.Cell).ShouldHaveSingleItem();
         (
-            Value.At(row.Data, "seats").Print(),
-            Value.At(row.Data, "termName").Print(),
-            Value.At(row.Data, "ratifiedOn").Print()
+            Value.GetValue(row.Data, "seats").Print(),
+            Value.GetValue(row.Data, "termName").Print(),
+            Value.GetValue(row.Data, "ratifiedOn").Print()
         ).ShouldBe(("5", "2025–2030", "12/01/2026"));
     }
 

@@ -43,7 +43,7 @@ public sealed class SanctionTests
               "records": [ { "record": "sanction", "from": "2025-12-15", "to": "2026-12-15", "values": { "grade": "reprimand", "announcedOn": "2025-12-15" } } ] } } ] }
             """
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Restricted]);
+        var run = ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, [Restricted]);
         run.Failures.ShouldBeEmpty();
         return run;
     }
@@ -140,7 +140,7 @@ public sealed class SanctionTests
     [Fact]
     public void A_sanction_delays_a_badge_by_six_nine_or_twelve_months()
     {
-        int Months(string rule, DateOnly on) => Shipped.Tables.Rules.At(rule, on).Duration.Duration.Amount;
+        int Months(string rule, DateOnly on) => Shipped.Tables.Rules.GetValue(rule, on).Duration.Duration.Amount;
         DateOnly? Until(string grade) =>
             Sanctions.NoBadgeUntil([Sanction(grade, new(2026, 1, 20), null, signedOn: new(2026, 1, 20))], Months);
         (Until("reprimand"), Until("warning"), Until("removal"), Until("expulsion")).ShouldBe(
@@ -154,7 +154,7 @@ public sealed class SanctionTests
         var directory = SceneTree.Build(new(), Shipped.Tables).Organisations;
         var today = new DateOnly(2026, 12, 1);
         SanctionsTold Of(string role, OrganisationId at) =>
-            SanctionRights.Of(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
+            SanctionRights.Compute(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
         Of(Roles.CellSecretary, SceneTree.Cell).ShouldBe(SanctionsTold.InForce);
         Of(Roles.CommitteeSecretary, SceneTree.Commune).ShouldBe(SanctionsTold.InForce);
         Of(Roles.InspectionHead, SceneTree.Commune).ShouldBe(SanctionsTold.All);

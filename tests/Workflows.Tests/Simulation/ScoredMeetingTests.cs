@@ -36,7 +36,7 @@ public sealed class ScoredMeetingTests
         province.AdvanceTo(Day("2027-01-04"));
         var result = Held(province, january, "2027-01-03", done, new() { ["combined"] = false });
         result.Explanation!.Vi.ShouldEndWith($" Điểm buổi sinh hoạt: {score}.");
-        Value.At(january.State.Visits["meeting"].Record!.Value, "attended").Whole.ShouldBe(20);
+        Value.GetValue(january.State.Visits["meeting"].Record!.Value, "attended").Whole.ShouldBe(20);
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class ScoredMeetingTests
         var march = Of(province, Monthly, "2027-03");
         Held(province, march, "2027-03-03", 5, new() { ["combined"] = true })
             .Explanation!.Vi.ShouldContain("Họp 90 phút, dưới 120 phút.");
-        Value.At(march.State.Visits["meeting"].Data, "score.given.length").Number.ShouldBe(3);
+        Value.GetValue(march.State.Visits["meeting"].Data, "score.given.length").Number.ShouldBe(3);
         Complete(
             province,
             quarter,
@@ -72,7 +72,7 @@ public sealed class ScoredMeetingTests
         var january = Of(province, Monthly, "2027-01");
         Complete(province, january, "meeting", new() { ["meetingDate"] = "2027-01-03" })
             .Explanation!.Vi.ShouldNotContain("Điểm");
-        Value.At(january.State.Visits["meeting"].Data, "score").IsEmpty.ShouldBeTrue();
+        Value.GetValue(january.State.Visits["meeting"].Data, "score").IsEmpty.ShouldBeTrue();
     }
 
     [Theory]
@@ -100,7 +100,7 @@ public sealed class ScoredMeetingTests
         province.AdvanceTo(Day("2027-02-04"));
         var february = Of(province, Monthly, "2027-02");
         var offer = province.Look(february, february.State.WorkItems.Keys.Single(), Actor.Clock);
-        Value.At(offer.Prefill, "lastTasks").Items.Length.ShouldBe(isAdopted ? 1 : 0);
+        Value.GetValue(offer.Prefill, "lastTasks").Items.Length.ShouldBe(isAdopted ? 1 : 0);
     }
 
     /// <summary>20 of 22 came for 90 minutes; the meeting rates its content good, its chairing fair, its principles good.</summary>
@@ -149,7 +149,7 @@ public sealed class ScoredMeetingTests
 
     private static SimulatedProvince Province(string clock, bool scored = true)
     {
-        var rules = RuleBook.Of(
+        var rules = RuleBook.Create(
             Shipped.Tables.Rules.All.Select(rule =>
                 rule.Id == "meeting.scored" ? rule with { Content = new FlagRule(scored) } : rule
             )

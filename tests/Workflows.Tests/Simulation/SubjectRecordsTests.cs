@@ -38,7 +38,7 @@ public sealed class SubjectRecordsTests
             .ShouldBeOfType<Refused>()
             .Refusal.Errors.Keys.ShouldBe(["sanction"]);
         Value
-            .At(
+            .GetValue(
                 @case.Does("appeal", data: $$"""{ "sanction": "{{options[0].Id}}" }""").State.Visits["appeal"].Data,
                 "signedOn"
             )
@@ -87,7 +87,7 @@ public sealed class SubjectRecordsTests
             .Person;
         var about = @case.OpenedAbout(secretary);
         Value
-            .At(
+            .GetValue(
                 about.Province.Look(about.Case, about.Item("report"), ASimulatedCase.Secretary).Prefill,
                 "to.organisation"
             )

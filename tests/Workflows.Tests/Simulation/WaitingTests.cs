@@ -17,7 +17,7 @@ public sealed class WaitingTests
         var scenario = Scenario.Read(
             $$"""{ "specification": 0, "name": "waiting", "procedure": "test", "cases": [ { "name": "waiting", "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, {{wait}} ] } ] }"""
         );
-        return ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [drawn]);
+        return ScenarioRun.Run(scenario, scenario.Cases[0], Shipped.Tables, [drawn]);
     }
 
     [Theory]

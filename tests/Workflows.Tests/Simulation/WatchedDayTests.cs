@@ -42,7 +42,7 @@ public sealed class WatchedDayTests
             @case.Item("watch"),
             System.Text.Json.JsonElement.Parse("""{ "deliveredOn": "2026-01-05" }""")
         );
-        Value.At(@case.On("2026-02-05").State.Visits["watch"].Data, "deliveredOn").IsEmpty.ShouldBeTrue();
+        Value.GetValue(@case.On("2026-02-05").State.Visits["watch"].Data, "deliveredOn").IsEmpty.ShouldBeTrue();
     }
 
     [Fact]

@@ -59,7 +59,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
     public override IEnumerable<Use> Uses => Use.Rule<ThresholdRule>("quorum", Quorum);
 
     internal override JsonObject Prefill(StepContext look) =>
-        look.Part!.Id == Announce ? [] : new() { ["readOn"] = look.Values.At($"{Id}.plannedOn").ToJson() };
+        look.Part!.Id == Announce ? [] : new() { ["readOn"] = look.Values.GetValue($"{Id}.plannedOn").ToJson() };
 
     internal override JsonObject Example(StepContext look) =>
         look.Part!.Id == Announce ? [] : new() { ["listeners"] = look.Base(Cell, Attendance.Unknown).Size };
@@ -73,7 +73,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (look.Part!.Id == Announce)
             return Settled.Then(Read);
-        var came = Value.At(data, "listeners").Whole ?? 0;
+        var came = Value.GetValue(data, "listeners").Whole ?? 0;
         var needed = Needed(look);
         if (came > look.Base(Cell, Attendance.Unknown).Size)
             errors.Add("listeners", new("Số người nghe nhiều hơn số đảng viên.", "More listeners than members."));

@@ -10,7 +10,7 @@ public sealed class StepKindsTests
     [Theory, MemberData(nameof(Kinds))]
     public void Every_kind_describes_itself_and_can_be_read(string type)
     {
-        var kind = StepKinds.Of(type)!;
+        var kind = StepKinds.Find(type)!;
         kind.Name.English.ShouldNotBeNullOrEmpty();
         kind.Description.English.ShouldNotBeNullOrEmpty();
         kind.Inputs.Select(input => input.Name).ShouldBeUnique();
@@ -28,5 +28,5 @@ public sealed class StepKindsTests
     }
 
     [Fact]
-    public void A_kind_that_is_not_listed_does_not_run() => StepKinds.Of("Elsa.HttpEndpoint").ShouldBeNull();
+    public void A_kind_that_is_not_listed_does_not_run() => StepKinds.Find("Elsa.HttpEndpoint").ShouldBeNull();
 }

@@ -105,7 +105,7 @@ public sealed class TypedNumberTests
     [InlineData(2_050_001, "Hai triệu không trăm năm mươi nghìn không trăm linh một đồng")]
     [InlineData(3_000_000_000, "Ba tỷ đồng")]
     [InlineData(1_200_011_000_000, "Một nghìn hai trăm tỷ không trăm mười một triệu đồng")]
-    public void An_amount_is_written_in_words(long amount, string words) => MoneyInWords.Of(amount).ShouldBe(words);
+    public void An_amount_is_written_in_words(long amount, string words) => MoneyInWords.Format(amount).ShouldBe(words);
 
     private static JsonElement ToSend(string typed, Language language) =>
         JsonSerializer.SerializeToElement(FormNumbers.ToSend(typed, language, isWhole: false));

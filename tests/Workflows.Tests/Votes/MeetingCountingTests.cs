@@ -7,8 +7,8 @@ namespace Procedures.Workflows.Tests.Votes;
 public sealed class MeetingCountingTests
 {
     private static readonly DateOnly MeetingDate = Day("03-02-2027");
-    private static readonly Threshold Half = Book.At("quorum.meeting", MeetingDate).Threshold.Threshold;
-    private static readonly WhoCounts Cell = WhoCounts.By(Book.At("vote.base.cell", MeetingDate));
+    private static readonly Threshold Half = Book.GetValue("quorum.meeting", MeetingDate).Threshold.Threshold;
+    private static readonly WhoCounts Cell = WhoCounts.By(Book.GetValue("vote.base.cell", MeetingDate));
     private static readonly WhoCounts Congress = BaseRule(
         "official-on-meeting-date",
         "minus-suspended",
@@ -33,13 +33,13 @@ public sealed class MeetingCountingTests
     )
     {
         var roll = Roll(came, absent: 17 - came, exempt: 2, elsewhere: 1);
-        var summoned = VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance);
+        var summoned = VoteBase.ForCell(Cell, Members(roll), MeetingDate, roll.Attendance);
         var count = MeetingCounting.Count(summoned, roll.Attendance, Half);
         (count.Summoned.Size, count.Needed, count.Present, count.IsValid, count.Words.Vi).ShouldBe(
             (17, 9, came, valid, words)
         );
         MeetingCounting
-            .CountMotion(summoned, roll.Attendance, Book.At("vote.cell.ordinary", MeetingDate).Threshold.Threshold)
+            .CountMotion(summoned, roll.Attendance, Book.GetValue("vote.cell.ordinary", MeetingDate).Threshold.Threshold)
             .Needed.ShouldBe(9);
     }
 
@@ -56,7 +56,7 @@ public sealed class MeetingCountingTests
         var roll = Roll(17 + exemptWhoCame, exempt: 3 - exemptWhoCame);
         if (exemptWhoCame > 0)
             roll = new(roll.Rows.SetItem(0, roll.Rows[0] with { Member = roll.Rows[0].Member with { Exempt = true } }));
-        var @base = VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance);
+        var @base = VoteBase.ForCell(Cell, Members(roll), MeetingDate, roll.Attendance);
         (@base.Size, Threshold.AtLeast(2, 3).VotesNeeded(@base.Size), Half.VotesNeeded(@base.Size)).ShouldBe(
             (size, twoThirds, half)
         );
@@ -68,14 +68,14 @@ public sealed class MeetingCountingTests
         var roll = Roll(17, excused: 3);
         MeetingCounting
             .Count(
-                VoteBase.OfCell(Congress, Members(roll), MeetingDate, roll.Attendance),
+                VoteBase.ForCell(Congress, Members(roll), MeetingDate, roll.Attendance),
                 roll.Attendance,
                 Threshold.AtLeast(2, 3)
             )
             .Words.Vi.ShouldBe("Có mặt 17/20, cần 14.");
-        Half.VotesNeeded(VoteBase.OfCell(Election, Members(roll), MeetingDate, roll.Attendance).Size).ShouldBe(9);
+        Half.VotesNeeded(VoteBase.ForCell(Election, Members(roll), MeetingDate, roll.Attendance).Size).ShouldBe(9);
         var latecomer = Roll(18, excused: 2);
-        Half.VotesNeeded(VoteBase.OfCell(Election, Members(latecomer), MeetingDate, latecomer.Attendance).Size)
+        Half.VotesNeeded(VoteBase.ForCell(Election, Members(latecomer), MeetingDate, latecomer.Attendance).Size)
             .ShouldBe(10);
     }
 
@@ -86,7 +86,7 @@ public sealed class MeetingCountingTests
     {
         var roll = Roll(17);
         var count = MeetingCounting.Count(
-            VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance),
+            VoteBase.ForCell(Cell, Members(roll), MeetingDate, roll.Attendance),
             roll.Attendance,
             Half
         );
@@ -101,10 +101,10 @@ public sealed class MeetingCountingTests
     {
         RollMember away = VoteBaseTests.Official(1) with { TemporaryElsewhere = true };
         var came = new Attendance([away.Person], []);
-        VoteBase.OfCell(Congress, [away], MeetingDate, came).Size.ShouldBe(1);
-        VoteBase.OfCell(Congress, [away], MeetingDate, Attendance.Unknown).Size.ShouldBe(0);
-        VoteBase.OfCell(Cell, [away], MeetingDate, came).Size.ShouldBe(1);
-        VoteBase.OfCell(Cell, [away], MeetingDate, Attendance.Unknown).Size.ShouldBe(0);
+        VoteBase.ForCell(Congress, [away], MeetingDate, came).Size.ShouldBe(1);
+        VoteBase.ForCell(Congress, [away], MeetingDate, Attendance.Unknown).Size.ShouldBe(0);
+        VoteBase.ForCell(Cell, [away], MeetingDate, came).Size.ShouldBe(1);
+        VoteBase.ForCell(Cell, [away], MeetingDate, Attendance.Unknown).Size.ShouldBe(0);
     }
 
     [Fact]
@@ -114,7 +114,7 @@ public sealed class MeetingCountingTests
         var roll = new MeetingRoll([new(guest, RollStates.Present)]);
         (roll.Attended, roll.Due).ShouldBe((1, 1));
         VoteBase
-            .OfCell(Cell, [guest], MeetingDate, roll.Attendance)
+            .ForCell(Cell, [guest], MeetingDate, roll.Attendance)
             .Excluded.Single()
             .Reason.ShouldBe("temporary-here");
     }
@@ -124,10 +124,10 @@ public sealed class MeetingCountingTests
     {
         var member = VoteBaseTests.Official(1);
         VoteBase
-            .OfCell(BaseRule("official-on-meeting-date"), [member], MeetingDate, Attendance.Unknown, member.Person)
+            .ForCell(BaseRule("official-on-meeting-date"), [member], MeetingDate, Attendance.Unknown, member.Person)
             .Size.ShouldBe(0);
         VoteBase
-            .OfCell(
+            .ForCell(
                 BaseRule("official-on-meeting-date", "with-person-concerned"),
                 [member],
                 MeetingDate,
@@ -136,18 +136,18 @@ public sealed class MeetingCountingTests
             )
             .Size.ShouldBe(1);
         VoteBase
-            .OfCommittee(WhoCounts.Everybody, [member], member.Person)
+            .ForCommittee(WhoCounts.Everybody, [member], member.Person)
             .Excluded.Single()
             .Reason.ShouldBe("person-concerned");
-        VoteBase.OfCommittee(BaseRule("with-person-concerned"), [member], member.Person).Size.ShouldBe(1);
+        VoteBase.ForCommittee(BaseRule("with-person-concerned"), [member], member.Person).Size.ShouldBe(1);
     }
 
     [Fact]
     public void A_suspended_member_of_a_committee_is_left_out_where_the_rule_says_so()
     {
         var suspended = VoteBaseTests.Official(1) with { Suspended = true };
-        VoteBase.OfCommittee(WhoCounts.Everybody, [suspended]).Size.ShouldBe(1);
-        VoteBase.OfCommittee(BaseRule("minus-suspended"), [suspended]).Size.ShouldBe(0);
+        VoteBase.ForCommittee(WhoCounts.Everybody, [suspended]).Size.ShouldBe(1);
+        VoteBase.ForCommittee(BaseRule("minus-suspended"), [suspended]).Size.ShouldBe(0);
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class MeetingCountingTests
         MeetingCounting.Count(new VoteBase([], []), Attendance.Unknown, Half).IsValid.ShouldBeFalse();
         var roll = Roll(2);
         var count = MeetingCounting.Count(
-            VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance),
+            VoteBase.ForCell(Cell, Members(roll), MeetingDate, roll.Attendance),
             roll.Attendance,
             Half,
             minimum: 3
@@ -196,7 +196,7 @@ public sealed class MeetingCountingTests
     {
         var roll = Roll(17);
         var motion = MeetingCounting.CountMotion(
-            VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance),
+            VoteBase.ForCell(Cell, Members(roll), MeetingDate, roll.Attendance),
             roll.Attendance,
             Half,
             votesFor,
@@ -214,7 +214,7 @@ public sealed class MeetingCountingTests
     public void A_threshold_of_those_present_ignores_absent_members()
     {
         var roll = Roll(9, absent: 8);
-        var came = VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance).WhoCame(roll.Attendance);
+        var came = VoteBase.ForCell(Cell, Members(roll), MeetingDate, roll.Attendance).WhoCame(roll.Attendance);
         MeetingCounting.CountMotion(came, roll.Attendance, Half, 5, 4, 0).IsAdopted.ShouldBeTrue();
     }
 
@@ -247,7 +247,7 @@ public sealed class MeetingCountingTests
     }
 
     private static WhoCounts BaseRule(params string[] words) =>
-        WhoCounts.By(Book.At("vote.base.cell", MeetingDate) with { Content = new ListRule([.. words]) });
+        WhoCounts.By(Book.GetValue("vote.base.cell", MeetingDate) with { Content = new ListRule([.. words]) });
 
     private static IEnumerable<RollMember> Members(MeetingRoll roll) => roll.Rows.Select(row => row.Member);
 

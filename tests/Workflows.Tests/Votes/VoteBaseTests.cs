@@ -8,7 +8,7 @@ public sealed class VoteBaseTests
     private static readonly DateOnly Meeting = Day("03-02-2026");
 
     /// <summary>The rule of today's votes of a cell.</summary>
-    internal static readonly WhoCounts CellRule = WhoCounts.By(Book.At("vote.base.cell", Meeting));
+    internal static readonly WhoCounts CellRule = WhoCounts.By(Book.GetValue("vote.base.cell", Meeting));
 
     [Fact]
     public void Twenty_two_members_of_whom_two_are_probationary_make_a_base_of_twenty()
@@ -83,10 +83,10 @@ public sealed class VoteBaseTests
     {
         var recognised = Official(1) with { VotingFrom = Day("08-05-2026") };
         VoteBase
-            .OfCell(CellRule, [recognised], Day("20-04-2026"), Attendance.Unknown)
+            .ForCell(CellRule, [recognised], Day("20-04-2026"), Attendance.Unknown)
             .Excluded.Single()
             .Reason.ShouldBe("not-yet-voting");
-        VoteBase.OfCell(CellRule, [recognised], Day("11-05-2026"), Attendance.Unknown).Size.ShouldBe(1);
+        VoteBase.ForCell(CellRule, [recognised], Day("11-05-2026"), Attendance.Unknown).Size.ShouldBe(1);
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class VoteBaseTests
     public void The_person_concerned_counts_only_if_the_rule_says_so()
     {
         VoteBase BaseBy(WhoCounts rule) =>
-            VoteBase.OfCell(rule, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2));
+            VoteBase.ForCell(rule, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2));
 
         BaseBy(CellRule).Size.ShouldBe(2);
         BaseBy(WhoCounts.Everybody).Excluded.Single().Reason.ShouldBe("person-concerned");
@@ -111,7 +111,7 @@ public sealed class VoteBaseTests
     [Fact]
     public void A_committee_counts_all_its_members()
     {
-        var @base = VoteBase.OfCommittee(
+        var @base = VoteBase.ForCommittee(
             WhoCounts.Everybody,
             [Official(1), Official(2) with { AwayOnBusiness = true }, Official(3) with { TemporaryElsewhere = true }]
         );
@@ -139,7 +139,7 @@ public sealed class VoteBaseTests
     }
 
     private static VoteBase Base(IEnumerable<RollMember> roll, params PersonId[] attending) =>
-        VoteBase.OfCell(CellRule, roll, Meeting, new Attendance([.. attending], []));
+        VoteBase.ForCell(CellRule, roll, Meeting, new Attendance([.. attending], []));
 
     private static string ReasonFor(RollMember member)
     {

@@ -217,7 +217,7 @@ public sealed class VoteCountingTests
         );
 
     private static VoteBase Cell(int size) =>
-        VoteBase.OfCell(
+        VoteBase.ForCell(
             VoteBaseTests.CellRule,
             Enumerable.Range(1, size).Select(VoteBaseTests.Official),
             Day("03-02-2026"),
@@ -225,5 +225,5 @@ public sealed class VoteCountingTests
         );
 
     private static VoteBase Committee(int size) =>
-        VoteBase.OfCommittee(WhoCounts.Everybody, Enumerable.Range(1, size).Select(VoteBaseTests.Official));
+        VoteBase.ForCommittee(WhoCounts.Everybody, Enumerable.Range(1, size).Select(VoteBaseTests.Official));
 }

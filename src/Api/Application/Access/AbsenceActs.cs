@@ -75,7 +75,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
         if (claimed > 0)
             context.Warn(
                 $"Đang giữ {claimed} việc đã nhận; những việc ấy không chuyển. Đề nghị trả lại trước khi vắng.",
-                $"{Plural.Of(claimed, "claimed task")} will not be transferred. Release claimed tasks before "
+                $"{Plural.Format(claimed, "claimed task")} will not be transferred. Release claimed tasks before "
                     + "the absence starts."
             );
         int[]? posts = Substitute is { } named

@@ -210,7 +210,7 @@ public sealed record ChangePassword(PersonId Person, string? Old, string New) : 
         if (Old is null ? !account.OneTime && !isFirst : !PasswordHashes.Matches(account, Old))
             return new(Refusal.Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
-            return new(Refusal.At("new", "weak-password", fault));
+            return new(Refusal.ForField("new", "weak-password", fault));
         if (
             Old is null
                 ? !isFirst && PasswordHashes.Matches(account, New)

@@ -43,12 +43,12 @@ public sealed class AccountConfirmations(
     private static readonly TimeSpan SameVisit = TimeSpan.FromSeconds(10);
 
     /// <summary>Null if the viewer's account is confirmed.</summary>
-    public async Task<ConfirmationView?> OfAsync(Viewer viewer, Language language)
+    public async Task<ConfirmationView?> FindAsync(Viewer viewer, Language language)
     {
         if (await accounts.FindAsync(viewer.Account) is not { Unconfirmed: { } unconfirmed } account)
             return null;
         var context = views.Context(viewer, language);
-        var cell = (await people.OfAsync([viewer.Person]))[viewer.Person].Cell;
+        var cell = (await people.ListAsync([viewer.Person]))[viewer.Person].Cell;
         var confirmers = await rule.ConfirmersAsync(account, cell);
         var nearer = viewer.IsApprover ? [] : await NearerAsync(account, cell, confirmers, context);
         // a password that this session did not choose may have been chosen by the person who saw the slip
@@ -74,7 +74,7 @@ public sealed class AccountConfirmations(
         var context = views.Context(viewer, language);
         var approvers = new Approvers(context.Organisations, viewer.Today);
         var unconfirmed = await accounts.UnconfirmedAsync();
-        var owners = await people.OfAsync(unconfirmed.Select(account => account.Person));
+        var owners = await people.ListAsync(unconfirmed.Select(account => account.Person));
         return
         [
             .. unconfirmed
@@ -117,7 +117,7 @@ public sealed class AccountConfirmations(
             .TakeWhile(post => post.Organisation != confirmers.FirstOrDefault()?.Organisation)
             .Where(post => GuardedPosts.Approves(post.Role))
             .ToArray();
-        var theirAccounts = await accounts.OfAsync([.. nearer.Select(post => post.Person)]);
+        var theirAccounts = await accounts.ListByPeopleAsync([.. nearer.Select(post => post.Person)]);
         return Array.FindAll(nearer, post =>
             theirAccounts.GetValueOrDefault(post.Person) is { Enabled: true, Unconfirmed: not null }
         );

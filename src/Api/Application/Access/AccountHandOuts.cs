@@ -88,8 +88,8 @@ public sealed class AccountHandOuts(
         if (rows.Count > MaxRows)
             return Refusal.Invalid(
                 "rows",
-                $"Mỗi lần nhiều nhất {Numbers.Of(MaxRows).Vi} người.",
-                $"You can select up to {Numbers.Of(MaxRows).En} people at a time."
+                $"Mỗi lần nhiều nhất {Numbers.Format(MaxRows).Vi} người.",
+                $"You can select up to {Numbers.Format(MaxRows).En} people at a time."
             );
         return rows.SelectMany(row => new ContactChange(row.Person, row.Email).Faults()).ToRefusal();
     }

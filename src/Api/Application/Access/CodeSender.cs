@@ -48,7 +48,7 @@ public sealed class CodeSender(
             (true, false) => new("Đề nghị ghi địa chỉ thư điện tử.", "Enter an email address."),
             _ => new("Đề nghị ghi số di động có 10 chữ số.", "Enter a 10-digit mobile number."),
         };
-        return Refusal.At("address", "invalid", hint);
+        return Refusal.ForField("address", "invalid", hint);
     }
 
     public void Send(CodeMessage message) => queue.Writer.TryWrite(message);

@@ -19,7 +19,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
     private static readonly Refusal WrongRows = Refusal.Invalid(
         "rows",
         $"Mỗi người một dòng, nhiều nhất {MaxRows} dòng.",
-        $"Send one row per person, up to {Plural.Of(MaxRows, "row")}."
+        $"Send one row per person, up to {Plural.Format(MaxRows, "row")}."
     );
 
     private static readonly Text ConfirmFirst = new(
@@ -37,7 +37,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
             return WrongRows;
         if (requested.SelectMany(change => change.Faults()).ToRefusal() is { } invalid)
             return invalid;
-        return await rule.GuardAsync(ActingUser.Of(viewer), guard =>
+        return await rule.GuardAsync(ActingUser.From(viewer), guard =>
             users.RunAsync(changes => WriteAsync(viewer, requested, changes, guard), guard.BeginAsync)
         );
     }
@@ -73,14 +73,14 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
         if (viewer.IsUnconfirmed && setsOwnEmail && stored[viewer.Person].Email is not null)
         {
             var advice = viewer.NeedsProof ? viewer.WhyUnconfirmed.Sentence : ConfirmFirst;
-            return Refusal.At(ContactChange.EmailPath(viewer.Person), viewer.WhyUnconfirmed.Code, advice);
+            return Refusal.ForField(ContactChange.EmailPath(viewer.Person), viewer.WhyUnconfirmed.Code, advice);
         }
 
         if (
             viewer.MayBeSomebodyElse
             && changed.Any(change => change.Person == viewer.Person && change.Phone is not null)
         )
-            return Refusal.At(
+            return Refusal.ForField(
                 ContactChange.PhonePath(viewer.Person),
                 Refusals.Unconfirmed.Code,
                 ContactWords.PhoneNeedsConfirmation
@@ -120,7 +120,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
             ? new($"Ghi thư điện tử, số di động của đồng chí {only.Name}", $"Change contact details for {only.Name}")
             : new(
                 $"Ghi thư điện tử, số di động của {people.Length} đồng chí",
-                $"Change contact details for {Plural.Of(people.Length, "person", "people")}"
+                $"Change contact details for {Plural.Format(people.Length, "person", "people")}"
             );
         var lines = changed.SelectMany(change => ContactWords.Lines(change, stored[change.Person]));
         return new(

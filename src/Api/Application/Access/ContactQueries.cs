@@ -26,10 +26,10 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
     private const int PageSize = 100;
     private const int BlockSize = 500;
 
-    public async Task<ContactView?> OfAsync(Viewer viewer, PersonId person, Language language)
+    public async Task<ContactView?> FindAsync(Viewer viewer, PersonId person, Language language)
     {
         var context = views.Context(viewer, language);
-        var contact = (await store.OfAsync([person])).GetValueOrDefault(person);
+        var contact = (await store.ListAsync([person])).GetValueOrDefault(person);
         if (contact is null || !ContactCommands.MayEdit(viewer, contact, context.Organisations))
             return null;
         if (person != viewer.Person)
@@ -62,7 +62,7 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
         var people = candidates.Union(users).Where(person => person.Value > (after ?? 0)).Order();
         foreach (var block in people.Chunk(BlockSize).TakeWhile(_ => following.Count <= PageSize))
             following.AddRange(
-                (await store.OfAsync(block))
+                (await store.ListAsync(block))
                     .Values.Where(contact => officials.Contains(contact.Person) || places.Contains(contact.Cell))
                     .Where(contact => !onlyMissing || contact.Email is null)
                     .OrderBy(contact => contact.Person)
@@ -83,7 +83,7 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
             contact.Name,
             Post: post is null ? place : $"{context.Role(post.Role, post.Organisation)}, {place}",
             contact.Email,
-            ContactWords.InNationalFormat(contact.Phone),
+            ContactWords.ToNationalFormat(contact.Phone),
             NeedsApproval: isRuleInForce
                 && ContactCommands.NeedsApproval(context.Viewer, contact, context.Organisations)
         );

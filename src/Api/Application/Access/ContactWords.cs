@@ -23,7 +23,7 @@ internal static class ContactWords
     );
 
     /// <summary>"0912345678"</summary>
-    public static string? InNationalFormat(string? phone) => phone?.Replace("+84", "0", StringComparison.Ordinal);
+    public static string? ToNationalFormat(string? phone) => phone?.Replace("+84", "0", StringComparison.Ordinal);
 
     public static Text NewAddress(string name, string? before, string? after) =>
         RequestLines.Changed(new($"{name}, thư điện tử", $"{name}, email address"), TextOf(before), TextOf(after));
@@ -36,8 +36,8 @@ internal static class ContactWords
         if (change.Phone is { } phone)
             yield return RequestLines.Changed(
                 new($"{stored.Name}, số di động", $"{stored.Name}, mobile number"),
-                TextOf(InNationalFormat(stored.Phone)),
-                TextOf(InNationalFormat(phone))
+                TextOf(ToNationalFormat(stored.Phone)),
+                TextOf(ToNationalFormat(phone))
             );
     }
 

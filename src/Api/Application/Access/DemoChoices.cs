@@ -75,7 +75,7 @@ public sealed class DemoChoices(
     ];
 
     /// <param name="all">the demo's accounts, in their order</param>
-    public async Task<IReadOnlyList<DemoChoice>> OfAsync(IReadOnlyList<DemoAccountView> all)
+    public async Task<IReadOnlyList<DemoChoice>> ListAsync(IReadOnlyList<DemoAccountView> all)
     {
         var candidates = all.Where(account =>
                 MainScene.Contains(account.Organisation.Id) && Kinds.Any(kind => kind.Role == account.Role)

@@ -70,7 +70,7 @@ internal sealed class HandingOutPlan(
             return new(
                 "no-address",
                 $"Có {withoutEmail} người không có thư điện tử; chọn phiếu in cho những người này.",
-                $"{Plural.Of(withoutEmail, "person has", "people have")} no email address. Choose printed "
+                $"{Plural.Format(withoutEmail, "person has", "people have")} no email address. Choose printed "
                     + "slips for them."
             );
         foreach (var row in rows.DistinctBy(row => (row.Person, row.Role, row.Organisation)))
@@ -206,7 +206,7 @@ internal sealed class HandingOutPlan(
                 Accounts.Select(handedOut => handedOut.Person),
                 new(
                     $"{Accounts.Count} đồng chí đã có tài khoản.",
-                    $"{Plural.Of(Accounts.Count, "person now has", "people now have")} an account."
+                    $"{Plural.Format(Accounts.Count, "person now has", "people now have")} an account."
                 )
             );
     }

@@ -48,7 +48,7 @@ internal sealed record HeldFactors(Account Account, IReadOnlyList<Passkey> Passk
         Account? current = null;
         await transaction.ReadAsync(AccountStore.Reading(account.UserName, found => current = found));
         return current?.Stamp == account.Stamp
-            ? new(current, await PasskeyStore.OfAccountAsync(transaction, account.UserName))
+            ? new(current, await PasskeyStore.ListForAccountAsync(transaction, account.UserName))
             : null;
     }
 }

@@ -47,7 +47,7 @@ public sealed class Logins(
         if (MustUseProvider(account) && session.Kind != SessionKind.Provider)
             return null;
         await sessions.TouchAsync(session);
-        var viewer = Viewer.Of(
+        var viewer = Viewer.Create(
             account.UserName,
             account.Person,
             account.UserName,

@@ -11,7 +11,7 @@ internal sealed record LostDevice(string Name, Session[] Sessions, Passkey[] Pas
 {
     /// <summary>Null if the id names none of these sessions and passkeys.</summary>
     /// <param name="inHand">the session that reports the loss, and so is not on that device</param>
-    public static LostDevice? Of(
+    public static LostDevice? Find(
         string id,
         IReadOnlyList<Session> sessions,
         IReadOnlyList<Passkey> passkeys,

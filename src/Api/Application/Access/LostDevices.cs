@@ -24,15 +24,15 @@ public sealed class LostDevices(
 )
 {
     /// <summary>The devices that can be reported as lost. The viewer's present session is not among them.</summary>
-    public async Task<IReadOnlyList<DeviceView>> OfAsync(Viewer viewer, PersonId person)
+    public async Task<IReadOnlyList<DeviceView>> ListAsync(Viewer viewer, PersonId person)
     {
         if (await AccountAsync(viewer, person) is not { } account)
             return [];
-        var browsers = (await sessionStore.OfAccountAsync(account.UserName))
+        var browsers = (await sessionStore.ListForAccountAsync(account.UserName))
             .Where(session => session.Kind != SessionKind.Token && session.Id != viewer.Session?.Id)
             .Where(sessions.IsAlive)
             .Select(session => ViewOf(session.Id, session.Origin.Device, isPasskey: false, session.BeganAt));
-        var keys = (await passkeyStore.OfAccountAsync(account.UserName))
+        var keys = (await passkeyStore.ListForAccountAsync(account.UserName))
             .Where(key => !key.IsLost)
             .Select(key => ViewOf(key.Id, key.Device, isPasskey: true, key.AddedAt));
         return [.. browsers, .. keys];
@@ -53,8 +53,8 @@ public sealed class LostDevices(
         {
             if (await HeldFactors.LockAsync(transaction, account) is not { } held)
                 return SecondFactors.ChangedMeanwhile;
-            var open = await SessionStore.OfAccountAsync(transaction, account.UserName);
-            if (LostDevice.Of(id, open, [.. held.WorkingPasskeys], viewer.Session) is not { } device)
+            var open = await SessionStore.ListForAccountAsync(transaction, account.UserName);
+            if (LostDevice.Find(id, open, [.. held.WorkingPasskeys], viewer.Session) is not { } device)
                 return Refusals.NotFound;
 
             // reporting a loss must not let a stolen password remove the last second factor, and then add its own
@@ -79,6 +79,6 @@ public sealed class LostDevices(
     {
         if (viewer.Person == person)
             return await accounts.FindAsync(viewer.Account);
-        return viewer.Administrator ? await accounts.OfAsync(person) : null;
+        return viewer.Administrator ? await accounts.FindByPersonAsync(person) : null;
     }
 }

@@ -26,7 +26,7 @@ public static class OneTimePasswords
     public static Instant ExpiresAt(ReferenceDataCache referenceData, CaseClock clock)
     {
         var current = referenceData.Current;
-        var validity = (DurationRule)current.Rules.At(ValidFor, clock.Today, current.Province).Content;
+        var validity = (DurationRule)current.Rules.GetValue(ValidFor, clock.Today, current.Province).Content;
         return Instant.StartOf(clock.Real.Day.AddDays(1 + validity.Duration.Amount));
     }
 

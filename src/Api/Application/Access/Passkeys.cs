@@ -53,7 +53,7 @@ public sealed class Passkeys(
 
     /// <summary>Whether the account has a passkey, even a lost one, and no authenticator app. Its password then vouches for too little.</summary>
     public async Task<bool> AreOnlySecondFactorAsync(Account account) =>
-        AreOn && account.SecondFactor is null && (await store.OfAccountAsync(account.UserName)).Count > 0;
+        AreOn && account.SecondFactor is null && (await store.ListForAccountAsync(account.UserName)).Count > 0;
 
     /// <summary>The browser offers the passkeys that it has for the site, so nobody types a name.</summary>
     public PasskeyChallenge ChallengeToSignIn(Uri site)
@@ -68,7 +68,7 @@ public sealed class Passkeys(
 
     public async Task<PasskeyChallenge> ChallengeToAddAsync(Uri site, Account account)
     {
-        var known = (await store.OfAccountAsync(account.UserName)).Where(key => !key.IsLost);
+        var known = (await store.ListForAccountAsync(account.UserName)).Where(key => !key.IsLost);
         var request = new RequestNewCredentialParams
         {
             User = new()
@@ -192,7 +192,7 @@ public sealed class Passkeys(
         {
             if (held.WorkingPasskeys.FirstOrDefault(key => key.Id == id) is not { } removed)
                 return null;
-            var ended = (await SessionStore.OfAccountAsync(transaction, account.UserName))
+            var ended = (await SessionStore.ListForAccountAsync(transaction, account.UserName))
                 .Where(session => session.RestsOn(removed))
                 .Where(session => session.Id != owner.Session!.Id || session.Kind == SessionKind.Passkey);
             await transaction.CommitAsync([

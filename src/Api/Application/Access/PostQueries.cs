@@ -126,10 +126,10 @@ public sealed class PostQueries(
     private static int[] PositionOf(PostRow row, ViewContext context)
     {
         var directory = context.Organisations;
-        var posts = directory.Roles.At(directory.TypeAt(row.Place, context.Today), retired: true);
+        var posts = directory.Roles.ListForType(directory.TypeAt(row.Place, context.Today), retired: true);
         return
         [
-            .. TreePosition.Of(row.Place, directory, context.Today),
+            .. TreePosition.Compute(row.Place, directory, context.Today),
             posts.IndexOf(row.Role) - posts.Length,
             row.Person?.Value ?? int.MaxValue,
         ];
@@ -168,7 +168,7 @@ public sealed class PostQueries(
         foreach (var place in places.Where(organisation => directory.Get(organisation).Exists(today)))
         {
             var committee = directory.AncestorsAt(place, today) is { Count: > 1 } above ? above[^2] : place;
-            foreach (var role in directory.Roles.At(directory.TypeAt(place, today), retired: true))
+            foreach (var role in directory.Roles.ListForType(directory.TypeAt(place, today), retired: true))
                 if (role != Roles.Administrator)
                     AddRows(place, committee, role);
         }

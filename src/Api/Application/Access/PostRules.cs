@@ -28,7 +28,7 @@ internal static class PostRules
                 $"{organisation.NameEn} is not active on that date."
             );
         var type = directory.TypeAt(post.Organisation, from);
-        if (!directory.Roles.At(type).Contains(post.Role))
+        if (!directory.Roles.ListForType(type).Contains(post.Role))
             return Refusal.Invalid(
                 "role",
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
@@ -52,7 +52,7 @@ internal static class PostRules
     {
         if (state is null || state != MemberStates.Out && !MemberStates.HasLeft(state))
             return null;
-        var visibleState = MemberStates.LabelOf(MemberStates.ToldAs(state, SanctionsTold.Nothing));
+        var visibleState = MemberStates.LabelOf(MemberStates.Redact(state, SanctionsTold.Nothing));
         return new(
             "not-a-member",
             $"{visibleState.Vi}: không giao chức danh hay cấp tài khoản được.",

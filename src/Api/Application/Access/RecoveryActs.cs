@@ -34,7 +34,7 @@ public sealed record RecoverPassword(PersonId Person, string Stamp, string New) 
         if (context.Account is not { Enabled: true } account || account.Stamp != Stamp)
             return new(NoAccount);
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
-            return new(Refusal.At("new", "weak-password", fault));
+            return new(Refusal.ForField("new", "weak-password", fault));
         return new(context.PutChosenPassword(account.Recovered()));
     }
 }

@@ -53,12 +53,12 @@ public sealed class SecondFactors(
         "The account has just changed. Sign in again."
     );
 
-    public async Task<SecondFactorView> OfAsync(Viewer viewer)
+    public async Task<SecondFactorView> GetAsync(Viewer viewer)
     {
         var account = (await accounts.FindAsync(viewer.Account))!;
         var held = new HeldFactors(
             account,
-            options.Value.Passkeys ? await passkeys.OfAccountAsync(viewer.Account) : []
+            options.Value.Passkeys ? await passkeys.ListForAccountAsync(viewer.Account) : []
         );
         var keys = held.WorkingPasskeys.Select(key => new PasskeyView(
             key.Id,

@@ -13,7 +13,7 @@ public sealed class SentForms(SentFormStore store, TextDigests digests)
     /// <param name="content">all that makes two submissions identical</param>
     /// <param name="page">differs with each rendering of the form</param>
     public FormSubmission SubmissionOf(IEnumerable<string> content, string page, Instant openedAt) =>
-        new(Convert.FromHexString(digests.Of(content)), digests.Of(page), openedAt);
+        new(Convert.FromHexString(digests.Compute(content)), digests.Compute(page), openedAt);
 
     /// <summary>
     /// Returns null for the first submission: the caller processes it, and then ends or forgets it. A repeat waits for the first.

@@ -31,7 +31,7 @@ public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, S
     /// <summary>This session comes first and tokens come last, because a program may have hundreds.</summary>
     public async Task<SessionsView> OwnAsync(Viewer viewer)
     {
-        var stored = await store.OfAccountAsync(viewer.Account);
+        var stored = await store.ListForAccountAsync(viewer.Account);
         var open = stored
             .Where(sessions.IsAlive)
             .Select(session => ViewOf(session, viewer))

@@ -87,7 +87,7 @@ public sealed class Sessions(
 
     /// <summary>Whether the account has this session, and it is on the owner's own device.</summary>
     public async Task<bool> IsOnOwnDeviceAsync(string userName, string id) =>
-        (await store.OfAccountAsync(userName)).Exists(session =>
+        (await store.ListForAccountAsync(userName)).Exists(session =>
             session.Id == id && session.IsOwnDevice && IsAlive(session)
         );
 

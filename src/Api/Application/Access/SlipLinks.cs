@@ -37,7 +37,7 @@ public sealed class SlipLinks(
     /// <summary>A PNG picture.</summary>
     public byte[] QrCodeOf(PersonId person, string password) =>
         PngByteQRCodeHelper.GetQRCode(
-            addresses.Of(PathOf(person, password)),
+            addresses.GetUrl(PathOf(person, password)),
             QRCodeGenerator.ECCLevel.M,
             DotsPerSquare
         );
@@ -49,7 +49,7 @@ public sealed class SlipLinks(
             : null;
 
     public async Task<Account?> AccountOfAsync(string slip) =>
-        PersonOf(slip) is { } person ? await accounts.OfAsync(person) : null;
+        PersonOf(slip) is { } person ? await accounts.FindByPersonAsync(person) : null;
 
     /// <summary>The account's stamp after this page has used the slip. It identifies a second tap on the same page.</summary>
     /// <param name="page">a random value that only the page has</param>

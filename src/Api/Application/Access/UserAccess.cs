@@ -142,7 +142,7 @@ internal static class UserAccess
         return new(
             new(
                 $"Giao chức danh, tài khoản cho {people.Length} đồng chí",
-                $"Assign posts and accounts to {Plural.Of(people.Length, "person", "people")}"
+                $"Assign posts and accounts to {Plural.Format(people.Length, "person", "people")}"
             ),
             [
                 .. posts.Select(given => PostLine(given.Post, given.Name)),

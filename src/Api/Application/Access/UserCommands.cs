@@ -178,7 +178,7 @@ public sealed class UserCommands(
                 if (guard.Check(new GuardedUserAct(act), change) is { } guardRefusal)
                     return UserActResult.Refused(guardRefusal);
                 changes.Log(
-                    AuditActs.Of(act.Name),
+                    AuditActs.Find(act.Name),
                     context.Entry with
                     {
                         Person = act.Person,

@@ -130,8 +130,8 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                     row.By is null ? context.Say("Máy chủ", "Server") : row.ByName,
                     row.Act,
                     row.Person.Value,
-                    context.Say(AuditActs.Of(row.Act).Sentence(row, new(row, context, referenceData.Current))),
-                    AuditActs.Of(row.Act).HasReason ? row.Reason : null
+                    context.Say(AuditActs.Find(row.Act).Sentence(row, new(row, context, referenceData.Current))),
+                    AuditActs.Find(row.Act).HasReason ? row.Reason : null
                 )),
             ],
             next

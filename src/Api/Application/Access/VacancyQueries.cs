@@ -25,7 +25,7 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
         var vacant = cache.GetOrCreate(new CacheKey(current.Version, clock.Today), entry =>
         {
             entry.SlidingExpiration = TimeSpan.FromHours(1);
-            return VacantPost.In(current.Definitions.Published, tree, current.Competence, clock.Today);
+            return VacantPost.List(current.Definitions.Published, tree, current.Competence, clock.Today);
         });
         return [.. vacant.Select(ViewOf)];
 

@@ -10,16 +10,16 @@ internal static class AssignmentReasons
     /// <summary>The engine's value for an assignee who has the task by name, not by post.</summary>
     private const string AsPerson = "person";
 
-    public static string Of(ImmutableArray<Assignee> assignees, bool confirms, ViewContext context)
+    public static string Describe(ImmutableArray<Assignee> assignees, bool confirms, ViewContext context)
     {
         if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } assignment)
             return Waiting(assignees.Select(assignee => assignee.Role), context);
         return confirms
             ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were chosen to confirm the result")
-            : Of(assignment.Role, assignment.How, context);
+            : Describe(assignment.Role, assignment.How, context);
     }
 
-    public static string Of(string role, string how, ViewContext context)
+    public static string Describe(string role, string how, ViewContext context)
     {
         var post = context.RoleInSentence(role);
         return how switch

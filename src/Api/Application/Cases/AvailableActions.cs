@@ -18,7 +18,7 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
 
     internal async Task<CaseActsView> NarrowAsync(CaseActsView offered, FoundCase found, ViewContext context)
     {
-        var by = Actors.At(context.Viewer, found.State.Organisation, context);
+        var by = Actors.FromViewer(context.Viewer, found.State.Organisation, context);
         var today = context.Today;
         Command probe = offered.Resume
             ? new Resume(DummyReason, today) { By = by }

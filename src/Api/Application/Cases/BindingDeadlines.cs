@@ -8,9 +8,9 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Shows the earliest deadline that applies to a task, as <see cref="WorkLimits"/> finds it.</summary>
 internal static class BindingDeadlines
 {
-    public static DeadlineView? Of(WorkItem item, CaseState @case, Definition definition, ViewContext context)
+    public static DeadlineView? Find(WorkItem item, CaseState @case, Definition definition, ViewContext context)
     {
-        if (WorkLimits.Of(item, @case, definition).Binding is not { } limit)
+        if (WorkLimits.Compute(item, @case, definition).Binding is not { } limit)
             return null;
         var deadline = limit.Kind switch
         {
@@ -25,13 +25,13 @@ internal static class BindingDeadlines
                 Explanation = LimitWords.Name(limit, definition),
             },
         };
-        var view = DeadlineViews.Of(deadline, @case, definition, context);
+        var view = DeadlineViews.Build(deadline, @case, definition, context);
         var suffix = context.Say(LimitWords.Suffix(limit));
         return view with { Words = view.Words + suffix, Suffix = suffix };
     }
 
     /// <summary>Returns the short form for a row of a list.</summary>
-    public static DeadlineView? OfRow(
+    public static DeadlineView? FindForRow(
         TimeLimit? limit,
         OrganisationId organisation,
         Definition definition,
@@ -40,7 +40,7 @@ internal static class BindingDeadlines
     {
         if (limit is null)
             return null;
-        var view = DeadlineViews.OfRow(limit.Due, limit.Statutory, limit.Of, organisation, definition, context)!;
+        var view = DeadlineViews.FindForRow(limit.Due, limit.Statutory, limit.Of, organisation, definition, context)!;
         var suffix = context.Say(LimitWords.Suffix(limit));
         return view with
         {
@@ -64,7 +64,7 @@ internal static class BindingDeadlines
         if (@case.Status != CaseStatus.Running)
             return null;
         var today = context.Today;
-        var limits = WorkLimits.Of(item, @case, definition);
+        var limits = WorkLimits.Compute(item, @case, definition);
         var calendar = context.CalendarOf(@case.Organisation);
         var risk = LimitRisk.Find(item.Step, limits, definition, today, calendar, rule =>
             context.Rules.TryAt(rule, today, out var value, context.Province) ? value : null

@@ -33,7 +33,7 @@ internal static class CaseActionViews
     public static bool HasWork(CaseState @case, ViewContext context) =>
         @case.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person));
 
-    public static CaseActsView Of(CaseState @case, Definition definition, ViewContext context)
+    public static CaseActsView Build(CaseState @case, Definition definition, ViewContext context)
     {
         var open = !@case.IsClosed;
         var running = @case.Status == CaseStatus.Running;
@@ -52,7 +52,7 @@ internal static class CaseActionViews
             TickDossier: open && !isSubject && (mayManage || hasTask),
             ExtendDeadline: running
                 && @case.Deadlines.Values.Any(deadline =>
-                    DeadlineViews.Of(deadline, @case, definition, context).MayExtend
+                    DeadlineViews.Build(deadline, @case, definition, context).MayExtend
                 ),
             Repair: context.Viewer.Administrator && !@case.Class.IsNeedToKnow() && @case.Faults.Any(),
             TakeBack: running && @case.Last is { } last && last.By == context.Viewer.Person
@@ -114,7 +114,7 @@ internal static class CaseActionViews
             interrupt.Id,
             context.Say(interrupt.Name),
             interrupt.Consequence is { } consequence ? context.Say(consequence) : null,
-            FieldViews.Of(
+            FieldViews.Build(
                 interrupt.Fields,
                 FormSources.None with
                 {

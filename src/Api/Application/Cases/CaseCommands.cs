@@ -49,7 +49,7 @@ public sealed class CaseCommands(
     {
         if (definitions.Latest(request.Procedure ?? "") is not { } definition)
             return CommandResult.Refused(
-                Refusal.At("procedure", "unknown-procedure", new("Không có quy trình này.", "Procedure not found."))
+                Refusal.ForField("procedure", "unknown-procedure", new("Không có quy trình này.", "Procedure not found."))
             );
         if (viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
             return CommandResult.Refused(viewer.WhyUnconfirmed);
@@ -67,7 +67,7 @@ public sealed class CaseCommands(
             || !viewer.Sees(context.Organisations.PathAt(new OrganisationId(organisation), viewer.Today))
         )
             return CommandResult.Refused(
-                Refusal.At(
+                Refusal.ForField(
                     "organisation",
                     "not-allowed",
                     new(
@@ -82,7 +82,7 @@ public sealed class CaseCommands(
         var data = request.Data is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
         var command = new OpenCase(CaseIds.New(), new OrganisationId(organisation), subject.Value, data)
         {
-            By = Actors.At(viewer, new OrganisationId(organisation), context),
+            By = Actors.FromViewer(viewer, new OrganisationId(organisation), context),
             Period = request.Period.TrimOrNull(),
         };
         return Result(await runner.OpenAsync(definition.Id, command, idempotency, request.SamePerson));
@@ -161,7 +161,7 @@ public sealed class CaseCommands(
             return [];
         var (found, by) = authorised.Value;
         var decision = await dryRuns.TryAsync(found.State, command(by));
-        return EndedWorkView.Of(decision, found, views.Context(viewer, language));
+        return EndedWorkView.List(decision, found, views.Context(viewer, language));
     }
 
     /// <summary>
@@ -179,7 +179,7 @@ public sealed class CaseCommands(
         var context = views.Context(viewer, language);
         var offered = await dryRuns.OfferInterruptAsync(
             found.State,
-            command(Actors.At(viewer, found.State.Organisation, context))
+            command(Actors.FromViewer(viewer, found.State.Organisation, context))
         );
         return offered.Interrupt is { } interrupt
             ? CaseActionViews.Interrupt(interrupt, offered.Options, context)
@@ -201,11 +201,11 @@ public sealed class CaseCommands(
         // permission is checked only for a running case; in other states the engine says why it refuses the action
         if (
             found.State.Status == CaseStatus.Running
-            && !may(CaseActionViews.Of(found.State, definition, context))
+            && !may(CaseActionViews.Build(found.State, definition, context))
             && !CaseActionViews.MayManage(found.State, definition, context)
         )
             return Refusal.NotAllowed;
-        return (found, Actors.At(viewer, found.State.Organisation, context));
+        return (found, Actors.FromViewer(viewer, found.State.Organisation, context));
     }
 
     public static CommandResult Result(RunResult result) =>

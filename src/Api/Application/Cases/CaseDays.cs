@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Cases;
 internal static class CaseDays
 {
     /// <summary>Returns the day of a step. A step that calls a meeting gives only the meeting's day, so its own is that of its entry.</summary>
-    public static DateOnly Of(HumanStep? step, DateOnly eventDate, Instant enteredAt) =>
+    public static DateOnly GetDay(HumanStep? step, DateOnly eventDate, Instant enteredAt) =>
         step is not null && GivesPlannedDay(step) ? enteredAt.Day : eventDate;
 
     /// <summary>
@@ -19,7 +19,7 @@ internal static class CaseDays
 
     /// <summary>Whether nobody gave the step a day of its own.</summary>
     public static bool LacksDay(HumanStep step, JsonElement form) =>
-        GivesPlannedDay(step) || StepDay.In(form, step) is null;
+        GivesPlannedDay(step) || StepDay.Find(form, step) is null;
 
     private static bool GivesPlannedDay(HumanStep step) =>
         step.EventDate is { } id && step.Field(id) is { Future: true };

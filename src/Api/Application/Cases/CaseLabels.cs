@@ -43,7 +43,7 @@ internal static class CaseLabels
             ? new StepReference(id, node.Kind, context.Say(node.Label))
             {
                 Question = node is HumanStep { Question: { } question } ? context.Say(question) : null,
-                Icon = StepKinds.Of(node.TypeName)?.Icon ?? "circle",
+                Icon = StepKinds.Find(node.TypeName)?.Icon ?? "circle",
             }
         : definition.Interrupts.FirstOrDefault(candidate => candidate.Id == id) is { } interrupt
             ? new StepReference(id, "interrupt", context.Say(interrupt.Name))

@@ -69,7 +69,7 @@ public sealed class CaseQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
-        var view = CaseViews.Of(found, context with { Members = ActorsOf(found) });
+        var view = CaseViews.Build(found, context with { Members = ActorsOf(found) });
         view = view with { May = await availableActions.NarrowAsync(view.May, found, context) };
         return view.Votes.Count == 0
             ? view
@@ -114,7 +114,7 @@ public sealed class CaseQueries(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        return History.Of(
+        return History.Build(
             found.Entries,
             found.Definition,
             found.FindVersion,
@@ -234,7 +234,7 @@ public sealed class CaseQueries(
             : @case.WorkItems.Values.FirstOrDefault();
         return new DeadlineRowView(
             Case: CaseViews.Reference(@case, definition, context),
-            Deadline: DeadlineViews.Of(deadline, @case, definition, context),
+            Deadline: DeadlineViews.Build(deadline, @case, definition, context),
             Step: item is null ? null : CaseLabels.Step(item.Step, definition, context),
             WorkItem: deadline.WorkItem is null || item is null ? null : new WorkItemKey(@case.Id, item.Id).ToString(),
             Assignees: item is null ? [] : [.. item.Assignees.Select(context.Assignee)]
@@ -258,13 +258,13 @@ public sealed class CaseQueries(
             Outcome: row.Outcome is { } result ? context.Say(NameOfResult(result, definition)) : null,
             Waits: NameOfWaitingStep(row, definition, context),
             Deadline: row.Waits is { IsSecret: false } open
-                ? DeadlineViews.OfRow(open.Due, open.Statutory, open.Step, row.Organisation, definition, context)
+                ? DeadlineViews.FindForRow(open.Due, open.Statutory, open.Step, row.Organisation, definition, context)
                 : null,
             OpenedOn: row.OpenedAt.Day,
             Faults: row.Faults
         )
         {
-            BindingDeadline = BindingDeadlines.OfRow(row.Waits?.Binding, row.Organisation, definition, context),
+            BindingDeadline = BindingDeadlines.FindForRow(row.Waits?.Binding, row.Organisation, definition, context),
         };
     }
 

@@ -16,15 +16,15 @@ public sealed record CaseRequestView(DateOnly? DueBelow, DateOnly? NextOn, Reque
     /// <summary>Whether the case has totals to show: of the units that it asks, or of figures that the system knows.</summary>
     public bool HasBoard { get; init; }
 
-    internal static CaseRequestView? Of(CaseState @case, Definition definition)
+    internal static CaseRequestView? From(CaseState @case, Definition definition)
     {
         if (definition.RequestRole is not { } role)
             return null;
-        var request = UnitRequest.Of(@case, definition);
+        var request = UnitRequest.Find(@case, definition);
         return new(
             request?.Questions.Any(question => question.IsAsked) == true ? request.Due : null,
             @case.Deadlines.Values.FirstOrDefault(wait => wait is { IsWait: true, Of: RequestSteps.Repeat })?.Due,
-            role == RequestRole.Answers ? RequestAnswer.Of(@case) : null
+            role == RequestRole.Answers ? RequestAnswer.FromCase(@case) : null
         )
         {
             HasBoard = request is not null,

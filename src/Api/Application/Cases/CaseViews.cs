@@ -15,24 +15,24 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Builds the view of a case for a viewer. Pure: the inputs are the data that storage allowed, the workflow and the day.</summary>
 internal static class CaseViews
 {
-    public static CaseView Of(FoundCase found, ViewContext context)
+    public static CaseView Build(FoundCase found, ViewContext context)
     {
         var @case = found.State;
         var entries = found.Entries;
         var definition = found.Definition;
-        var dossier = DossierViews.Of(@case, definition, context);
-        var scans = ScannedPapers.In(entries);
+        var dossier = DossierViews.Build(@case, definition, context);
+        var scans = ScannedPapers.From(entries);
         var undoRights = UndoCommands.RightsOf(context.Viewer.Person, found, context);
         var correctionRights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         var deadlines = @case
             .Deadlines.Values.Where(deadline => deadline.Reminder is null)
             // an answer waits until its request is closed, so the day of its wait would mislead
             .Where(deadline => !deadline.IsWait || definition.RequestRole is not RequestRole.Answers)
-            .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
+            .Select(deadline => DeadlineViews.Build(deadline, @case, definition, context))
             .OrderBy(deadline => deadline.Due)
             .ThenBy(deadline => deadline.Id)
             .ToArray();
-        var papers = CasePapers.Of(entries, definition, context);
+        var papers = CasePapers.List(entries, definition, context);
         return new CaseView
         {
             Id = @case.Id.ToString(),
@@ -68,14 +68,14 @@ internal static class CaseViews
             Deadlines = deadlines,
             Clock = DeadlineViews.MostUrgent(deadlines),
             Suspension = @case.Suspension is { } suspension ? ViewOf(suspension, context) : null,
-            Progress = ProgressViews.Of(@case, entries, definition, context),
+            Progress = ProgressViews.Build(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
             HasAgenda = @case.Agenda is not null,
-            Request = CaseRequestView.Of(@case, definition),
+            Request = CaseRequestView.From(@case, definition),
             HasSentData = found.Messages().Any(),
             WaitingCorrections = correctionRights.Waiting.Count(),
             HasCircle = @case.Circle is not null && found.Definitions.Only is null,
-            May = CaseActionViews.Of(@case, definition, context) with
+            May = CaseActionViews.Build(@case, definition, context) with
             {
                 Discard = undoRights.MayDiscard,
                 UndoClosing = undoRights.MayUndoClosing ? undoRights.Closing : null,
@@ -200,16 +200,16 @@ internal static class CaseViews
             new WorkItemKey(@case.Id, item.Id).ToString(),
             CaseLabels.Step(item.Step, definition, context),
             [.. item.Assignees.Select(context.Assignee)],
-            DeadlineViews.OfTask(item, @case, definition, context),
+            DeadlineViews.FindForTask(item, @case, definition, context),
             item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person),
-            AssignmentReasons.Of(item.Assignees, item.Pending is not null, context),
+            AssignmentReasons.Describe(item.Assignees, item.Pending is not null, context),
             Claimed(item, context),
             Returned(item, definition, context),
             item.Pending is not null
         )
         {
             Part = CaseLabels.Part(item.Step, item.Part, definition, context),
-            BindingDeadline = BindingDeadlines.Of(item, @case, definition, context),
+            BindingDeadline = BindingDeadlines.Find(item, @case, definition, context),
             DeadlineWarning = BindingDeadlines.Warning(item, @case, definition, context),
             CanChangeHands = item.InWriting is null && !definition.Step(item.Step).IsUnattended,
             AwaitsConfirmedAccount = AwaitsConfirmedAccount(item, @case, definition, context),
@@ -259,7 +259,7 @@ internal static class CaseViews
     private static string IssuerOf(CasePaper paper, ViewContext context)
     {
         var organisation = (context with { NamedAt = paper.MadeAt }).OrganisationLabel(paper.Issuer);
-        var committee = new Text(CommitteeNames.Of(organisation.Vi), organisation.En);
+        var committee = new Text(CommitteeNames.GetName(organisation.Vi), organisation.En);
         return PaperSeries.IsOfCommission(paper.Definition.Series)
             ? context.Say($"Ủy ban Kiểm tra {committee.Vi}", $"Inspection commission of {committee.En}")
             : context.Say(committee);
@@ -284,7 +284,7 @@ internal static class CaseViews
             Add(step, visit.EventDate);
             var fields = PrivateFields.FieldsOf(step, definition);
             foreach (var field in fields.Where(field => field.Type == FieldType.Date && !field.Private))
-                if (FieldViews.At(visit.Data, field.Id) is { } value)
+                if (FieldViews.GetValue(visit.Data, field.Id) is { } value)
                     Add($"{step}.{field.Id}", Value.From(value).Day);
         }
         return dates;
@@ -338,7 +338,7 @@ internal static class CaseViews
             var replaced =
                 counted.Skip(index + 1).Any(later => later.Step == done.Step)
                 || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
-            return IsHeldMeeting(done) ? MotionVotes.Of(done, definition, replaced, context) : [ViewOf(done, replaced)];
+            return IsHeldMeeting(done) ? MotionVotes.List(done, definition, replaced, context) : [ViewOf(done, replaced)];
         }
 
         VoteResultView ViewOf(WorkItemCompleted done, bool replaced)
@@ -383,7 +383,7 @@ internal static class CaseViews
         if (done.Vote is { } vote)
             return (vote.Base, vote.PresentNeeded, vote.Needed, vote.For);
         // a ballot with several grades
-        int? RecordedCount(string number) => done.Record is { } record ? Value.At(record, number).Whole : null;
+        int? RecordedCount(string number) => done.Record is { } record ? Value.GetValue(record, number).Whole : null;
         return
             (RecordedCount("base"), RecordedCount("presentNeeded"), RecordedCount("needed"), RecordedCount("sum"))
                 is ({ } all, { } present, { } needed, { } sum)

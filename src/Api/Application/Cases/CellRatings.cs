@@ -13,7 +13,7 @@ internal static class CellRatings
         && definition.HumanSteps.Any(step => step.Together is not null);
 
     public static string NameOf(int members, Language language) =>
-        language.Say($"{language.Number(members)} đảng viên", Plural.Of(members, "member"));
+        language.Say($"{language.Number(members)} đảng viên", Plural.Format(members, "member"));
 
     /// <summary>The row shows the state of the most urgent case.</summary>
     public static CaseRowView RowOf(IReadOnlyCollection<CaseRowView> members, Language language)

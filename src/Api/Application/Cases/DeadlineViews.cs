@@ -17,7 +17,7 @@ internal static class DeadlineViews
     /// <summary>A deadline is near when this many working days, or fewer, are left.</summary>
     private const int DueSoonDays = 2;
 
-    public static DeadlineView Of(Deadline deadline, CaseState @case, Definition definition, ViewContext context)
+    public static DeadlineView Build(Deadline deadline, CaseState @case, Definition definition, ViewContext context)
     {
         var span = deadline.IsSpan ? definition.Spans.FirstOrDefault(candidate => candidate.Id == deadline.Of) : null;
         var name = span?.Name ?? definition.Nodes.GetValueOrDefault(deadline.Of)?.Label ?? new Text(deadline.Of);
@@ -97,13 +97,13 @@ internal static class DeadlineViews
     }
 
     /// <summary>Returns the deadline of the task's step; null if it has none.</summary>
-    public static DeadlineView? OfTask(WorkItem item, CaseState @case, Definition definition, ViewContext context) =>
+    public static DeadlineView? FindForTask(WorkItem item, CaseState @case, Definition definition, ViewContext context) =>
         item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
-            ? Of(deadline, @case, definition, context)
+            ? Build(deadline, @case, definition, context)
             : null;
 
     /// <summary>Returns a deadline for a row of a list: the due date and the time left, without the explanation.</summary>
-    public static DeadlineView? OfRow(
+    public static DeadlineView? FindForRow(
         DateOnly? due,
         bool statutory,
         string step,
@@ -146,9 +146,9 @@ internal static class DeadlineViews
     private static string ShortText(string state, int daysLeft, ViewContext context) =>
         state switch
         {
-            Late => context.Say($"Quá hạn {-daysLeft} ngày làm việc", $"{Plural.Of(-daysLeft, "working day")} overdue"),
+            Late => context.Say($"Quá hạn {-daysLeft} ngày làm việc", $"{Plural.Format(-daysLeft, "working day")} overdue"),
             _ when daysLeft == 0 => context.Say("Hôm nay", "Today"),
-            _ => context.Say($"Còn {daysLeft} ngày làm việc", $"{Plural.Of(daysLeft, "working day")} left"),
+            _ => context.Say($"Còn {daysLeft} ngày làm việc", $"{Plural.Format(daysLeft, "working day")} left"),
         };
 
     /// <summary>The deadline that a case's clock shows: an overdue one first, then the statutory one, then the nearest.</summary>
@@ -167,11 +167,11 @@ internal static class DeadlineViews
             Reached => context.Say("Đã đến ngày", "Date reached"),
             Paused when daysLeft < 0 => context.Say(
                 $"Tạm dừng, đã quá hạn {-daysLeft} ngày làm việc",
-                $"Paused, {Plural.Of(-daysLeft, "working day")} overdue"
+                $"Paused, {Plural.Format(-daysLeft, "working day")} overdue"
             ),
             Paused => context.Say(
                 $"Tạm dừng, còn {daysLeft} ngày làm việc",
-                $"Paused, {Plural.Of(daysLeft, "working day")} left"
+                $"Paused, {Plural.Format(daysLeft, "working day")} left"
             ),
             _ => context.Say(LimitWords.Left(daysLeft)),
         };

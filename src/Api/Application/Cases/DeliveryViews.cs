@@ -18,7 +18,7 @@ internal static class DeliveryViews
         Unknown = "unknown";
 
     /// <summary>Returns null for an event that is not a reminder or notice.</summary>
-    public static IReadOnlyList<DeliveryView>? Of(
+    public static IReadOnlyList<DeliveryView>? Build(
         CaseEntry entry,
         CaseEvent @event,
         CaseDeliveries deliveries,
@@ -31,7 +31,7 @@ internal static class DeliveryViews
         [
             .. recipients
                 .DistinctBy(to => to.Person)
-                .GroupBy(to => ResultOf(deliveries.Of(entry, @event, to.Person)), to => to.Name)
+                .GroupBy(to => ResultOf(deliveries.Find(entry, @event, to.Person)), to => to.Name)
                 .Select(alike => new DeliveryView(alike.Key.State, context.Say(alike.Key.Words), [.. alike])),
         ];
     }

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Shows the dossier as a checklist.</summary>
 internal static class DossierViews
 {
-    public static DossierView Of(CaseState @case, Definition definition, ViewContext context)
+    public static DossierView Build(CaseState @case, Definition definition, ViewContext context)
     {
         var lines = definition.Dossier.Select(line => Line(line, @case, context)).ToArray();
         return new DossierView(

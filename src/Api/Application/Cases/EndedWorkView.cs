@@ -9,7 +9,7 @@ public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assi
 {
     /// <param name="found">the case as the viewer sees it, so hidden work is not listed</param>
     /// <param name="done">the task that is completed; null when the act is one on the whole case</param>
-    internal static IReadOnlyList<EndedWorkView> Of(
+    internal static IReadOnlyList<EndedWorkView> List(
         Decision decision,
         FoundCase found,
         ViewContext context,

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Cases;
 internal static class History
 {
     /// <param name="deliveries">null in a simulation, which sends nothing</param>
-    public static HistoryView Of(
+    public static HistoryView Build(
         IReadOnlyList<CaseEntry> entries,
         Definition latest,
         Func<string, Definition?> versions,
@@ -53,7 +53,7 @@ internal static class History
     {
         var done = entry.Events.OfType<WorkItemCompleted>().FirstOrDefault();
         var step = done is null ? null : definition.Nodes.GetValueOrDefault(done.Step) as HumanStep;
-        return CaseDays.Of(step, entry.On, entry.At);
+        return CaseDays.GetDay(step, entry.On, entry.At);
     }
 
     private static bool LacksDay(CaseEntry entry, Definition definition) =>

@@ -46,7 +46,7 @@ internal sealed class HistorySentences(
                     ? line
                     : line with
                     {
-                        Deliveries = DeliveryViews.Of(entry, @event, deliveries, context),
+                        Deliveries = DeliveryViews.Build(entry, @event, deliveries, context),
                     };
             }
         }
@@ -154,7 +154,7 @@ internal sealed class HistorySentences(
             AgendaChanged { Added: > 0 } agenda => Line(
                 "agenda-changed",
                 $"Đưa {agenda.Added} hồ sơ vào chương trình.",
-                $"Added {Plural.Of(agenda.Added, "case")} to the agenda.",
+                $"Added {Plural.Format(agenda.Added, "case")} to the agenda.",
                 agenda.Reason
             ),
             PlacedAtSitting placed => Line(
@@ -205,7 +205,7 @@ internal sealed class HistorySentences(
             PaperScanned scanned => Line(
                 "paper-scanned",
                 $"Thêm {scanned.Files.Length} ảnh, bản quét của {NameOf(scanned.Line).Vi}.",
-                $"Added {Plural.Of(scanned.Files.Length, "photo or scan", "photos or scans")} of "
+                $"Added {Plural.Format(scanned.Files.Length, "photo or scan", "photos or scans")} of "
                     + $"{NameOf(scanned.Line).En}.",
                 null,
                 scanned.Line.Step
@@ -272,7 +272,7 @@ internal sealed class HistorySentences(
             MeetingCalled called => Line(
                 "meeting-called",
                 $"{called.Words.Vi}: báo {called.To.Length} đồng chí qua thư{(called.Changed is { } changed ? $" ({changed.Vi})" : "")}.",
-                $"{called.Words.En}: notified {Plural.Of(called.To.Length, "member")} by "
+                $"{called.Words.En}: notified {Plural.Format(called.To.Length, "member")} by "
                     + $"email{(called.Changed is { } change ? $" ({change.En})" : "")}.",
                 called.Reason,
                 called.Step
@@ -303,8 +303,8 @@ internal sealed class HistorySentences(
         {
             RegisterChanged { Effects.IsEmpty: false } register => Line(
                 "register-changed",
-                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, AtEntry).Vi)),
-                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, AtEntry).En)),
+                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Describe(effect, AtEntry).Vi)),
+                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Describe(effect, AtEntry).En)),
                 null,
                 register.Step
             ),
@@ -586,7 +586,7 @@ internal sealed class HistorySentences(
 
     private HistoryLineView DescribeCorrection(StepCorrected corrected)
     {
-        var changes = FormChanges.Of(corrected, definition, seesPrivate: false, context);
+        var changes = FormChanges.Describe(corrected, definition, seesPrivate: false, context);
         var what = string.Concat(changes.Select(change => $" {change.Label}: {change.Was} → {change.Now}."));
         var proposer = corrected.ProposedBy is { } name
             ? context.Say($" theo đề nghị của {name}", $" as proposed by {name}")
@@ -649,7 +649,7 @@ internal sealed class HistorySentences(
         var codes = string.Join(", ", ticked.Select(tick => tick.Code));
         var name =
             ticked.Length > 1
-                ? new Text($"{ticked.Length} giấy tờ", Plural.Of(ticked.Length, "paper"))
+                ? new Text($"{ticked.Length} giấy tờ", Plural.Format(ticked.Length, "paper"))
                 : definition.DossierLine(codes)?.Name ?? new Text(codes);
         var state = CaseLabels.Dossier(ticked[0].Line, context);
         var date = ticked[0].Line.PaperDate is { } day
@@ -704,11 +704,11 @@ internal sealed class HistorySentences(
             ),
             "rested" when deadline.RestingWith < 0 => (
                 $"Thời hạn “{name}” tạm dừng, đã quá hạn {-deadline.RestingWith} ngày làm việc",
-                $"The deadline for “{name}” was paused, {Plural.Of(-deadline.RestingWith ?? 0, "working day")} overdue"
+                $"The deadline for “{name}” was paused, {Plural.Format(-deadline.RestingWith ?? 0, "working day")} overdue"
             ),
             "rested" => (
                 $"Thời hạn “{name}” tạm dừng, còn {deadline.RestingWith} ngày làm việc",
-                $"The deadline for “{name}” was paused with {Plural.Of(deadline.RestingWith ?? 0, "working day")} left"
+                $"The deadline for “{name}” was paused with {Plural.Format(deadline.RestingWith ?? 0, "working day")} left"
             ),
             "resumed" => (
                 $"Thời hạn “{name}” chạy tiếp: hạn {due}",
@@ -754,7 +754,7 @@ internal sealed class HistorySentences(
             return Line(
                 "deadline-ended",
                 $"“{name}” xong sau hạn {ended.LateDays} ngày làm việc.",
-                $"“{name}” was completed {Plural.Of(ended.LateDays, "working day")} late.",
+                $"“{name}” was completed {Plural.Format(ended.LateDays, "working day")} late.",
                 ended.BreachReason
             );
         return ended.On is { } on && definition.Spans.Any(span => span.Id == ended.Of)

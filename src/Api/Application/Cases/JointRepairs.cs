@@ -59,7 +59,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
             return Refusal.AlreadyDone;
         if (string.IsNullOrWhiteSpace(reason))
             return Remarks.NoReason;
-        var by = Actors.At(viewer, state.Organisation, views.Context(viewer, Language.Vietnamese));
+        var by = Actors.FromViewer(viewer, state.Organisation, views.Context(viewer, Language.Vietnamese));
         await faults.RequestRepairAsync(new(id, token, act, to, reason.Trim(), by with { Administrator = false }));
         return null;
     }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Cases;
 internal static class MotionVotes
 {
     /// <summary>Leaves out a meeting without a quorum, and a motion for which nobody entered a count.</summary>
-    public static IEnumerable<VoteResultView> Of(
+    public static IEnumerable<VoteResultView> List(
         WorkItemCompleted done,
         Definition definition,
         bool isLapsed,
@@ -32,7 +32,7 @@ internal static class MotionVotes
                 count.IsAdopted ? context.Say("Đạt", "Adopted") : context.Say("Không đạt", "Rejected"),
                 context.Say(count.Result(motion.Label)),
                 count.Base,
-                Value.At(record, "needed").Whole ?? 0,
+                Value.GetValue(record, "needed").Whole ?? 0,
                 count.Needed,
                 count.For,
                 isLapsed
@@ -42,15 +42,15 @@ internal static class MotionVotes
 
     private static MotionCount? CountOf(JsonElement record, Motion motion)
     {
-        if (Value.At(record, $"motions.{motion.Id}") is not ObjectValue { Json: var votes })
+        if (Value.GetValue(record, $"motions.{motion.Id}") is not ObjectValue { Json: var votes })
             return null;
         var inFavour = Number(MeetingFields.For);
         var against = Number(MeetingFields.Against);
         var abstaining = Number(MeetingFields.NoOpinion);
         // an older record has only the base of the quorum
-        var size = Value.At(votes, "base").Whole ?? Value.At(record, "summoned").Whole ?? 0;
+        var size = Value.GetValue(votes, "base").Whole ?? Value.GetValue(record, "summoned").Whole ?? 0;
         return new(inFavour, against, abstaining, size, Voters: inFavour + against + abstaining, Number("needed"));
 
-        int Number(string name) => Value.At(votes, name).Whole ?? 0;
+        int Number(string name) => Value.GetValue(votes, name).Whole ?? 0;
     }
 }

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Finds a person whom a request names by number or by sign-in name.</summary>
 public sealed class PersonLookup(AccountStore accounts)
 {
-    public static readonly Refusal Unknown = Refusal.At(
+    public static readonly Refusal Unknown = Refusal.ForField(
         "to",
         "unknown-person",
         new("Không có người dùng này.", "User not found.")

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Builds the progress list: finished steps, waiting steps, and the steps still ahead on the main path.</summary>
 internal static class ProgressViews
 {
-    public static IReadOnlyList<ProgressView> Of(
+    public static IReadOnlyList<ProgressView> Build(
         CaseState @case,
         IReadOnlyList<CaseEntry> entries,
         Definition definition,
@@ -28,7 +28,7 @@ internal static class ProgressViews
         {
             var (used, allowed) = times.GetValueOrDefault(step);
             var human = definition.Nodes.GetValueOrDefault(step) as HumanStep;
-            var day = CaseDays.Of(human, visit.EventDate, visit.At);
+            var day = CaseDays.GetDay(human, visit.EventDate, visit.At);
             var (done, author) = LastCompletion(step, entries);
             var role = done?.PaperAuthor?.Role ?? author?.Role;
             rows.Add(
@@ -54,7 +54,7 @@ internal static class ProgressViews
         }
         foreach (var item in waiting.SelectMany(group => group).OrderBy(item => item.OpenedAt).ThenBy(item => item.Id))
         {
-            var deadline = DeadlineViews.OfTask(item, @case, definition, context);
+            var deadline = DeadlineViews.FindForTask(item, @case, definition, context);
             rows.Add(
                 new ProgressView(
                     item.Step,
@@ -76,7 +76,7 @@ internal static class ProgressViews
         }
         if (!@case.IsClosed)
             rows.AddRange(StepsAhead(@case, definition).Select(step => RowAhead(step, context)));
-        return definition.Layout.HasPhases ? [.. InPhases(rows, definition.Layout, context)] : rows;
+        return definition.Layout.HasPhases ? [.. GroupByPhase(rows, definition.Layout, context)] : rows;
 
         string Name(string step) => CaseLabels.Step(step, definition, context).Name;
         string? Outcome(string step, string outcome) =>
@@ -119,7 +119,7 @@ internal static class ProgressViews
     /// <summary>
     /// Assigns the rows to phases. Several phases may lead to one lettered step, so it belongs to the phase that the case came from.
     /// </summary>
-    private static IEnumerable<ProgressView> InPhases(List<ProgressView> rows, Layout layout, ViewContext context)
+    private static IEnumerable<ProgressView> GroupByPhase(List<ProgressView> rows, Layout layout, ViewContext context)
     {
         var placeByStep = layout
             .Phases.SelectMany(phase => phase.Steps.Select(step => (Phase: phase, Step: step)))

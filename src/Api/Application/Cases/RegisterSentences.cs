@@ -11,17 +11,17 @@ internal static class RegisterSentences
     public static IEnumerable<PersonId> PeopleIn(RegisterEffect effect) =>
         new[] { effect.Of, (effect as HelperAssigned)?.Helper }.OfType<PersonId>();
 
-    public static Text Of(RegisterEffect effect, ViewContext context) =>
+    public static Text Describe(RegisterEffect effect, ViewContext context) =>
         effect switch
         {
             // an effect on somebody other than the case's subject starts with that person's name
             MemberEffect { Of: { } person } => WithName(context.NameOf(person), DescribeMemberEffect(effect, context)),
-            TreeEffect tree => Of(tree, context),
-            RecordEffect record => Of(record, context),
+            TreeEffect tree => Describe(tree, context),
+            RecordEffect record => Describe(record, context),
             _ => DescribeMemberEffect(effect, context),
         };
 
-    private static Text Of(TreeEffect effect, ViewContext context)
+    private static Text Describe(TreeEffect effect, ViewContext context)
     {
         // a preview can mention an organisation that is not founded yet
         var unit = context.Organisations.Find(effect.Organisation ?? default)?.Name
@@ -62,7 +62,7 @@ internal static class RegisterSentences
         };
     }
 
-    private static Text Of(RecordEffect effect, ViewContext context)
+    private static Text Describe(RecordEffect effect, ViewContext context)
     {
         var name = context.Rules.AnyKind(effect.Row.Kind, context.Today)?.Name ?? new Text(effect.Row.Kind);
         var owner =

@@ -63,11 +63,11 @@ public sealed class RestrictedCaseAccess(
             found is not null,
             [
                 .. rows.Where(row => row.As != Knower.Involved && (row.Until is not { } end || end > now))
-                    .Select(row => Of(row, state, context)),
+                    .Select(row => ToView(row, state, context)),
             ],
             [
                 .. rows.Where(row => row.As != Knower.Involved && row.Until <= now)
-                    .Select(row => Of(row, state, context)),
+                    .Select(row => ToView(row, state, context)),
             ],
             [.. rows.Where(row => row.As == Knower.Involved && row.Until is null).Select(row => row.Name)],
             accessLog is null ? null : new([.. logEntries], accessLog.Next),
@@ -125,7 +125,7 @@ public sealed class RestrictedCaseAccess(
         );
 
     private static AskToKnow AccessRequest(Viewer viewer, CaseState @case, string? reason, ViewContext context) =>
-        new(reason) { By = Actors.At(viewer, @case.Organisation, context) };
+        new(reason) { By = Actors.FromViewer(viewer, @case.Organisation, context) };
 
     private Roles RolesOf(Viewer viewer) => views.Context(viewer, Language.Vietnamese).Organisations.Roles;
 
@@ -134,7 +134,7 @@ public sealed class RestrictedCaseAccess(
 
     private static ImmutableArray<ViewerPost> PostsOf(Viewer viewer) => viewer.IsUnconfirmed ? [] : viewer.Posts;
 
-    private KnowerView Of(Knower row, CaseState @case, ViewContext context) =>
+    private KnowerView ToView(Knower row, CaseState @case, ViewContext context) =>
         new(
             row.As switch
             {

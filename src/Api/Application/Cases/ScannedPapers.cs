@@ -8,7 +8,7 @@ internal sealed class ScannedPapers
 {
     private readonly List<(PaperLine Line, int Entry, ScanView Scan)> scans = [];
 
-    public static ScannedPapers In(IEnumerable<CaseEntry> entries)
+    public static ScannedPapers From(IEnumerable<CaseEntry> entries)
     {
         var papers = new ScannedPapers();
         foreach (var entry in entries)

@@ -90,7 +90,7 @@ public static class StartPermissions
             from postOrganisation in postOrganisations[context.Viewer.Person]
             from id in Served(postOrganisation, who.Role!, relation)
             where IsOfferedAt(definition, directory.TypeAt(id, today))
-            where context.InUse.At(definition.Id, id, today)
+            where context.InUse.IsInUse(definition.Id, id, today)
             where Applies(who, id)
             select id
         ).Distinct();

@@ -61,7 +61,7 @@ public sealed class UndoCommands(
         if (await runner.RefusalOfReopeningAsync(found.State, after, found.Definition) is { } alreadyOpen)
             return alreadyOpen;
 
-        var ends = EndedWorkView.Of(decision, found, context);
+        var ends = EndedWorkView.List(decision, found, context);
         return await DescribeAsync(found, step, context) with { Ends = ends };
     }
 
@@ -81,7 +81,7 @@ public sealed class UndoCommands(
         };
         var steps = found.State.Visits.Where(visit => visit.Value.Number >= first).OrderBy(visit => visit.Value.Number);
         var papers = CasePapers
-            .Of(found.Entries, found.Definition, context)
+            .List(found.Entries, found.Definition, context)
             .Where(paper => paper.FirstEntry >= first && paper.LapsedOn is null);
         var inMinutes =
             from visit in steps
@@ -102,7 +102,7 @@ public sealed class UndoCommands(
             [
                 .. effects
                     .Where(effect => effect is not TreeEffect)
-                    .Select(effect => context.Say(RegisterSentences.Of(effect, context))),
+                    .Select(effect => context.Say(RegisterSentences.Describe(effect, context))),
             ],
             Stays: [.. DescribeUnchanged(voided, context), .. keptCorrections.Steps.Select(CorrectionOf)],
             Ends: []
@@ -123,7 +123,7 @@ public sealed class UndoCommands(
 
     private static Command CommandOf(FoundCase found, string? step, string? reason, ViewContext context)
     {
-        var by = Actors.At(context.Viewer, found.State.Organisation, context);
+        var by = Actors.FromViewer(context.Viewer, found.State.Organisation, context);
         return step is null ? new Discard(reason) { By = by } : new ReopenFrom(step, reason) { By = by };
     }
 
@@ -140,7 +140,7 @@ public sealed class UndoCommands(
         foreach (
             var effect in voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).OfType<TreeEffect>()
         )
-            yield return context.Say(RegisterSentences.Of(effect, context));
+            yield return context.Say(RegisterSentences.Describe(effect, context));
         if (voided.OfType<OtherOpened>().Any())
             yield return context.Say(
                 "Hồ sơ khác đã mở từ các bước này vẫn tiếp tục.",

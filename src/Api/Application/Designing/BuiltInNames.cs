@@ -43,7 +43,7 @@ public sealed record BuiltInNames(
         ["of"] = [new(SeatsSet.Former, new("Người giữ chức khóa trước", "Previous holder"))],
     };
 
-    public static BuiltInNames Of(IEnumerable<Definition> published)
+    public static BuiltInNames From(IEnumerable<Definition> published)
     {
         var steps = published
             .OrderBy(procedure => procedure.Id, StringComparer.Ordinal)

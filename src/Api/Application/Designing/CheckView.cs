@@ -9,18 +9,18 @@ namespace Procedures.Api.Application.Designing;
 /// <param name="Path">the JSON path inside it, so that a click leads to the field</param>
 public sealed record CheckView(string? Check, string Severity, string? Node, string Path, TextView Text)
 {
-    public static CheckView Of(DefinitionProblem problem) =>
+    public static CheckView From(DefinitionProblem problem) =>
         new(
             problem.Check,
             problem.Severity == Procedures.Definitions.Severity.Error ? "error" : "warning",
             problem.Node,
             problem.Path,
-            TextView.Of(problem.Sentence)
+            TextView.From(problem.Sentence)
         );
 }
 
 /// <summary>A text in both languages.</summary>
 public sealed record TextView(string Vi, string En)
 {
-    public static TextView Of(Text text) => new(text.Vi, text.En);
+    public static TextView From(Text text) => new(text.Vi, text.En);
 }

@@ -69,7 +69,7 @@ public static class DefaultLayout
         var missing = StepsOf(workflow).Where(step => SpotOf(step) is null).ToArray();
         if (missing.Length == 0)
             return;
-        var spots = Of(WorkflowDocument.Parse(ElsaFormat.Compact(workflow)).ToDefinition());
+        var spots = Arrange(WorkflowDocument.Parse(ElsaFormat.Compact(workflow)).ToDefinition());
         foreach (var step in missing)
             if (IncomingDefinition.Text(step["id"]) is { } id && spots.TryGetValue(id, out var spot))
                 Move(step, spot);
@@ -80,7 +80,7 @@ public static class DefaultLayout
 
     private static Spot? SpotOf(JsonObject step) =>
         ((step["metadata"] as JsonObject)?["designer"] as JsonObject)?["position"] is JsonObject position
-            ? Spot.Of(position)
+            ? Spot.FromJson(position)
             : null;
 
     private static void Move(JsonObject step, Spot spot)
@@ -93,7 +93,7 @@ public static class DefaultLayout
     }
 
     /// <summary>Returns a position for each node. Cards do not overlap, and the first is at the origin.</summary>
-    public static IReadOnlyDictionary<string, Spot> Of(Definition definition)
+    public static IReadOnlyDictionary<string, Spot> Arrange(Definition definition)
     {
         var starts = definition.Nodes.Values.OfType<StartNode>().Select(start => (start.Id, IsMain: true));
         var steps = definition.Layout.Phases.SelectMany(phase => phase.Steps).Select(step => (step.Id, step.IsMain));

@@ -34,7 +34,7 @@ public sealed class DefinitionCommands(
         string procedure,
         VersionOptions options,
         CancellationToken cancel = default
-    ) => await WithJsonAsync(options.Of(await versions.OfAsync(procedure, cancel)).FirstOrDefault(), cancel);
+    ) => await WithJsonAsync(options.List(await versions.ListAsync(procedure, cancel)).FirstOrDefault(), cancel);
 
     public async Task<StoredDefinition?> ByIdAsync(string versionId, CancellationToken cancel = default) =>
         await WithJsonAsync(
@@ -61,7 +61,7 @@ public sealed class DefinitionCommands(
         // A caller that gives the revision has seen the stored workflow, regardless of the version with which its page was opened.
         var baseVersionId = revision is null ? incoming.VersionId : null;
         if (
-            await versions.OfAsync(procedure, cancel) is [var latest, ..]
+            await versions.ListAsync(procedure, cancel) is [var latest, ..]
             && await versions.JsonAsync(latest.Id, cancel) is { } stored
         )
         {
@@ -105,7 +105,7 @@ public sealed class DefinitionCommands(
         if (incoming.DefinitionId is { Length: > 0 } elsaId && !ForeignIds.IsOurs(elsaId))
             incoming.ReplaceId(await IdForAsync(incoming.Name, elsaId, cancel));
         var latest = incoming.DefinitionId is { Length: > 0 } procedure
-            ? (await versions.OfAsync(procedure, cancel)).FirstOrDefault()
+            ? (await versions.ListAsync(procedure, cancel)).FirstOrDefault()
             : null;
         if (revision is not null && latest?.Revision != revision)
             return DefinitionRefusals.StaleDraft;
@@ -134,13 +134,13 @@ public sealed class DefinitionCommands(
         {
             if (
                 !latest.Version.Published
-                && await retirements.ReinstateAsync(procedure, ActingUser.Of(viewer), reason) is { } refusal
+                && await retirements.ReinstateAsync(procedure, ActingUser.From(viewer), reason) is { } refusal
             )
                 return refusal;
             return new(await ByIdAsync(latest.Version.Id, cancel), null, WasAlreadyDone: latest.Version.Published);
         }
         if (Errors(latest.Json) is { IsEmpty: false } errors)
-            return DefinitionRefusals.Of(errors);
+            return DefinitionRefusals.ToRefusal(errors);
         if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition()) is { } deadEnd)
             return deadEnd;
         var act = new GuardedPublication(
@@ -167,7 +167,7 @@ public sealed class DefinitionCommands(
         CancellationToken cancel = default
     )
     {
-        var refusal = await retirements.RetireAsync(procedure, reason, ActingUser.Of(viewer));
+        var refusal = await retirements.RetireAsync(procedure, reason, ActingUser.From(viewer));
         return refusal is null || refusal == RetirementCommands.NotInUse
             ? new DefinitionResult(
                 await FindAsync(procedure, VersionOptions.Latest, cancel),
@@ -185,7 +185,7 @@ public sealed class DefinitionCommands(
         CancellationToken cancel = default
     )
     {
-        var all = await versions.OfAsync(procedure, cancel);
+        var all = await versions.ListAsync(procedure, cancel);
         if (
             all.FirstOrDefault(predicate) is not { } earlier
             || await versions.JsonAsync(earlier.Id, cancel) is not { } json
@@ -209,14 +209,14 @@ public sealed class DefinitionCommands(
     /// <summary>Deletes a procedure with all its versions; refused while any of them is used.</summary>
     public async Task<Refusal?> DeleteAsync(string procedure, Viewer viewer, CancellationToken cancel = default)
     {
-        var all = await versions.OfAsync(procedure, cancel);
+        var all = await versions.ListAsync(procedure, cancel);
         if (all.Any(version => HasRestrictedContent(version.Id)))
             return DefinitionRefusals.HasRestrictedContent;
         foreach (var version in all)
             if (await versions.HasCasesAsync(version.Id, cancel))
                 return DefinitionRefusals.InUse;
         if (all.Any(version => version.Published))
-            await retirements.RetireAsync(procedure, "Xóa quy trình", ActingUser.Of(viewer));
+            await retirements.RetireAsync(procedure, "Xóa quy trình", ActingUser.From(viewer));
         var isAnyLeft = false;
         foreach (var version in all)
             isAnyLeft |= !await versions.DeleteAsync(version.Id, cancel);
@@ -260,7 +260,7 @@ public sealed class DefinitionCommands(
         for (var i = 1; ; i++)
         {
             var candidate = i == 1 ? baseId : $"{baseId}-{i}";
-            if (await versions.OfAsync(candidate, cancel) is not [var latest, ..])
+            if (await versions.ListAsync(candidate, cancel) is not [var latest, ..])
                 return candidate;
             if (
                 await versions.JsonAsync(latest.Id, cancel) is { } json
@@ -302,7 +302,7 @@ public readonly record struct VersionOptions(string Word)
     public static VersionOptions Parse(string? word) => new(string.IsNullOrWhiteSpace(word) ? "" : word.Trim());
 
     /// <param name="all">of one procedure, the latest first</param>
-    public IEnumerable<DefinitionVersion> Of(ImmutableArray<DefinitionVersion> all) =>
+    public IEnumerable<DefinitionVersion> List(ImmutableArray<DefinitionVersion> all) =>
         Word.ToUpperInvariant() switch
         {
             "LATEST" => all.Take(1),

@@ -74,7 +74,7 @@ public static class DefinitionRefusals
         new(
             "too-many-steps",
             $"Quy trình có {count} bước; tối đa {most}. Đề nghị tách thành nhiều quy trình.",
-            $"The procedure has {Plural.Of(count, "step")}, but the limit is {Numbers.Of(most).En}. Split it "
+            $"The procedure has {Plural.Format(count, "step")}, but the limit is {Numbers.Format(most).En}. Split it "
                 + "into smaller procedures."
         );
 
@@ -97,7 +97,7 @@ public static class DefinitionRefusals
         );
 
     /// <summary>Errors of a workflow, each by its path.</summary>
-    public static Refusal Of(IEnumerable<DefinitionProblem> problems) =>
+    public static Refusal ToRefusal(IEnumerable<DefinitionProblem> problems) =>
         new Refusal(
             "definition-has-errors",
             "Quy trình còn lỗi nên chưa công bố được; bản nháp đã lưu.",

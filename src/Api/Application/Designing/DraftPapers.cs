@@ -24,7 +24,7 @@ public sealed class DraftPapers(
     /// <param name="step">the step that issues the paper; null for one of the procedure's printed papers</param>
     /// <param name="index">its place among those printed papers</param>
     /// <returns>null if the workflow has no such paper</returns>
-    public async Task<DraftPaperView?> OfAsync(
+    public async Task<DraftPaperView?> PreviewAsync(
         WorkflowDocument document,
         string? step,
         int index,
@@ -39,7 +39,7 @@ public sealed class DraftPapers(
         var templates = catalogue.On(data.Overrides, clock.Today);
         var inForce = templates.TextOf(paper.Template);
         var text = paper.OwnTextIn(draft) ?? inForce;
-        var fields = PaperFields.Of([(draft, paper)], data.Rules);
+        var fields = PaperFields.Build([(draft, paper)], data.Rules);
 
         var canRun = checks.Errors(document).All(error => error.Check is "unknown-template" or "unknown-bracket");
         var values = canRun ? await simulated.SimulateAsync(draft, paper, clock.Today, cancel) : null;

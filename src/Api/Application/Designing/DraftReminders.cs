@@ -42,7 +42,7 @@ public sealed class DraftReminders(
     );
 
     /// <returns>null if the workflow has no such step or span</returns>
-    public async Task<DraftReminderView?> OfAsync(
+    public async Task<DraftReminderView?> PreviewAsync(
         WorkflowDocument document,
         DraftReminder reminder,
         Language language,
@@ -78,7 +78,7 @@ public sealed class DraftReminders(
                 continue;
             var writer = new SimulatedEmails(runToReminder.Province, simulations.DataFor(draft), links, language);
             // Emails with custom wording and emails to leaders come last, but the author wants to see them first.
-            var emails = sent.SelectMany(writer.Of).Reverse().ToArray();
+            var emails = sent.SelectMany(writer.List).Reverse().ToArray();
             return emails.Length == 0 ? None(NoRecipient) : new(await RenderAsync(emails, day), null);
         }
         return None(whyNone);
@@ -113,7 +113,7 @@ public sealed class DraftReminders(
 
     private async Task<ScenarioRun?> RunAsync(Definition definition, JsonObject[] steps, CancellationToken cancel)
     {
-        var scenario = SampleScenario.Of(definition, clock.Today, steps);
+        var scenario = SampleScenario.Build(definition, clock.Today, steps);
         var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
         return simulation?.Run is { Cause: null } run ? run : null;
     }

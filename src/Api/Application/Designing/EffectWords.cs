@@ -23,12 +23,12 @@ internal static class EffectWords
             .Where(derived => derived.DerivedType != typeof(DetailsCorrected))
             .Select(derived => new EffectView(
                 (string)derived.TypeDiscriminator!,
-                EffectNames.OfKind((string)derived.TypeDiscriminator!),
+                EffectNames.DescribeKind((string)derived.TypeDiscriminator!),
                 [
                     .. derived.DerivedType.GetConstructors()[0].GetParameters().Select(ValueOf),
                     .. OptionalOrganisation(derived.DerivedType),
                     .. derived.DerivedType == typeof(PostGiven)
-                        ? [new("beside", "text", EffectNames.OfValue("beside")!, false)]
+                        ? [new("beside", "text", EffectNames.DescribeValue("beside")!, false)]
                         : Array.Empty<EffectValueView>(),
                 ]
             )),
@@ -38,7 +38,7 @@ internal static class EffectWords
     private static IEnumerable<EffectValueView> OptionalOrganisation(Type kind) =>
         typeof(MemberEffect).IsAssignableFrom(kind)
             ? []
-            : [new EffectValueView("organisation", "organisation", EffectNames.OfValue("organisation")!, false)];
+            : [new EffectValueView("organisation", "organisation", EffectNames.DescribeValue("organisation")!, false)];
 
     private static EffectValueView ValueOf(ParameterInfo parameter)
     {
@@ -47,7 +47,7 @@ internal static class EffectWords
         return new EffectValueView(
             name,
             FieldTypes.GetValueOrDefault(type, "text"),
-            EffectNames.OfValue(name) ?? new Text(name),
+            EffectNames.DescribeValue(name) ?? new Text(name),
             !parameter.HasDefaultValue
         );
     }

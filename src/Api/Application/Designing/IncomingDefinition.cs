@@ -212,7 +212,7 @@ public sealed class IncomingDefinition
     /// <summary>What an import changed, what it does not know, and what will run differently here.</summary>
     public ImmutableArray<(string? Node, Text Sentence)> Notes() =>
         [
-            .. UnknownProperties.In(file).Select(problem => (problem.Node, problem.Sentence)),
+            .. UnknownProperties.List(file).Select(problem => (problem.Node, problem.Sentence)),
             .. Renamed.Select(step =>
                 (
                     (string?)step.Id,
@@ -252,7 +252,7 @@ public sealed class IncomingDefinition
     {
         var id = string.Join(
             '-',
-            new string([.. Folded.Of(name).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : ' ')]).Split(
+            new string([.. Folded.Fold(name).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : ' ')]).Split(
                 ' ',
                 StringSplitOptions.RemoveEmptyEntries
             )
@@ -276,7 +276,7 @@ public sealed class IncomingDefinition
     /// <summary>Brings a step into the stored format. Studio omits a new step's defaults, wraps plain values, and writes JSON as text.</summary>
     private static void NormaliseStep(JsonObject activity)
     {
-        if (StepKinds.Of(Text(activity["type"]) ?? "") is not { } kind)
+        if (StepKinds.Find(Text(activity["type"]) ?? "") is not { } kind)
             return;
         PortLists.RemoveFrom(activity, kind);
         foreach (var input in kind.Inputs)
@@ -415,7 +415,7 @@ public static class Placeholders
             if (
                 activities[i] is not JsonObject activity
                 || IncomingDefinition.Text(activity["type"]) is not { } type
-                || StepKinds.Of(type) is not null
+                || StepKinds.Find(type) is not null
                 || type is ElsaFormat.NotFound or ElsaFormat.Flowchart
             )
                 continue;

@@ -15,8 +15,8 @@ public static class PortLists
     public static void AddTo(JsonObject root)
     {
         foreach (var activity in IncomingDefinition.Activities(root))
-            if (StepKinds.Of(IncomingDefinition.Text(activity["type"]) ?? "") is { DrawsOutcomes: true } kind)
-                activity[Property] = Of(kind, activity["outcomes"] as JsonArray);
+            if (StepKinds.Find(IncomingDefinition.Text(activity["type"]) ?? "") is { DrawsOutcomes: true } kind)
+                activity[Property] = Build(kind, activity["outcomes"] as JsonArray);
     }
 
     public static void RemoveFrom(JsonObject activity, StepKind kind)
@@ -26,7 +26,7 @@ public static class PortLists
     }
 
     /// <summary>Returns the port list for a step with these outcomes. If there are none, uses the outcomes of its kind.</summary>
-    public static JsonObject Of(StepKind kind, JsonArray? outcomes)
+    public static JsonObject Build(StepKind kind, JsonArray? outcomes)
     {
         string[] outcomeIds =
         [

@@ -53,7 +53,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         var fields =
             places.Count > 0
                 ? await FormAsync(definition, place, viewer, context)
-                : FieldViews.Of(FirstHumanStep(definition)?.Fields ?? [], FormSources.None, context);
+                : FieldViews.Build(FirstHumanStep(definition)?.Fields ?? [], FormSources.None, context);
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct().ToArray();
         var start = new StartView(
             roles,
@@ -93,7 +93,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
     /// <summary>The workflow without a case, for a page about the procedure.</summary>
     public FlowchartView? Flowchart(Viewer viewer, string id, Language language) =>
         definitions.Latest(id) is { } definition
-            ? Flowcharts.Flowchart.Of(definition.ForOutsiders(), views.Context(viewer, language)).ToView()
+            ? Flowcharts.Flowchart.Build(definition.ForOutsiders(), views.Context(viewer, language)).ToView()
             : null;
 
     private async Task<IReadOnlyList<FieldView>> FormAsync(
@@ -113,9 +113,9 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         );
         // The form depends on the member. Until the member is chosen, the fields are shown as defined.
         if (definition.SubjectKind == Subject.Member)
-            return FieldViews.Of(intake.Fields, FormSources.None, context);
+            return FieldViews.Build(intake.Fields, FormSources.None, context);
         if (
-            await dryRuns.OfferAtStartAsync(definition.Id, place, subject, Actors.At(viewer, place, context))
+            await dryRuns.OfferAtStartAsync(definition.Id, place, subject, Actors.FromViewer(viewer, place, context))
             is not { } offer
         )
             return [];
@@ -128,7 +128,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
                     : [],
             field => !offer.NotAsked.Contains(field.Id)
         );
-        return FieldViews.Of(intake.Fields, sources, context);
+        return FieldViews.Build(intake.Fields, sources, context);
     }
 
     /// <summary>The first human step that a new case reaches.</summary>

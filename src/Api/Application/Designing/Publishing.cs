@@ -99,7 +99,7 @@ public sealed class PublishingCommands(
         var canRun = problems.All(problem => problem.Severity != Severity.Error);
         return new PreviewView(
             comparison.OfDraft(before is null ? null : WorkflowDocument.Parse(before), document),
-            [.. problems.Select(CheckView.Of)],
+            [.. problems.Select(CheckView.From)],
             groups,
             groups.Sum(group => group.Count)
         )
@@ -121,11 +121,11 @@ public sealed class PublishingCommands(
         if (await definitions.FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
             return DefinitionRefusals.NoSuchDefinition;
         if (definitions.Errors(latest.Json) is { IsEmpty: false } errors)
-            return DefinitionRefusals.Of(errors);
+            return DefinitionRefusals.ToRefusal(errors);
         var draft = WorkflowDocument.Parse(latest.Json).ToDefinition();
         if (group is not { } moving)
-            return await rehearsals.OfNewCaseAsync(draft, place, cancel) is { } view ? view : Refusals.NotFound;
-        return await rehearsals.OfMoveAsync(
+            return await rehearsals.RehearseNewCaseAsync(draft, place, cancel) is { } view ? view : Refusals.NotFound;
+        return await rehearsals.RehearseMoveAsync(
             draft,
             await RehearsedMoveAsync(procedure, moving, mapping, viewer),
             cancel
@@ -146,7 +146,7 @@ public sealed class PublishingCommands(
         if (revision != latest.Version.Revision)
             return DefinitionRefusals.StaleDraft;
         if (definitions.Errors(latest.Json) is { IsEmpty: false } errors)
-            return DefinitionRefusals.Of(errors);
+            return DefinitionRefusals.ToRefusal(errors);
         await scenarios.UpdateAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), files, viewer.Name, cancel);
         return null;
     }
@@ -171,7 +171,7 @@ public sealed class PublishingCommands(
         if (latest.Version.IsDraft)
         {
             if (definitions.Errors(latest.Json) is { IsEmpty: false } errors)
-                return DefinitionRefusals.Of(errors);
+                return DefinitionRefusals.ToRefusal(errors);
             var document = WorkflowDocument.Parse(latest.Json);
             var total = await CountMovingAsync(procedure, move, mapping, document.ToDefinition(), viewer);
             if (total.IsRefused)
@@ -238,7 +238,7 @@ public sealed class PublishingCommands(
             return new Refusal(
                 "acted-since",
                 $"Không thu hồi được: {touched} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.",
-                $"This cannot be undone: {Plural.Of(touched, "case has", "cases have")} been opened or "
+                $"This cannot be undone: {Plural.Format(touched, "case has", "cases have")} been opened or "
                     + "worked on under this version."
             );
         if (await inForce.UndoAsync(publication, previous, viewer) is { } refusal)
@@ -344,7 +344,7 @@ public sealed class PublishingCommands(
     private async Task<int> CountTouchedCasesAsync(string version)
     {
         var touched = 0;
-        foreach (var batch in (await publications.OfVersionAsync(version)).Chunk(BatchSize))
+        foreach (var batch in (await publications.ListForVersionAsync(version)).Chunk(BatchSize))
         {
             var states = await publications.StatesAsync(batch);
             touched += states.Count(state => state.Migration is null && !state.Class.IsNeedToKnow());

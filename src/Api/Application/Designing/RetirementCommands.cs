@@ -42,14 +42,14 @@ public sealed class RetirementCommands(
 
     public async Task<Refusal?> RetireAsync(string procedure, string? reason, ActingUser by)
     {
-        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all)
+        if (await versions.ListAsync(procedure) is not { IsEmpty: false } all)
             return DefinitionRefusals.NoSuchDefinition;
         if (all.FirstOrDefault(version => version.Published) is not { } inForce)
             return NotInUse;
         if (string.IsNullOrWhiteSpace(reason))
             return Remarks.NoReason;
         if (reason.Length > MaxReasonLength)
-            return Refusal.At(
+            return Refusal.ForField(
                 "reason",
                 "too-long",
                 new(
@@ -64,7 +64,7 @@ public sealed class RetirementCommands(
     /// <param name="reason">where the act was done, if not on the page of the procedures</param>
     public async Task<Refusal?> ReinstateAsync(string procedure, ActingUser by, string? reason = null)
     {
-        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all)
+        if (await versions.ListAsync(procedure) is not { IsEmpty: false } all)
             return DefinitionRefusals.NoSuchDefinition;
         if (all.Any(version => version.Published))
             return null;
@@ -82,7 +82,7 @@ public sealed class RetirementCommands(
             DefinitionChecks.Errors(WorkflowDocument.Parse(json), referenceData.CheckFacts()) is
             { IsEmpty: false } errors
         )
-            return DefinitionRefusals.Of(errors);
+            return DefinitionRefusals.ToRefusal(errors);
         await SetInForceAsync(last, true, by, UsedAgain, reason);
         return null;
     }

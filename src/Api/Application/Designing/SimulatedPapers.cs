@@ -52,7 +52,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
             if (
                 simulation is not null
-                && Of(simulation.Run.Province, new Citations(simulation.Run.Province.Rules))
+                && List(simulation.Run.Province, new Citations(simulation.Run.Province.Rules))
                     .Where(printed =>
                         printed.Procedure == definition.Id
                         && printed.Paper.Definition.Code == paper.Code
@@ -68,7 +68,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     }
 
     /// <summary>Returns the papers of all cases of a simulation, or of one case.</summary>
-    public static IEnumerable<(string Procedure, CasePaper Paper, MergeFieldBuilder Writer)> Of(
+    public static IEnumerable<(string Procedure, CasePaper Paper, MergeFieldBuilder Writer)> List(
         SimulatedProvince province,
         Citations citations,
         SimulatedCase? only = null
@@ -82,7 +82,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         );
         return from @case in province.Cases
             where only is null || @case == only
-            from paper in CasePapers.Of(@case.Entries, @case.Definition, context)
+            from paper in CasePapers.List(@case.Entries, @case.Definition, context)
             // a paper that lists many cases gets one row, for this case
             let builder = Writer(@case, paper, paper.Definition.List ? [Writer(@case, paper, []).AsRow(1)] : [])
             select (@case.Definition.Id, paper, builder);
@@ -96,7 +96,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                 List = list,
                 Comments = MergeFieldBuilder.CommentsIn(@case.Entries, paper.Entry),
                 Issued = MergeFieldBuilder.IssuedIn(@case.Entries),
-                WrittenVotes = WrittenVoteRequest.In(@case.Entries, paper.Entry),
+                WrittenVotes = WrittenVoteRequest.ListByStep(@case.Entries, paper.Entry),
                 Competence = province.CompetenceOfPaper(@case, state, paper.Date),
             };
         }
@@ -110,7 +110,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             province.Organisations,
             province.Competence,
             province.Rules,
-            Calendars.Of(province.Calendar),
+            Calendars.From(province.Calendar),
             ImmutableDictionary<PersonId, string>.Empty
         );
 
@@ -118,7 +118,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     {
         // An outcome that the step computes cannot be requested.
         var outcome = paper.Outcomes.FirstOrDefault(id => step.Outcome(id) is { Computed: false });
-        return SampleScenario.Of(
+        return SampleScenario.Build(
             definition,
             today,
             SampleScenario.GoTo(step.Id),

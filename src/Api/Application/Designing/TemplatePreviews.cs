@@ -54,7 +54,7 @@ public sealed class TemplatePreviews(
     /// <param name="key">null for a new template</param>
     /// <param name="text">the text that is being edited; null: the stored text</param>
     /// <param name="caseId">a case that has a paper with this template; null: use a simulated case</param>
-    public async Task<TemplateTrialView> OfAsync(
+    public async Task<TemplateTrialView> PreviewAsync(
         Viewer viewer,
         string? key,
         string? text,
@@ -71,7 +71,7 @@ public sealed class TemplatePreviews(
         var uses = TemplateKind.UsesOf(name, edited, context.Drawn).ToArray();
         var faults = TemplateKind.Faults(name, text, TemplateEngine.WithCompileCheck(context));
         var (paper, values, number) = await MergeValuesAsync(viewer, uses, caseId, cancel);
-        var fields = PaperFields.Of(uses, context.Rules);
+        var fields = PaperFields.Build(uses, context.Rules);
         values ??= PlaceholderValues(fields);
         // A shared part is previewed on a paper that includes it.
         var printed = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain);

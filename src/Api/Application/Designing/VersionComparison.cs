@@ -35,7 +35,7 @@ public sealed class VersionComparison(
     /// <returns>null when one of the two is no version of this procedure</returns>
     public async Task<ChangeView[]?> BetweenAsync(string procedure, string from, string to, CancellationToken cancel)
     {
-        var known = await versions.OfAsync(procedure, cancel);
+        var known = await versions.ListAsync(procedure, cancel);
         var before = await ReadAsync(from);
         var after = await ReadAsync(to);
         return before is null || after is null
@@ -51,16 +51,16 @@ public sealed class VersionComparison(
     public ChangeView[] OfDraft(WorkflowDocument? inForce, WorkflowDocument draft)
     {
         var pending = new PendingOverrides(draft.ToDefinition(), referenceData.Current, clock.Today);
-        var workflowChanges = inForce is null ? [new(null, TextView.Of(NewProcedure))] : Between(inForce, draft);
+        var workflowChanges = inForce is null ? [new(null, TextView.From(NewProcedure))] : Between(inForce, draft);
         return
         [
             .. workflowChanges,
-            .. pending.Sentences.Select(sentence => new ChangeView(null, TextView.Of(sentence))),
+            .. pending.Sentences.Select(sentence => new ChangeView(null, TextView.From(sentence))),
         ];
     }
 
     public ChangeView[] Between(WorkflowDocument before, WorkflowDocument after) =>
-        [.. ChangesBetween(before, after).Select(change => new ChangeView(change.Node, TextView.Of(change.Sentence)))];
+        [.. ChangesBetween(before, after).Select(change => new ChangeView(change.Node, TextView.From(change.Sentence)))];
 
     /// <summary>
     /// Describes a new version to a second person. What people have changed is listed in full.
@@ -90,7 +90,7 @@ public sealed class VersionComparison(
             .. isShipped[false].Select(change => change.Sentence),
             new(
                 $"Ngoài ra có {count} thay đổi lấy nguyên từ bản cập nhật của hệ thống, không do người quản trị viết.",
-                $"In addition, {Plural.Of(count, "change comes", "changes come")} from a shipped update, not from the administrator."
+                $"In addition, {Plural.Format(count, "change comes", "changes come")} from a shipped update, not from the administrator."
             ),
             .. notes.Select(note => new Text(note.Vi, note.En)),
         ];
@@ -101,7 +101,7 @@ public sealed class VersionComparison(
     private async Task<WorkflowDocument?> OriginOfAsync(WorkflowDocument workflow)
     {
         var definition = workflow.ToDefinition();
-        var version = (await versions.OfAsync(definition.Id)).FirstOrDefault(stored =>
+        var version = (await versions.ListAsync(definition.Id)).FirstOrDefault(stored =>
             stored.Id == definition.VersionId
         );
         return version?.Origin is { } origin && await shipped.JsonAsync(origin) is { } json

@@ -67,7 +67,7 @@ public sealed class VersionInForce(
     );
 
     /// <summary>Returns the version in force, or the last one of a retired procedure.</summary>
-    internal static Definition? Of(string procedure, ReferenceData current) =>
+    internal static Definition? Find(string procedure, ReferenceData current) =>
         current.Definitions.LatestEvenIfOff(procedure)
         ?? current.Definitions.AllOf(procedure).MaxBy(version => version.Version);
 
@@ -76,7 +76,7 @@ public sealed class VersionInForce(
         GuardedPublication act,
         Viewer by,
         params Call[] extraCalls
-    ) => rule.GuardAsync(ActingUser.Of(by), async guard =>
+    ) => rule.GuardAsync(ActingUser.From(by), async guard =>
         {
             var name = draft.Version.Name;
             var definition = WorkflowDocument.Parse(draft.Json).ToDefinition();
@@ -117,7 +117,7 @@ public sealed class VersionInForce(
         });
 
     internal Task<Refusal?> UndoAsync(Publication publication, string previous, Viewer by) =>
-        rule.GuardAsync(ActingUser.Of(by), async guard =>
+        rule.GuardAsync(ActingUser.From(by), async guard =>
         {
             if (await versions.JsonAsync(previous) is not { } json)
                 return DefinitionRefusals.NoSuchDefinition;
@@ -188,7 +188,7 @@ public sealed class VersionInForce(
     {
         var current = referenceData.Current;
         var published = current.Definitions.AllOf(procedure);
-        var inForce = Of(procedure, current);
+        var inForce = Find(procedure, current);
         var before =
             inForce is not null && await versions.JsonAsync(inForce.VersionId) is { } stored
                 ? WorkflowDocument.Parse(stored)

@@ -40,7 +40,7 @@ public sealed class VersionMoves(
 
     internal async Task<CasesMovedView> MoveAsync(VersionMove move, Viewer viewer, Language language)
     {
-        var origins = (await versions.OfAsync(move.Procedure)).ToDictionary(
+        var origins = (await versions.ListAsync(move.Procedure)).ToDictionary(
             version => version.Id,
             version => version.Origin
         );

@@ -30,11 +30,11 @@ public sealed class VersionQueries(
 )
 {
     /// <summary>The versions of one procedure, each with the cases that the viewer may count.</summary>
-    public async Task<VersionView[]> OfAsync(Viewer viewer, string procedure)
+    public async Task<VersionView[]> ListAsync(Viewer viewer, string procedure)
     {
         var counts = await publications.CountAsync(procedure, viewer.ForReads());
         var shippedVersions = (await shipped.AllAsync()).Where(version => version.Procedure == procedure);
-        var lineage = new Lineage(procedure, await versions.OfAsync(procedure), [.. shippedVersions]);
+        var lineage = new Lineage(procedure, await versions.ListAsync(procedure), [.. shippedVersions]);
         return [.. lineage.Versions.Select(ViewOf)];
 
         VersionView ViewOf(DefinitionVersion version)
@@ -62,16 +62,16 @@ public sealed class VersionQueries(
     /// <summary>Finds the versions whose name or procedure holds all the words, with or without diacritics.</summary>
     public async Task<IEnumerable<DefinitionVersion>> SearchAsync(VersionOptions options, string? typed)
     {
-        var words = Folded.Of(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = Folded.Fold(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return (await versions.AllAsync())
             .GroupBy(version => version.Procedure)
-            .SelectMany(group => options.Of([.. group]))
-            .Where(version => words.All(Folded.Of($"{version.Name} {version.Procedure}").Contains));
+            .SelectMany(group => options.List([.. group]))
+            .Where(version => words.All(Folded.Fold($"{version.Name} {version.Procedure}").Contains));
     }
 
     /// <summary>Checks that no other procedure has this name.</summary>
     public async Task<bool> IsNameFreeAsync(string? name, string? procedure) =>
         (await versions.AllAsync()).All(version =>
-            !version.IsLatest || version.Procedure == procedure || Folded.Of(version.Name) != Folded.Of(name)
+            !version.IsLatest || version.Procedure == procedure || Folded.Fold(version.Name) != Folded.Fold(name)
         );
 }

@@ -88,7 +88,7 @@ public sealed record Vocabulary(
 
     /// <param name="published">the procedures that a step may open as sub-cases</param>
     /// <param name="templates">the templates with which papers may be printed</param>
-    public static Vocabulary Of(
+    public static Vocabulary Build(
         PostBook catalogue,
         RuleBook rules,
         CompetenceTable competence,
@@ -137,14 +137,14 @@ public sealed record Vocabulary(
             SystemPaths.With(catalogue.Roles),
             [
                 .. Enum.GetValues<FieldType>()
-                    .Select(type => new WordView(FieldKind.IdOf(type), FieldKind.Of(type).Name)),
+                    .Select(type => new WordView(FieldKind.IdOf(type), FieldKind.Get(type).Name)),
             ],
             Comparisons,
             [.. templates],
             today
         )
         {
-            BuiltIn = BuiltInNames.Of(published),
+            BuiltIn = BuiltInNames.From(published),
         };
 
     private static RecordKindView RecordView(RecordKind kind, RecordRule? rule = null)

@@ -14,7 +14,7 @@ public static class WrappedInputs
     public static void Wrap(JsonObject root)
     {
         foreach (var activity in IncomingDefinition.Activities(root))
-        foreach (var input in StepKinds.Of(IncomingDefinition.Text(activity["type"]) ?? "")?.Inputs ?? [])
+        foreach (var input in StepKinds.Find(IncomingDefinition.Text(activity["type"]) ?? "")?.Inputs ?? [])
         {
             var value = activity[input.Property];
             if (input.IsWrapped && value is not null && InnerExpression(value) is null)

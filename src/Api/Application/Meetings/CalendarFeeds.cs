@@ -33,7 +33,7 @@ public sealed class CalendarFeeds(
     {
         var token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true);
         await store.SetAsync(viewer.UserName, HashOf(token));
-        return addresses.Of($"/calendar.ics?token={token}");
+        return addresses.GetUrl($"/calendar.ics?token={token}");
     }
 
     public Task RevokeAsync(Viewer viewer) => store.RevokeAsync(viewer.Person);
@@ -62,7 +62,7 @@ public sealed class CalendarFeeds(
                 At: null,
                 Title: $"Hạn{suffix.Vi}: {definition.Step(task.Step).Label.Vi} ({summary.Number})",
                 Place: null,
-                Agenda: addresses.OfWorkItem(task.Case, task.Item)
+                Agenda: addresses.ToWorkItem(task.Case, task.Item)
             )
             {
                 ChangedAt = latest[task.Case].At,

@@ -13,7 +13,7 @@ internal static class MeetingCalendar
     /// <summary>How often a calendar program should read a feed again.</summary>
     private const string RefreshInterval = "PT1H";
 
-    public static MailCalendar Of(CalendarMeeting meeting, Mailbox organiser, Mailbox invited)
+    public static MailCalendar Build(CalendarMeeting meeting, Mailbox organiser, Mailbox invited)
     {
         var method = meeting.IsCancelled ? "CANCEL" : "REQUEST";
         var entry = new CalendarEvent

@@ -26,7 +26,7 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
         CancellationToken cancel
     )
     {
-        var view = await figures.OfAsync(
+        var view = await figures.CountAsync(
             viewer,
             QueryValues.Year(filter.Number("year"), viewer.Today),
             language,

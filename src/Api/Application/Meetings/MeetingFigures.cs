@@ -15,8 +15,8 @@ namespace Procedures.Api.Application.Meetings;
 /// <param name="Percent">truncated after two decimals; null if the whole is zero</param>
 public sealed record ShareView(int Part, int Whole, string? Percent)
 {
-    internal static ShareView Of(int part, int whole, Language language) =>
-        new(part, whole, whole == 0 ? null : Procedures.Percent.Of(part, whole, language));
+    internal static ShareView From(int part, int whole, Language language) =>
+        new(part, whole, whole == 0 ? null : Procedures.Percent.Format(part, whole, language));
 }
 
 /// <param name="IsOver">the period can no longer be entered, so it counts</param>
@@ -63,7 +63,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
     public async Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId top, Language language)
     {
         var context = views.Context(viewer, language);
-        var figures = await OfAsync(viewer, year, language, top);
+        var figures = await CountAsync(viewer, year, language, top);
         var isInUse = context.InUse.Feeds(FigureFeed.RegularMeetings, top, context.Today);
         return new(context.Organisation(top), figures, UnitMeetings.Below(top, figures, context))
         {
@@ -72,7 +72,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
     }
 
     /// <param name="within">only the cells of this organisation and below</param>
-    public async Task<MeetingFiguresView> OfAsync(
+    public async Task<MeetingFiguresView> CountAsync(
         Viewer viewer,
         int year,
         Language language,
@@ -87,16 +87,16 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
         var unit = QueryValues.Organisation("organisation", within?.Value, context.Organisations)
             ?? context.Organisations.Root;
         if (context.Organisations.Find(unit) is null)
-            return new(year, ShareView.Of(0, 0, language), ShareView.Of(0, 0, language), [], []);
+            return new(year, ShareView.From(0, 0, language), ShareView.From(0, 0, language), [], []);
         var path = context.Organisations.ReachAt(unit, context.Today);
-        var regular = await store.OfAsync(
+        var regular = await store.ListAsync(
             viewer.ForReads(),
             path,
             definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
             [.. months.Select(month => month.Id)],
             cancel
         );
-        var thematic = await store.OfAsync(
+        var thematic = await store.ListAsync(
             viewer.ForReads(),
             path,
             definitions.ProceduresFeeding(FigureFeed.ThematicMeetings),
@@ -112,19 +112,19 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
             .Where(period => MeetingPeriods.IsOver(period, referenceData.Current, context.Today))
             .Select(period => period.Id)
             .ToHashSet();
-        var rhythm = MeetingRhythm.Of(meetings, closedPeriods);
+        var rhythm = MeetingRhythm.From(meetings, closedPeriods);
         var regularCells = rhythm.Keeping.Select(cell => cell.Cell).ToHashSet();
         return new MeetingFiguresView(
             year,
-            ShareView.Of(regularCells.Count, rhythm.Owing.Count(), language),
-            ShareView.Of(
+            ShareView.From(regularCells.Count, rhythm.Owing.Count(), language),
+            ShareView.From(
                 meetings.Sum(meeting => meeting.Attended),
                 meetings.Sum(meeting => meeting.Expected),
                 language
             ),
             [
                 .. periodsWithCases.Select(period =>
-                    Figure(period, closedPeriods.Contains(period.Id), [.. rhythm.In(period.Id)], context)
+                    Figure(period, closedPeriods.Contains(period.Id), [.. rhythm.ListInPeriod(period.Id)], context)
                 ),
             ],
             [
@@ -147,7 +147,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
     {
         var current = referenceData.Current;
         var today = viewer.Today;
-        var meetings = await store.OfAsync(
+        var meetings = await store.ListAsync(
             viewer.ForReads(),
             current.Directory.ReachAt(top, today),
             current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
@@ -163,7 +163,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
     private static Period[] StartedPeriods(int year, int monthsEach, DateOnly today) =>
         Enumerable
             .Range(0, 12 / monthsEach)
-            .Select(index => MeetingPeriods.Of(new DateOnly(year, index * monthsEach + 1, 1), monthsEach))
+            .Select(index => MeetingPeriods.GetPeriod(new DateOnly(year, index * monthsEach + 1, 1), monthsEach))
             .Where(period => period.Start <= today)
             .ToArray();
 
@@ -172,7 +172,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
             period.Id,
             context.Say(period.Name),
             isOver,
-            ShareView.Of(owed.Count(meeting => meeting.IsHeld), owed.Length, context.Language),
+            ShareView.From(owed.Count(meeting => meeting.IsHeld), owed.Length, context.Language),
             owed.Count(meeting => meeting.Outcome == PeriodEnds.NotHeld),
             owed.Count(meeting => meeting.Outcome == PeriodEnds.NoEntry),
             owed.Count(meeting => meeting.Outcome is null)

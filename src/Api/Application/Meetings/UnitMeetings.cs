@@ -41,13 +41,13 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
         string[] over = [.. periods.Where(period => period.IsOver).Select(period => period.Period)];
         var owingAll = over.Length == 0 ? 0 : cells.Count(cell => over.All(cell.Results.ContainsKey));
         var held = periods.Select(period =>
-            ShareView.Of(
+            ShareView.From(
                 cells.Count(cell => cell.Results.GetValueOrDefault(period.Period) == PeriodMeeting.Held),
                 cells.Count(cell => cell.Results.ContainsKey(period.Period)),
                 language
             )
         );
-        return new(unit, ShareView.Of(cells.Count(cell => cell.Keeps), owingAll, language), [.. held]);
+        return new(unit, ShareView.From(cells.Count(cell => cell.Keeps), owingAll, language), [.. held]);
     }
 }
 

@@ -37,13 +37,13 @@ public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, ViewCont
         var completion = found.Entries.LastOrDefault(entry =>
             entry.Events.OfType<WorkItemCompleted>().Any(done => done.WorkItem == key.Item)
         );
-        var papers = CasePapers.Of(found.Entries, found.Definition, views.Context(viewer, Language.Vietnamese));
+        var papers = CasePapers.List(found.Entries, found.Definition, views.Context(viewer, Language.Vietnamese));
 
         var gaps = new List<PaperGapView>();
         var omissions = new List<OmissionView>();
         foreach (var paper in papers.Where(paper => paper.Entry == completion?.Number))
         {
-            var content = await printer.PrintAsync(paper, found, viewer, rows: [ListedCase.Of(found, paper)]);
+            var content = await printer.PrintAsync(paper, found, viewer, rows: [ListedCase.From(found, paper)]);
             var open = content.Blanks.Where(blank => blank.IsOpen);
             gaps.AddRange(open.Select(blank => new PaperGapView(paper.Id, blank.Id, blank.Label)));
             omissions.AddRange(

@@ -116,7 +116,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                             by.Person,
                             by.Name,
                             LastNumbersSet,
-                            new(Organisation: issuer, Other: CommitteeNames.Of(organisation.Name), Detail: words)
+                            new(Organisation: issuer, Other: CommitteeNames.GetName(organisation.Name), Detail: words)
                         )
                     );
                     await session.CommitAsync([.. calls]);
@@ -143,7 +143,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         // once the term has begun, the number is set in the term's book, and numbering continues there
         if (organisation.Term is not { From: var first } || first > clock.Today)
             return (open, last);
-        var book = open with { Begins = PaperBook.Of(first) };
+        var book = open with { Begins = PaperBook.ForTerm(first) };
         return (book, book == open ? last : await PaperBookStore.LastAsync(session.ReadAsync, book));
     }
 
@@ -153,7 +153,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
     internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer) =>
         DefinedPapersOf(issuer)
             .GroupBy(
-                paper => PaperSeries.At(paper.Series, issuer, referenceData.Current.Directory, clock.Today),
+                paper => PaperSeries.Resolve(paper.Series, issuer, referenceData.Current.Directory, clock.Today),
                 paper => paper.Name
             )
             .OrderBy(series => series.Key, StringComparer.Ordinal);

@@ -53,7 +53,7 @@ public sealed class PaperPdfs(PaperQueries papers, FictionNote fiction)
     }
 
     /// <summary>Returns papers as they were issued, to be signed: without notices and corrections.</summary>
-    internal byte[] Of(IEnumerable<PrintedPaperView> printed, string title) =>
+    internal byte[] Render(IEnumerable<PrintedPaperView> printed, string title) =>
         FileOf(printed.Select(paper => new WordPaper(paper.Html, paper.Code)), title);
 
     private byte[] FileOf(IEnumerable<WordPaper> sheets, string title)

@@ -17,11 +17,11 @@ public sealed class PaperQrCodes(MailLinks addresses)
     /// <summary>
     /// Returns null for a paper that nobody signs, such as a ballot. It must not lead back to the case or reveal whose it is.
     /// </summary>
-    public byte[]? Of(CaseId @case, string paper, string html) =>
-        PaperContent.HasSignature(html) ? Draw(addresses.OfPaper(@case, paper)) : null;
+    public byte[]? Render(CaseId @case, string paper, string html) =>
+        PaperContent.HasSignature(html) ? Draw(addresses.ToPaper(@case, paper)) : null;
 
     /// <summary>For a form that is filled in by hand, and typed into its step later.</summary>
-    public byte[]? OfStep(string workItem) => Draw(addresses.Of($"/work-items/{workItem}"));
+    public byte[]? OfStep(string workItem) => Draw(addresses.GetUrl($"/work-items/{workItem}"));
 
     private byte[]? Draw(string address)
     {

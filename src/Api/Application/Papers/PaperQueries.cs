@@ -114,7 +114,7 @@ public sealed class PaperQueries(
         var context = views.Context(viewer, Language.Vietnamese);
         if (
             CasePapers
-                .Of(found.Entries, found.Definition, context)
+                .List(found.Entries, found.Definition, context)
                 .LastOrDefault(paper => paper.Correction is null && wanted(paper.Definition))
             is not { } last
         )
@@ -128,7 +128,7 @@ public sealed class PaperQueries(
             return null;
         var definition = found.Definition;
         var context = views.Context(viewer, language);
-        var papers = CasePapers.Of(found.Entries, definition, context);
+        var papers = CasePapers.List(found.Entries, definition, context);
         if ((papers.Find(known => known.Id == paper) ?? RegisterSheets.OriginalOf(paper, papers)) is not { } wanted)
             return null;
         var read = await ReadAsync(new(wanted, found, papers), viewer, context);
@@ -138,8 +138,8 @@ public sealed class PaperQueries(
         return printed with
         {
             MayCorrect = found.State.Papers.Any(issued => wanted.Is(issued) && rights.MayCorrect(issued)),
-            Scans = ScannedPapers.In(found.Entries).On(new(wanted.Definition.Code, paper)),
-            MayScan = CaseActionViews.Of(found.State, definition, context).Scan,
+            Scans = ScannedPapers.From(found.Entries).On(new(wanted.Definition.Code, paper)),
+            MayScan = CaseActionViews.Build(found.State, definition, context).Scan,
         };
     }
 
@@ -150,7 +150,7 @@ public sealed class PaperQueries(
             return [];
         var context = views.Context(viewer, language);
         var papers = new List<PrintedPaperView>();
-        var all = CasePapers.Of(found.Entries, found.Definition, context);
+        var all = CasePapers.List(found.Entries, found.Definition, context);
         foreach (var paper in all.Where(paper => !ListedCases.IsRepeated(paper, all)))
             papers.Add(await ReadAsync(new(paper, found, all), viewer, context));
         return papers;
@@ -168,14 +168,14 @@ public sealed class PaperQueries(
         )
             return view;
         var context = views.Context(viewer, language);
-        var all = CasePapers.Of(found.Entries, found.Definition, context);
+        var all = CasePapers.List(found.Entries, found.Definition, context);
         var originals = await registerSheets.CandidatesAsync(all, found, context);
         var sheets = new List<PaperView>();
         foreach (var original in originals)
             sheets.AddRange(
                 from sheet in (await ReadAsync(new(original, found, all), viewer, context)).Corrections
                 where sheet.CorrectedInRegister.Count > 0
-                let scans = ScannedPapers.In(found.Entries).On(new(sheet.Paper.Code, sheet.Paper.Id))
+                let scans = ScannedPapers.From(found.Entries).On(new(sheet.Paper.Code, sheet.Paper.Id))
                 select scans.IsEmpty ? sheet.Paper : sheet.Paper with { Scans = scans }
             );
         return view with { Papers = [.. view.Papers, .. sheets] };
@@ -185,15 +185,15 @@ public sealed class PaperQueries(
     {
         var (paper, found, _) = wanted;
         var sheets = new List<PrintedPaperView>();
-        foreach (var correction in await corrections.OfAsync(wanted, viewer, context))
+        foreach (var correction in await corrections.ListAsync(wanted, viewer, context))
             sheets.Add(await ReadAsync(correction, viewer, context));
         var content = await frozen.ReadAsync(paper, found, viewer);
         foreach (
-            var sheet in await registerSheets.OfAsync(wanted, content, sheets.Select(other => other.Html), context)
+            var sheet in await registerSheets.ListAsync(wanted, content, sheets.Select(other => other.Html), context)
         )
             sheets.Add(await ReadAsync(wanted with { Paper = sheet }, viewer, context));
         sheets = [.. sheets.OrderBy(sheet => sheet.Paper.Date)];
-        var updates = await updateQueries.OfAsync(wanted, content, sheets, context);
+        var updates = await updateQueries.GetAsync(wanted, content, sheets, context);
         return View(paper, content, found, context) with
         {
             Corrections = sheets,
@@ -239,7 +239,7 @@ public sealed class PaperQueries(
             [.. assumed.Distinct()]
         )
         {
-            DeferredCode = new(() => codes.Of(state.Id, paper.Id, content.Html)),
+            DeferredCode = new(() => codes.Render(state.Id, paper.Id, content.Html)),
             FileName = isRestricted
                 ? paper.Number ?? state.Number
                 : $"{paper.Number} {paper.Definition.Name.In(context.Language)}".Trim(),

@@ -17,7 +17,7 @@ public sealed class PaperUpdateQueries(
 {
     /// <param name="content">the paper as the reader gets it</param>
     /// <param name="sheets">the papers that correct it</param>
-    internal async Task<PaperUpdates> OfAsync(
+    internal async Task<PaperUpdates> GetAsync(
         PaperInCase wanted,
         PaperContent content,
         IReadOnlyList<PrintedPaperView> sheets,
@@ -25,7 +25,7 @@ public sealed class PaperUpdateQueries(
     )
     {
         var vietnamese = views.Context(context.Viewer, Language.Vietnamese);
-        var rows = await voidRows.OfAsync(wanted, context);
+        var rows = await voidRows.ListAsync(wanted, context);
         var outdated = await corrections.WithoutSheetAsync(wanted, vietnamese);
         if (RegisterSheets.AreMadeFor(wanted.Paper, content))
         {
@@ -51,7 +51,7 @@ public sealed class PaperUpdateQueries(
             Corrections: [.. sheets.Select(sheet => sheet.Paper)],
             Outdated: outdated,
             VoidRows: rows,
-            Changes: await minutesCorrections.OfAsync(wanted.Paper, wanted.Case, context.Viewer)
+            Changes: await minutesCorrections.ListAsync(wanted.Paper, wanted.Case, context.Viewer)
         );
     }
 

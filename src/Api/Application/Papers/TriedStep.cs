@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Papers;
 internal sealed record TriedStep(FoundCase Case, IReadOnlyList<CasePaper> Papers, bool IsSketch)
 {
     /// <summary>Adds the events to the case's history as an unsaved entry. The case's state stays as it was.</summary>
-    public static TriedStep Of(
+    public static TriedStep From(
         FoundCase found,
         Actor by,
         ImmutableArray<CaseEvent> events,
@@ -29,7 +29,7 @@ internal sealed record TriedStep(FoundCase Case, IReadOnlyList<CasePaper> Papers
             events
         );
         var after = found with { Entries = [.. found.Entries, entry] };
-        var papers = CasePapers.Of(after.Entries, after.Definition, context, sketched: isSketch ? number : null);
+        var papers = CasePapers.List(after.Entries, after.Definition, context, sketched: isSketch ? number : null);
         return new(after, papers.FindAll(paper => paper.Entry == number), isSketch);
     }
 }

@@ -18,7 +18,7 @@ public sealed record MemberCase(CaseId? Id, string Number, string Procedure, Dat
 /// <summary>The cases about a member, and those of the member's organisations that list them, such as the report of a lost card.</summary>
 public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore definitions, ViewContexts views)
 {
-    public async Task<IReadOnlyList<MemberCase>> OfAsync(Viewer viewer, MemberView member, Language language)
+    public async Task<IReadOnlyList<MemberCase>> ListAsync(Viewer viewer, MemberView member, Language language)
     {
         var context = views.Context(viewer, language);
         var withLists = definitions.Published.Where(definition =>
@@ -54,7 +54,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             .Append(cell)
             .Select(id => directory.PathAt(id, context.Today));
         var aboutMember = await cases.AboutAsync(scope, new PersonId(member.Id));
-        var ofOrganisations = await cases.AtAsync(
+        var ofOrganisations = await cases.ListAsync(
             scope,
             [.. paths],
             [.. withLists.Select(definition => definition.Id)],
@@ -76,9 +76,9 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             .Any(column =>
                 state.Visits.TryGetValue(column.Step, out var visit)
                 && Value
-                    .At(visit.Data, column.List)
+                    .GetValue(visit.Data, column.List)
                     .Items.OfType<ObjectValue>()
-                    .Any(row => Value.At(row.Json, column.Column).Whole == member)
+                    .Any(row => Value.GetValue(row.Json, column.Column).Whole == member)
             );
 
     private MemberCase Row(CaseState state, ViewContext context)

@@ -130,7 +130,7 @@ public sealed class MemberQueries(
                         row.ValidTo,
                         row.RecordedAt.Day,
                         CauseOf(row),
-                        MemberStates.LabelOf(MemberStates.ToldAs(row.Record.State, visibility)).In(context.Language),
+                        MemberStates.LabelOf(MemberStates.Redact(row.Record.State, visibility)).In(context.Language),
                         CellOf(row, context)
                     ))
                     // rows that differ only in what the page does not show, such as the helper
@@ -139,7 +139,7 @@ public sealed class MemberQueries(
             memberCases.Items
         )
         {
-            Details = MemberDetails.InOrder(details.Ids).ToDictionary(detail => detail, detail => details[detail]!),
+            Details = MemberDetails.Sort(details.Ids).ToDictionary(detail => detail, detail => details[detail]!),
             IsExempt = found.Record is { IsMember: true, Exempt: true },
             UnpaidDues = [.. unpaid.Select(record => record.From).Order()],
         };
@@ -183,7 +183,7 @@ public sealed class MemberQueries(
     }
 
     private static string StateOf(string state, OrganisationId cell, ViewContext context) =>
-        state == MemberStates.Expelled ? MemberStates.ToldAs(state, VisibilityOfSanctions(cell, context)) : state;
+        state == MemberStates.Expelled ? MemberStates.Redact(state, VisibilityOfSanctions(cell, context)) : state;
 
     private static MemberView Row(MemberListRow row, ViewContext context) =>
         new(

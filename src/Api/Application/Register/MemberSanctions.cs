@@ -35,7 +35,7 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
     {
         var context = views.Context(viewer, language);
         // Read the sanctions for every viewer, so that the response time reveals nothing.
-        var sanctions = await store.OfPersonAsync(new PersonId(page.Member.Id), cancel);
+        var sanctions = await store.ListForPersonAsync(new PersonId(page.Member.Id), cancel);
         var visibility = viewer.SanctionsAt(
             new OrganisationId(page.Member.Cell.Id),
             context.Organisations,
@@ -64,7 +64,7 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
 
     private static SanctionView View(RegisterRecord sanction, RegisterRecord? replacement, ViewContext context)
     {
-        Value At(string value) => Value.At(sanction.Data, value);
+        Value At(string value) => Value.GetValue(sanction.Data, value);
         var place =
             At("at").Whole is { } at && context.Organisations.Find(new OrganisationId(at)) is { } organisation
                 ? context.OrganisationName(organisation.Id)

@@ -22,7 +22,7 @@ public sealed class MovePreview(
     private const int MaxSimulatedCases = 200;
 
     /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
-    public async Task<IEnumerable<Text>> OfAsync(OrganisationId moved, OrganisationDirectory after)
+    public async Task<IEnumerable<Text>> DescribeAsync(OrganisationId moved, OrganisationDirectory after)
     {
         var current = referenceData.Current;
         var path = current.Directory.PathAt(moved, clock.Today);
@@ -31,8 +31,8 @@ public sealed class MovePreview(
         if (members + cases.Count == 0)
             return [];
         var summary = new Text(
-            $"{Numbers.Of(members).Vi} đảng viên, {Numbers.Of(cases.Count).Vi} hồ sơ đang mở chuyển theo",
-            $"{Plural.Of(members, "member")} and {Plural.Of(cases.Count, "open case")} will also move"
+            $"{Numbers.Format(members).Vi} đảng viên, {Numbers.Format(cases.Count).Vi} hồ sơ đang mở chuyển theo",
+            $"{Plural.Format(members, "member")} and {Plural.Format(cases.Count, "open case")} will also move"
         );
         if (cases.Count > MaxSimulatedCases)
             return
@@ -74,8 +74,8 @@ public sealed class MovePreview(
             rerouted == 0
                 ? new(summary.Vi + ".", summary.En + ".")
                 : new(
-                    $"{summary.Vi}; {Numbers.Of(rerouted).Vi} việc đổi người nhận.",
-                    $"{summary.En}; {Plural.Of(rerouted, "task")} will be reassigned."
+                    $"{summary.Vi}; {Numbers.Format(rerouted).Vi} việc đổi người nhận.",
+                    $"{summary.En}; {Plural.Format(rerouted, "task")} will be reassigned."
                 ),
         ];
     }

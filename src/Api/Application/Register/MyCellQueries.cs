@@ -31,7 +31,7 @@ public sealed class MyCellQueries(
         viewer.Posts.FirstOrDefault(post => post.Role is Roles.CellSecretary or Roles.CellDeputy)?.Organisation;
 
     /// <summary>Null for a viewer who leads no cell.</summary>
-    public async Task<MyCellView?> OfAsync(Viewer viewer, Language language)
+    public async Task<MyCellView?> FindAsync(Viewer viewer, Language language)
     {
         if (CellOf(viewer) is not { } cell)
             return null;
@@ -61,8 +61,8 @@ public sealed class MyCellQueries(
         var names = await namesakes.AmongAsync(roll.Select(member => (member.Person, member.Name)), viewer, language);
         var rows = roll.Select(member => Row(member, held, open[member.Person], context))
             .OrderByDescending(member => member.Missed)
-            .ThenBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)
-            .Select(member => member with { Name = names.Of(member.Id, member.Name) });
+            .ThenBy(member => NameOrder.GetKey(member.Name), StringComparer.Ordinal)
+            .Select(member => member with { Name = names.GetName(member.Id, member.Name) });
         return new MyCellView(context.OrganisationWithParents(cell), coming, held, [.. rows])
         {
             ExpectsMeeting = coming is not null || context.InUse.Feeds(FigureFeed.RegularMeetings, cell, context.Today),
@@ -80,7 +80,7 @@ public sealed class MyCellQueries(
         IEnumerable<string> procedures,
         ViewContext context
     ) =>
-        cases.AtAsync(
+        cases.ListAsync(
             context.Viewer.ForReads() with
             {
                 HidesRestricted = true,
@@ -103,15 +103,15 @@ public sealed class MyCellQueries(
                 is not { } visit
             )
                 continue;
-            var defaultState = Value.At(visit.Data, MeetingFields.Rest).Print();
+            var defaultState = Value.GetValue(visit.Data, MeetingFields.Rest).Print();
             var roll = (await members.RollAsync(meeting.Organisation, visit.EventDate)).ToDictionary(
                 member => member.Person,
                 member => RollStates.KnownOf(member) ?? defaultState
             );
-            foreach (var row in Value.At(visit.Data, MeetingFields.Roll).Items.OfType<ObjectValue>())
+            foreach (var row in Value.GetValue(visit.Data, MeetingFields.Roll).Items.OfType<ObjectValue>())
             {
-                var state = Value.At(row.Json, MeetingFields.State);
-                if (!state.IsEmpty && Value.At(row.Json, MeetingFields.Member).Whole is { } person)
+                var state = Value.GetValue(row.Json, MeetingFields.State);
+                if (!state.IsEmpty && Value.GetValue(row.Json, MeetingFields.Member).Whole is { } person)
                     roll[new PersonId(person)] = state.Print();
             }
             held.Add(
@@ -137,8 +137,8 @@ public sealed class MyCellQueries(
         return new ComingMeeting(
             StartQueries.OwnForm(meeting, viewer) ?? $"/cases/{meeting.Id}",
             day.Value,
-            Value.At(invitation, MeetingFields.Time).Print(),
-            Value.At(invitation, MeetingFields.Place).Print()
+            Value.GetValue(invitation, MeetingFields.Time).Print(),
+            Value.GetValue(invitation, MeetingFields.Place).Print()
         )
         {
             IsAnnounced = announced is not null,
@@ -155,7 +155,7 @@ public sealed class MyCellQueries(
         var missed = held.Count(meeting => meeting.Roll.GetValueOrDefault(member.Person) == RollStates.Absent);
         var notes = new List<Text>();
         if (missed > 0)
-            notes.Add(new($"Vắng {missed} kỳ không lý do", Plural.Of(missed, "unexcused absence")));
+            notes.Add(new($"Vắng {missed} kỳ không lý do", Plural.Format(missed, "unexcused absence")));
         notes.AddRange(openCases.Select(name => new Text($"Đang làm: {name.Vi}", $"In progress: {name.En}")));
         if (member.State == MemberStates.Probationary)
             notes.Add(new("Dự bị", "Probationary"));

@@ -34,7 +34,7 @@ public sealed class OrganisationQueries(
 
     /// <summary>The values that the edit forms show.</summary>
     public OrganisationProfile Profile(OrganisationId id, DateOnly today) =>
-        OrganisationProfile.Of(referenceData.Current.Directory.Get(id), today);
+        OrganisationProfile.From(referenceData.Current.Directory.Get(id), today);
 
     public bool MayEdit(Viewer viewer, OrganisationId id) =>
         referenceData.Current.Directory is var directory
@@ -73,7 +73,7 @@ public sealed class OrganisationQueries(
             where body.At.Contains(type) && !body.Retired
             let seats = directory.Body(id, body.Id, today)
             where body is { Committee: true, Drawn: true } || !seats.IsEmpty
-            let byName = seats.OrderBy(seat => NameOrder.Of(seat.Name), StringComparer.Ordinal)
+            let byName = seats.OrderBy(seat => NameOrder.GetKey(seat.Name), StringComparer.Ordinal)
             select new BodyView(body.Id, body.Name.In(language), [.. byName]),
         ];
     }
@@ -139,7 +139,7 @@ public sealed class OrganisationQueries(
         var directory = referenceData.Current.Directory;
         var words = string.IsNullOrWhiteSpace(query)
             ? []
-            : Folded.Of(query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            : Folded.Fold(query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         QueryValues.Organisation("parent", parent, directory);
         var ids = parent is { } above
             ? directory
@@ -157,7 +157,7 @@ public sealed class OrganisationQueries(
                 .SelectMany(id => directory.WithinAt(id, viewer.Today));
         if (words.Length == 0)
             return ids;
-        OrganisationId[] named = [.. ids.Where(id => HasAllWords(Folded.Of(directory.NameOf(id))))];
+        OrganisationId[] named = [.. ids.Where(id => HasAllWords(Folded.Fold(directory.NameOf(id))))];
         // A query such as "thôn 3 xã Mẫu 77" also names the organisations above.
         return named.Length > 0
             ? named
@@ -177,10 +177,10 @@ public sealed class OrganisationQueries(
     )
     {
         if (TreePosition.Read(cursor) is { } last)
-            ids = ids.SkipWhile(id => !TreePosition.Of(id, directory, today).IsAfter(last));
+            ids = ids.SkipWhile(id => !TreePosition.Compute(id, directory, today).IsAfter(last));
         OrganisationId[] page = [.. ids.Take(size + 1)];
         return page.Length > size
-            ? (page[..size], TreePosition.Write(TreePosition.Of(page[size - 1], directory, today)))
+            ? (page[..size], TreePosition.Write(TreePosition.Compute(page[size - 1], directory, today)))
             : (page, null);
     }
 

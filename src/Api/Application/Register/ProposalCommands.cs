@@ -116,7 +116,7 @@ public sealed class ProposalCommands(
             yield return new(
                 proposal.Id,
                 proposal.Person.Value,
-                context.Names().Of(proposal.Person, proposal.Name),
+                context.Names().GetName(proposal.Person, proposal.Name),
                 context.Organisation(proposal.Cell),
                 proposal.Words,
                 proposal.Act.Why,

@@ -62,8 +62,8 @@ internal static class RegisterAccess
         AccessGuard guard
     )
     {
-        var ofCells = VoteBaseChange.OfMember(facts.History, decision.Added, facts.Directory, facts.Now, firstLists);
-        var ofSeats = VoteBaseChange.OfSeats(decision.Seats, facts.Directory);
+        var ofCells = VoteBaseChange.ListForMember(facts.History, decision.Added, facts.Directory, facts.Now, firstLists);
+        var ofSeats = VoteBaseChange.ListForSeats(decision.Seats, facts.Directory);
         var title = TitleOf(act, new(record.Name));
         // an approver must not approve a change of their own record; other members are not written to
         var isApprover = facts.Directory.PostsOf(act.Person, guard.Today).Any(post => GuardedPosts.Approves(post.Role));
@@ -86,7 +86,7 @@ internal static class RegisterAccess
     )
     {
         var name = before.Find(act.Organisation) is { } found ? new Text(found.Name, found.NameEn) : detail;
-        return new(TitleOf(act, name), VoteBaseChange.OfTree(before, after)) { Lines = [detail, .. GroundsOf(act)] };
+        return new(TitleOf(act, name), VoteBaseChange.ListForTree(before, after)) { Lines = [detail, .. GroundsOf(act)] };
     }
 
     /// <summary>Names only the kind of change, because the title also appears in emails.</summary>

@@ -66,7 +66,7 @@ public sealed class RegisterCommands(
             return result;
         return result with
         {
-            Touches = [.. await moves.OfAsync(((OrganisationAct)act).Organisation, after), .. result.Touches],
+            Touches = [.. await moves.DescribeAsync(((OrganisationAct)act).Organisation, after), .. result.Touches],
         };
     }
 
@@ -93,7 +93,7 @@ public sealed class RegisterCommands(
 
     private async Task<RegisterActResult> RunAsync(RegisterAct act, Request request)
     {
-        var result = await rule.GuardAsync(ActingUser.Of(request.By), guard =>
+        var result = await rule.GuardAsync(ActingUser.From(request.By), guard =>
             database.RunAsync(transaction => DecideAsync(act, request, transaction, guard), alone: true)
         );
         if (result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person })
@@ -131,7 +131,7 @@ public sealed class RegisterCommands(
         await transaction.ReadAsync([.. queries]);
         if (answered is not null)
             return answered;
-        var current = await referenceData.AtAsync(version, transaction.ReadAsync);
+        var current = await referenceData.GetAsync(version, transaction.ReadAsync);
         var context = new Context(
             request,
             transaction,
@@ -282,9 +282,9 @@ public sealed class RegisterCommands(
             return RegisterActResult.Refused(guardRefusal);
         var cell = added.IsEmpty ? record.Cell : added[^1].Cell;
         await transaction.CommitAsync([
-            .. RegisterRows.Of(facts.History, added, directory, now),
-            .. decision.Posts.Select(RegisterRows.Of),
-            .. decision.Seats.Select(RegisterRows.Of),
+            .. RegisterRows.BuildCalls(facts.History, added, directory, now),
+            .. decision.Posts.Select(RegisterRows.BuildCalls),
+            .. decision.Seats.Select(RegisterRows.BuildCalls),
             .. facts.SameAs is { } sameAs ? await MergingAsync(loader, person, sameAs.Id, now, cause) : [],
             .. Rerouting.CallsFor(directory, after, clock.Today),
             .. request.Proposal is { } proposalId
@@ -305,7 +305,7 @@ public sealed class RegisterCommands(
             context.Now,
             context.Request.By.Person,
             context.Request.By.Name,
-            AuditActs.Of(act.Name),
+            AuditActs.Find(act.Name),
             entry with
             {
                 First = act.Since,
@@ -413,13 +413,13 @@ public sealed class RegisterCommands(
         var calls = new List<Call>();
         foreach (var changed in decision.Organisations)
         {
-            calls.AddRange(RegisterRows.Of(changed));
+            calls.AddRange(RegisterRows.BuildCalls(changed));
             if (directory.Find(changed.Id) is not null)
                 calls.AddRange(
                     RegisterRows.Moving(directory.PathAt(changed.Id, today), after.PathAt(changed.Id, today))
                 );
         }
-        calls.AddRange(decision.Posts.Select(RegisterRows.Of));
+        calls.AddRange(decision.Posts.Select(RegisterRows.BuildCalls));
 
         if (decision.PeopleGoTo is not null)
             calls.AddRange(await RegisterRows.FollowingAsync(loader, organisation.Id, act.Since, after, now, cause));

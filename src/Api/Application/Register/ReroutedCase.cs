@@ -20,7 +20,7 @@ internal sealed record ReroutedCase(CaseId Case, Command Command)
             _ => $"{Case} rerouted",
         };
 
-    public static ReroutedCase Of(string key)
+    public static ReroutedCase From(string key)
     {
         var parts = key.Split(' ');
         Command command = parts[1] switch

@@ -80,7 +80,7 @@ public sealed class Rerouting(
         }
         var rerouted = await ReroutePendingAsync(cancel);
         var failedBefore = await quarantine.DueAsync(WorkKind.Rerouting, cancel);
-        return rerouted + await SendOneByOneAsync(failedBefore.Select(ReroutedCase.Of), cancel);
+        return rerouted + await SendOneByOneAsync(failedBefore.Select(ReroutedCase.From), cancel);
     }
 
     /// <summary>Starts re-routing after a change and waits a few seconds for it. The rest continues in the background.</summary>

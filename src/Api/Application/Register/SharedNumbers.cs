@@ -25,5 +25,5 @@ public sealed class SharedNumbers(SharedNumberStore numbers, MemberQueries membe
     }
 
     private static Text NameOf(string? kind) =>
-        RecordKinds.All.FirstOrDefault(known => known.Id == kind)?.Name ?? MemberField.Of(MemberNumberRule.Field).Name;
+        RecordKinds.All.FirstOrDefault(known => known.Id == kind)?.Name ?? MemberField.Get(MemberNumberRule.Field).Name;
 }

@@ -14,12 +14,12 @@ internal static class TreePosition
         (directory, day, id) => [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(unit => unit.Value)]
     );
 
-    public static int[] Of(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
+    public static int[] Compute(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
         Positions.Get(directory, day, id);
 
     public static IComparer<OrganisationId> OrderIn(OrganisationDirectory directory, DateOnly day) =>
         Comparer<OrganisationId>.Create(
-            (a, b) => Of(a, directory, day).AsSpan().SequenceCompareTo(Of(b, directory, day))
+            (a, b) => Compute(a, directory, day).AsSpan().SequenceCompareTo(Compute(b, directory, day))
         );
 
     public static bool IsAfter(this int[] position, int[] other) => position.AsSpan().SequenceCompareTo(other) > 0;

@@ -11,7 +11,7 @@ internal static class CaseGroups
         [.. selection.Chosen.Where(column => column.HasSum)];
 
     /// <summary>Months are in calendar order. Other groups are sorted by their first sum, or else by their count.</summary>
-    public static CaseGroupView[] Of(ReportSelection selection)
+    public static CaseGroupView[] Build(ReportSelection selection)
     {
         var group = selection.Query.Group;
         var groups = group == ReportColumns.Unit ? ByUnit(selection) : ByChoice(selection, selection.Find(group)!);

@@ -67,7 +67,7 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
         ReportColumns.Result,
     ];
 
-    public async Task<CaseTableView> OfAsync(
+    public async Task<CaseTableView> BuildAsync(
         ReportSelection selection,
         string? cursor,
         int size,
@@ -78,7 +78,7 @@ public sealed class CaseTables(ReportStore store, PersonStore people)
         size = Cursor.Size(size);
         var total = CaseGroups.TotalOf(selection);
         if (selection.Query.Group != ReportQuery.None)
-            return new(CaseGroups.ColumnsOf(selection), CaseGroups.Of(selection), total, Rows: [], Next: null);
+            return new(CaseGroups.ColumnsOf(selection), CaseGroups.Build(selection), total, Rows: [], Next: null);
 
         var columns = ColumnsOf(selection);
         var page = NewestFirst(selection).Skip(start).Take(size).ToArray();

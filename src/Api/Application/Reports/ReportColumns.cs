@@ -34,7 +34,7 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
     private readonly Definition[] visible = [.. versions.Select(version => version.ForOutsiders())];
     private readonly Dictionary<int, string> monthIds = [];
 
-    public ReportColumn[] All() => [.. OfEveryCase(), .. OfPeople(), .. OfFields()];
+    public ReportColumn[] All() => [.. ListForEveryCase(), .. ListForPeople(), .. ListForFields()];
 
     public string StepName(string id) =>
         visible.Select(version => version.Nodes.GetValueOrDefault(id)).OfType<Node>().FirstOrDefault() is { } step
@@ -64,7 +64,7 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
         return @case.Limits.HasMet ? Met : null;
     }
 
-    private IEnumerable<ReportColumn> OfEveryCase()
+    private IEnumerable<ReportColumn> ListForEveryCase()
     {
         var today = context.Today;
         yield return new(Unit, context.Say("Tổ chức", "Organisation"), ReportType.Choice)
@@ -122,7 +122,7 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
         };
     }
 
-    private IEnumerable<ReportColumn> OfPeople()
+    private IEnumerable<ReportColumn> ListForPeople()
     {
         if (versions[0].SubjectKind == Subject.OrganisationKind || ReportField.HidesAge(versions[0]))
             yield break;
@@ -133,11 +133,11 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
     }
 
     /// <summary>A field that a later version has made private is no column, not even for earlier cases.</summary>
-    private IEnumerable<ReportColumn> OfFields()
+    private IEnumerable<ReportColumn> ListForFields()
     {
         var fields =
             from version in versions.Index()
-            from field in ReportField.Of(version.Item)
+            from field in ReportField.List(version.Item)
             where !versions.Take(version.Index).Any(later => ReportField.IsHiddenIn(later, field.Path))
             group field by field.Path;
         var ofAllVersions = fields.Select(same => same.ToArray()).ToArray();
@@ -172,7 +172,7 @@ public sealed class ReportColumns(Definition[] versions, ViewContext context)
 
     private ImmutableArray<FieldOption> OptionsOf(Field field) =>
         RuleChoices.RuleOf(field.OptionsFrom) is { } rule
-            ? RuleChoices.Of(context.Rules.TryAt(rule, context.Today, out var value) ? value : null)
+            ? RuleChoices.List(context.Rules.TryAt(rule, context.Today, out var value) ? value : null)
             : field.Options;
 
     /// <summary>

@@ -37,7 +37,7 @@ internal sealed class ReportExport(ReportSelector selector, CaseTables tables) :
     private static ExportTable GroupsOf(ReportSelection selection)
     {
         var context = selection.Context;
-        CaseGroupView[] groups = [.. CaseGroups.Of(selection), CaseGroups.TotalOf(selection)];
+        CaseGroupView[] groups = [.. CaseGroups.Build(selection), CaseGroups.TotalOf(selection)];
         return new(
             new(selection.Scope),
             [

@@ -78,7 +78,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
         if (Test is Filled or Empty)
             return @case => read(@case).IsEmpty == (Test == Empty);
         if (Test == Contains)
-            return words is null ? null : ContainsTest(column, Folded.Of(words));
+            return words is null ? null : ContainsTest(column, Folded.Fold(words));
         if (column.Type is ReportType.Choice or ReportType.Choices)
             return @case => column.Has(@case, Operand) == (Test == Is);
         if (NumberOf(column) is not { } limit)
@@ -94,7 +94,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
     }
 
     /// <summary>"Tuổi dưới 30", "Kết quả: Đã chi".</summary>
-    internal string InWords(ReportColumn column, string? words, Language language)
+    internal string Describe(ReportColumn column, string? words, Language language)
     {
         var test = NameOf(Test, column.Type).In(language);
         var operand = column.Print(new ReportCell(NumberOf(column), Operand), language);
@@ -109,7 +109,7 @@ public sealed record ReportFilter(string Column, string Test, string Operand = "
     }
 
     private static Func<ReportedCase, bool> ContainsTest(ReportColumn column, string folded) =>
-        @case => Folded.Of(column.Read(@case).Text).Contains(folded, StringComparison.Ordinal);
+        @case => Folded.Fold(column.Read(@case).Text).Contains(folded, StringComparison.Ordinal);
 
     private decimal? NumberOf(ReportColumn column)
     {

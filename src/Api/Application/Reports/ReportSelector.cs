@@ -100,7 +100,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
             [
                 .. query.Filters.Select(filter => new AppliedFilter(
                     filter,
-                    filter.InWords(columnsById[filter.Column], query.Words, language)
+                    filter.Describe(columnsById[filter.Column], query.Words, language)
                 )),
             ],
             Shown = shown.ForOutsiders(),
@@ -182,7 +182,7 @@ public sealed class ReportSelector(ReportStore store, ReferenceDataCache referen
             ? await store.WorkedOnElsewhereAsync(viewer.ForReads(), query.Procedure, cancel)
             : [];
         OrganisationId[] others = [.. elsewhere.Count == 0 ? [] : elsewhere.Values.Except(within)];
-        if (await store.OfAsync(query.Procedure, [.. within, .. others], cancel) is not { } source)
+        if (await store.ReadAsync(query.Procedure, [.. within, .. others], cancel) is not { } source)
             return ReportRefusals.StillCounting;
         UnreadableCase[] missing = [.. source.Unreadable.Where(@case => MightCount(@case.Outline))];
         if (missing.Length > 0)

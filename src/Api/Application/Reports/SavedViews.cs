@@ -46,17 +46,17 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
     public const int MaxViews = 30;
     private const int MaxQueryLength = 4_000;
 
-    private static readonly Refusal NameMissing = Refusal.At(
+    private static readonly Refusal NameMissing = Refusal.ForField(
         "name",
         "required",
         new("Đề nghị đặt tên cho báo cáo.", "Enter a name for the view.")
     );
-    private static readonly Refusal NameTooLong = Refusal.At(
+    private static readonly Refusal NameTooLong = Refusal.ForField(
         "name",
         "too-long",
         new($"Đề nghị đặt tên tối đa {MaxNameLength} ký tự.", $"Use {MaxNameLength} characters or fewer.")
     );
-    private static readonly Refusal QueryTooLong = Refusal.At(
+    private static readonly Refusal QueryTooLong = Refusal.ForField(
         "query",
         "too-long",
         new("Điều kiện lọc dài quá. Đề nghị bỏ bớt.", "The filters are too long. Remove some of them.")
@@ -177,7 +177,7 @@ public sealed class SavedViews(SavedViewStore store, ReportSelector selector, Vi
 
     /// <summary>An administrator has every shared view, to be able to delete one whose owner has left.</summary>
     private Task<List<SavedView>> ReadAsync(ViewContext context, CancellationToken cancel) =>
-        store.OfAsync(
+        store.ListAsync(
             context.Viewer.Person,
             sharing => context.Viewer.Administrator || Reaches(sharing, context),
             cancel

@@ -17,7 +17,7 @@ public static class StatisticsWords
     }
 
     public static string Cases(int count, Language language) =>
-        language.Say($"{language.Number(count)} hồ sơ", Plural.Of(count, "case"));
+        language.Say($"{language.Number(count)} hồ sơ", Plural.Format(count, "case"));
 
     public static string GroupName(ReportColumn column, Language language) =>
         column.Id == ReportColumns.Unit ? language.Say("Đơn vị", "Unit") : column.Label;
@@ -33,7 +33,7 @@ public static class StatisticsWords
         var open = language.Number(slowest.Open);
         var waiting = language.Say(
             $"{open} việc đang chờ, lâu nhất {slowest.OldestDays} ngày làm việc.",
-            $"{Plural.Of(slowest.Open, "task")} open, the oldest for {Plural.Of(slowest.OldestDays, "working day")}."
+            $"{Plural.Format(slowest.Open, "task")} open, the oldest for {Plural.Format(slowest.OldestDays, "working day")}."
         );
         var inUnit = language.Number(slowest.OpenInUnit);
         var place =

@@ -38,7 +38,7 @@ public sealed class StepStatistics
 
     private ReportQuery Query => selection.Query;
 
-    public static StepStatisticsView Of(ReportSelection selection)
+    public static StepStatisticsView Build(ReportSelection selection)
     {
         var statistics = new StepStatistics(selection);
         foreach (var @case in selection.Cases)
@@ -72,7 +72,7 @@ public sealed class StepStatistics
         var returnsBefore = returns.Count;
         foreach (ref readonly var task in @case.Tasks.AsSpan())
         {
-            var days = calendar.Of(task);
+            var days = calendar.CountDays(task);
             TallyOf(steps, task.Step).Add(task, days, today);
             TallyOf(months, ReportColumns.MonthNumberOf(task.OpenedOn)).Add(task, days, today);
             unit.Add(task, days, today);
@@ -170,7 +170,7 @@ public sealed class StepStatistics
         StepReturn[] ofStep = [.. returns.Where(task => task.Step == step.Step).Select(task => task.Return!)];
         var reasons = ofStep
             .Select(sentBack => StatisticsWords.ReasonOf(step.Step, sentBack, selection))
-            .GroupBy(words => Folded.Of(words).TrimEnd('.'))
+            .GroupBy(words => Folded.Fold(words).TrimEnd('.'))
             .Select(same => new ReturnReasonView(same.Min(StringComparer.Ordinal)!, same.Count()))
             .OrderByDescending(reason => reason.Count)
             .ThenBy(reason => reason.Words, StringComparer.Ordinal);

@@ -27,7 +27,7 @@ internal sealed class StepTimeExport(ReportSelector selector, ProcedureQueries p
         if (await selector.SelectForExportAsync(viewer, query, language, cancel) is not { } selection)
             return null;
 
-        var found = StepStatistics.Of(selection);
+        var found = StepStatistics.Build(selection);
         return new(
             new(found.Name),
             [

@@ -12,10 +12,10 @@ public sealed record StepTotalView(string Step, int Done, int Open, int Late, in
 /// <summary>Sums up each step over all cases and versions of a procedure, for the designer's flowchart.</summary>
 public sealed class StepTotals(StepTotalStore store, ReferenceDataCache referenceData, CaseClock clock)
 {
-    public async Task<StepTotalView[]> OfAsync(string procedure, CancellationToken cancel)
+    public async Task<StepTotalView[]> ListAsync(string procedure, CancellationToken cancel)
     {
         QueryValues.Procedure(procedure, referenceData.Current.Definitions, evenIfOff: true);
-        var totals = await store.OfAsync(procedure, clock.Today, cancel);
+        var totals = await store.ListAsync(procedure, clock.Today, cancel);
         return [.. totals.GroupBy(total => total.Step).Select(ViewOf)];
     }
 

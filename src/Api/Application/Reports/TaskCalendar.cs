@@ -15,7 +15,7 @@ internal sealed class TaskCalendar(WorkingCalendar calendar, DateOnly today)
 
     private readonly int?[] untilToday = new int?[RememberedDays];
 
-    public TaskDays Of(in StepTime task)
+    public TaskDays CountDays(in StepTime task)
     {
         var sinceEnd = task.DoneOn is { } done ? UntilToday(done) : 0;
         var total = Math.Max(0, UntilToday(task.OpenedOn) - sinceEnd);

@@ -31,7 +31,7 @@ public sealed class TaskLists(ReportStore store)
 
     private sealed record ListedTask(ReportedCase Case, StepTime Time, TaskDays Days);
 
-    public async Task<TaskListView> OfAsync(ReportSelection selection, TaskListQuery query, CancellationToken cancel)
+    public async Task<TaskListView> GetAsync(ReportSelection selection, TaskListQuery query, CancellationToken cancel)
     {
         QueryValues.OneOf("by", query.By, StepStatistics.ByStep, StepStatistics.ByUnit, StepStatistics.ByMonth);
         QueryValues.OneOf("only", query.Only, Open, Late, Returned);
@@ -43,7 +43,7 @@ public sealed class TaskLists(ReportStore store)
             from task in @case.Tasks
             where IsWanted(task, query.Only, context.Today)
             where query.Key is null || KeyOf(@case, task) == query.Key
-            select new ListedTask(@case, task, calendar.Of(task)),
+            select new ListedTask(@case, task, calendar.CountDays(task)),
         ];
         ListedTask[] page = [.. tasks.OrderByDescending(task => task.Days.Total).Skip(query.Start).Take(PageSize)];
         var summaries = await store.SummariesAsync(page.Select(task => task.Case.Id), cancel);
@@ -101,9 +101,9 @@ public sealed class TaskLists(ReportStore store)
     {
         var days = task.Days.Total;
         if (task.Time.Return is not null)
-            return context.Say($"Trả lại sau {days} ngày làm việc", $"Returned after {Plural.Of(days, "working day")}");
+            return context.Say($"Trả lại sau {days} ngày làm việc", $"Returned after {Plural.Format(days, "working day")}");
         return task.Time.DoneOn is null
-            ? context.Say($"Đang chờ {days} ngày làm việc", $"Open for {Plural.Of(days, "working day")}")
-            : context.Say($"Xong sau {days} ngày làm việc", $"Done after {Plural.Of(days, "working day")}");
+            ? context.Say($"Đang chờ {days} ngày làm việc", $"Open for {Plural.Format(days, "working day")}")
+            : context.Say($"Xong sau {days} ngày làm việc", $"Done after {Plural.Format(days, "working day")}");
     }
 }

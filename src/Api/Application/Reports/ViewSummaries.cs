@@ -14,13 +14,13 @@ public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, Rep
         Viewer viewer,
         Language language,
         CancellationToken cancel
-    ) => OfAsync(viewer, view => view.OnDashboard, waitsForAll: false, language, cancel);
+    ) => SummarizeAsync(viewer, view => view.OnDashboard, waitsForAll: false, language, cancel);
 
     /// <param name="isForEmail">an email cannot be reloaded, so it waits until every case is counted</param>
     public Task<ImmutableArray<BriefLine>> InBriefAsync(Viewer viewer, bool isForEmail, Language language) =>
-        OfAsync(viewer, view => view.InBrief, waitsForAll: isForEmail, language, CancellationToken.None);
+        SummarizeAsync(viewer, view => view.InBrief, waitsForAll: isForEmail, language, CancellationToken.None);
 
-    private async Task<ImmutableArray<BriefLine>> OfAsync(
+    private async Task<ImmutableArray<BriefLine>> SummarizeAsync(
         Viewer viewer,
         Func<SavedViewView, bool> isWanted,
         bool waitsForAll,
@@ -56,7 +56,7 @@ public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, Rep
         if (selection.Query.View == ReportQuery.CasesView)
             return (LineOf(CaseGroups.TotalOf(selection), selection), [head, .. GroupLines(selection)]);
 
-        var waits = StepStatistics.Of(selection);
+        var waits = StepStatistics.Build(selection);
         var running =
             StatisticsWords.Cases(waits.Whole.Running, language) + language.Say(" đang xử lý", " in progress");
         return (running, [head, .. WaitLines(waits, language)]);
@@ -64,14 +64,14 @@ public sealed class ViewSummaries(SavedViews saved, ReportSelector selector, Rep
 
     private static IEnumerable<string> GroupLines(ReportSelection selection)
     {
-        var groups = selection.Query.ListsCases ? [] : CaseGroups.Of(selection);
+        var groups = selection.Query.ListsCases ? [] : CaseGroups.Build(selection);
         // months are in calendar order, and the latest matter most
         var shown = selection.Query.Group == ReportColumns.Month ? groups.TakeLast(MaxGroups) : groups.Take(MaxGroups);
         foreach (var group in shown)
             yield return LineOf(group, selection);
         var more = groups.Length - MaxGroups;
         if (more > 0)
-            yield return selection.Context.Say($"Còn {more} dòng nữa.", $"Plus {Plural.Of(more, "more row")}.");
+            yield return selection.Context.Say($"Còn {more} dòng nữa.", $"Plus {Plural.Format(more, "more row")}.");
     }
 
     private static string LineOf(CaseGroupView group, ReportSelection selection)

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Reports;
 /// <summary>Colours the diagram of a procedure by how long its open tasks have waited.</summary>
 public static class WaitDiagram
 {
-    public static Flowchart Of(ReportSelection selection, StepStatisticsView statistics)
+    public static Flowchart Build(ReportSelection selection, StepStatisticsView statistics)
     {
         var context = selection.Context;
         var steps = statistics.Steps.ToDictionary(step => step.Step);
@@ -46,7 +46,7 @@ public static class WaitDiagram
     private static string LineOf(StepTimeView step, ViewContext context)
     {
         if (step.OldestOpenDays is { } oldest)
-            return context.Say($"lâu nhất {oldest} ngày làm việc", $"oldest: {Plural.Of(oldest, "working day")}");
+            return context.Say($"lâu nhất {oldest} ngày làm việc", $"oldest: {Plural.Format(oldest, "working day")}");
         var done = context.Number(step.Done);
         return context.Say($"{done} lần đã xong", $"{done} done");
     }

@@ -50,12 +50,12 @@ public sealed class Assumptions(
     {
         var current = referenceData.Current;
         var inUse = current.Definitions.Published.Where(definition =>
-            current.Switchboard.Of(definition.Topic).IsOnSomewhere
+            current.Switchboard.Get(definition.Topic).IsOnSomewhere
         );
-        return OfAsync(inUse.Select(definition => definition.Id), language);
+        return ListAsync(inUse.Select(definition => definition.Id), language);
     }
 
-    public async Task<AssumptionView[]> OfAsync(IEnumerable<string> procedures, Language language)
+    public async Task<AssumptionView[]> ListAsync(IEnumerable<string> procedures, Language language)
     {
         var chosen = procedures.ToHashSet();
         var accepted = new Dictionary<string, Acceptance>();
@@ -63,7 +63,7 @@ public sealed class Assumptions(
         var found = new List<AssumptionView>();
         foreach (var value in Candidates())
         {
-            var users = await uses.OfAsync(OwnKinds.Find(OwnKinds.Rule)!, value.Id);
+            var users = await uses.ListAsync(OwnKinds.Find(OwnKinds.Rule)!, value.Id);
             if (!users.Any(use => chosen.Contains(use.Definition.Id) && Decides(value, use)))
                 continue;
             var acceptance = accepted.GetValueOrDefault(value.Recorded);
@@ -83,7 +83,7 @@ public sealed class Assumptions(
         if (!by.Administrator)
             return Refusal.NotAllowed;
         if (ids.Count == 0)
-            return Refusal.At(
+            return Refusal.ForField(
                 "accept",
                 "missing",
                 new("Đề nghị nêu giá trị cần chấp nhận.", "Name the values to accept.")

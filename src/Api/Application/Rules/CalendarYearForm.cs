@@ -32,7 +32,7 @@ public sealed record CalendarYearForm(
     public static string PathOf(int line) => $"days{line}";
 
     /// <summary>Fills the form with the calendar as it is.</summary>
-    internal static CalendarYearForm Of(int year, WorkingCalendar calendar, CalendarNotice? notice)
+    internal static CalendarYearForm Create(int year, WorkingCalendar calendar, CalendarNotice? notice)
     {
         var lines = calendar
             .RowsBetween(new(year, 1, 1), new(year, 12, 31))
@@ -129,7 +129,7 @@ public sealed record CalendarYearForm(
     }
 
     private static Text TooLong =>
-        new($"Tối đa {MaxTextLength} ký tự.", $"Use {Plural.Of(MaxTextLength, "character")} or fewer.");
+        new($"Tối đa {MaxTextLength} ký tự.", $"Use {Plural.Format(MaxTextLength, "character")} or fewer.");
 
     private static Text? FaultOf(string? text, Text missing)
     {

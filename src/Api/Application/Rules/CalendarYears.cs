@@ -30,7 +30,7 @@ public sealed class CalendarYears(
     public async Task<CalendarYearForm> FormAsync(int year)
     {
         var current = await referenceData.RefreshAsync();
-        return CalendarYearForm.Of(year, current.Calendars.Province, await store.NoticeAsync(year));
+        return CalendarYearForm.Create(year, current.Calendars.Province, await store.NoticeAsync(year));
     }
 
     /// <summary>Says which days and deadlines the notice changes. Nothing is written.</summary>

@@ -18,7 +18,7 @@ public static class ComparedText
 {
     private const int ContextLines = 2;
 
-    public static IReadOnlyList<ComparedLine> Of(string before, string after)
+    public static IReadOnlyList<ComparedLine> Compare(string before, string after)
     {
         ComparedLine[] lines =
         [

@@ -264,7 +264,7 @@ public sealed class OverrideCommands(
         // Leave out the time, so that a repeated request is recognised and stored once.
         var act = new GuardedOverride([.. entries.Select(entry => entry with { At = default })], seen);
         var change = OverrideAccess.ChangeOf(entries, referenceData.Current, clock.Today);
-        return await rule.GuardAsync(ActingUser.Of(viewer), async guard =>
+        return await rule.GuardAsync(ActingUser.From(viewer), async guard =>
             guard.Check(act, change) ?? await CommitAsync(viewer, guard, entries, seen, cancel)
         );
     }

@@ -27,7 +27,7 @@ public sealed class OverridePreviews(
         MaxMoves = 200;
 
     /// <param name="key">null for a new item</param>
-    public async Task<Result<OverridePreview>> OfAsync(
+    public async Task<Result<OverridePreview>> PreviewAsync(
         Viewer viewer,
         string kind,
         string? key,
@@ -41,10 +41,10 @@ public sealed class OverridePreviews(
         if (OwnKinds.Find(kind) is not { } itemKind)
             return Refusals.NotFound;
         var entry = commands.Read(viewer, itemKind, key, variant, request);
-        return entry.IsRefused ? entry.Refusal : await OfAsync(viewer, entry.Value, language, cancel);
+        return entry.IsRefused ? entry.Refusal : await PreviewAsync(viewer, entry.Value, language, cancel);
     }
 
-    internal async Task<OverridePreview> OfAsync(
+    internal async Task<OverridePreview> PreviewAsync(
         Viewer viewer,
         OwnEntry entry,
         Language language,
@@ -63,7 +63,7 @@ public sealed class OverridePreviews(
         var nextPeriod = entry.To is { } last
             ? itemAfter?.On(last.AddDays(1))
             : itemAfter?.Laid.FirstOrDefault(period => period.From > entry.From);
-        var procedures = await uses.OfAsync(itemKind, entry.Key, cancel);
+        var procedures = await uses.ListAsync(itemKind, entry.Key, cancel);
         string[] procedureIds = [.. procedures.Select(use => use.Definition.Id)];
         var (cases, casesAtStep) = procedures.IsEmpty
             ? ([], 0)

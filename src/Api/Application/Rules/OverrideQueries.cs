@@ -69,7 +69,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     {
         var context = referenceData.Current.ContextOn(viewer.Today);
         Check(filter);
-        string[] words = Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        string[] words = Folded.Fold(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var after = filter.Cursor?.Split('/', 2) is [var lastKind, var lastKey]
             ? (Kind: lastKind, Key: lastKey)
             : default;
@@ -88,7 +88,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                 if (
                     !MatchesFilter(item, filter, words, context, language)
                     || filter.Procedure is { } procedure
-                        && !(await uses.OfAsync(kind, item.Key, cancel)).Any(use => use.Definition.Id == procedure)
+                        && !(await uses.ListAsync(kind, item.Key, cancel)).Any(use => use.Definition.Id == procedure)
                 )
                     continue;
                 found.Add(item);
@@ -129,7 +129,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             ],
             viewer.MayEditRules(),
             !item.Shipped.IsEmpty,
-            OverrideTables.Of(itemKind, key, item.Shown(viewer.Today).Content, context, language)
+            OverrideTables.Build(itemKind, key, item.Shown(viewer.Today).Content, context, language)
         );
     }
 
@@ -201,7 +201,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         var name = item.Kind.NameOf(item.Key, shown.Content).In(language);
         var wording = item.Kind.Words(item.Key, shown.Content, context).In(language);
         var summary = item.Kind.Short(item.Key, shown.Content)?.In(language);
-        var text = Folded.Of($"{item.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
+        var text = Folded.Fold($"{item.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
     }
 
@@ -214,7 +214,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     {
         var procedures = new HashSet<string>();
         foreach (var item in items)
-            procedures.UnionWith((await uses.OfAsync(item.Kind, item.Key, cancel)).Select(use => use.Definition.Id));
+            procedures.UnionWith((await uses.ListAsync(item.Kind, item.Key, cancel)).Select(use => use.Definition.Id));
         return await impact.RunningAsync(viewer.ForReads(), [.. procedures], cancel);
     }
 
@@ -240,7 +240,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             item.Own(today) is not null,
             item.ChangedByBoth(today),
             [
-                .. (await uses.OfAsync(item.Kind, item.Key, cancel)).Select(use => new OverrideUseView(
+                .. (await uses.ListAsync(item.Kind, item.Key, cancel)).Select(use => new OverrideUseView(
                     use.Definition.Id,
                     use.Definition.Name.In(language),
                     [.. use.Steps.Select(step => use.Definition.Nodes[step].Label.In(language))],
@@ -296,13 +296,13 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
 
     private static string? BasisOf(Stretch period, Language language) =>
         period.Basis is { } basis
-            ? $"{RuleSources.In(language, basis.Type)}, {RuleSources.In(language, basis.Issuer)}: {basis.Citation}"
+            ? $"{RuleSources.Translate(language, basis.Type)}, {RuleSources.Translate(language, basis.Issuer)}: {basis.Citation}"
             : null;
 
     private static string? NoteOf(OwnThing item, Stretch period, Language language)
     {
         var note = period.Note ?? period.Basis?.Note ?? item.Kind.NoteOf(period.Content);
-        return note is null ? null : RuleSources.In(language, note);
+        return note is null ? null : RuleSources.Translate(language, note);
     }
 
     /// <summary>An email as it comes with the program; null when there is none of that name.</summary>

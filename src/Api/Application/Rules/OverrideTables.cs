@@ -14,7 +14,7 @@ public sealed record OverrideTableView(
 /// <summary>Shows the rows of an item in words, with the columns of its form.</summary>
 internal static class OverrideTables
 {
-    public static IReadOnlyList<OverrideTableView> Of(
+    public static IReadOnlyList<OverrideTableView> Build(
         OwnKind kind,
         string key,
         JsonElement content,

@@ -22,14 +22,14 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
 {
     private sealed record Cache(
         string Version,
-        ImmutableArray<Drawing> Drawings,
+        ImmutableArray<Drawing> Versions,
         ConcurrentDictionary<(OwnKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses
     );
 
     private volatile Cache? cache;
 
     /// <summary>The procedures that use an item, in the order of their names.</summary>
-    public async Task<ImmutableArray<UsingProcedure>> OfAsync(
+    public async Task<ImmutableArray<UsingProcedure>> ListAsync(
         OwnKind kind,
         string key,
         CancellationToken cancel = default
@@ -39,7 +39,7 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
         return current.Uses.GetOrAdd((kind, key), entry =>
             [
                 .. current
-                    .Drawings.Select(workflow => new UsingProcedure(
+                    .Versions.Select(workflow => new UsingProcedure(
                         workflow,
                         [.. entry.Kind.UsedIn(workflow, entry.Key).Distinct()]
                     ))
@@ -58,7 +58,7 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
             return cached;
         var facts = ReferenceDataCache.CheckFacts(current, null);
         // a published version never changes, so only new ones are read
-        var drawings = (cache?.Drawings ?? []).ToDictionary(
+        var drawings = (cache?.Versions ?? []).ToDictionary(
             drawing => drawing.Definition.VersionId,
             drawing => drawing.With(facts)
         );

@@ -7,7 +7,7 @@ public static class RuleSources
 {
     private static readonly Lazy<FrozenDictionary<string, string>> English = new(Read);
 
-    public static string In(Language language, string vietnamese) =>
+    public static string Translate(Language language, string vietnamese) =>
         language == Language.English ? English.Value.GetValueOrDefault(vietnamese, vietnamese) : vietnamese;
 
     private static FrozenDictionary<string, string> Read()

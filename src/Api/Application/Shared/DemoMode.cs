@@ -18,7 +18,7 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
     public bool MarksFiction { get; private init; }
 
     /// <summary>Reads "Demo:Enabled". Throws a one-sentence fault for settings that are not allowed together.</summary>
-    public static DemoMode Of(IConfiguration configuration)
+    public static DemoMode Read(IConfiguration configuration)
     {
         var on = configuration.GetValue("Demo:Enabled", false);
         if (on && configuration["Public:Url"] is { Length: > 0 } address && IsPublic(address))

@@ -13,7 +13,7 @@ public static class PublicAddress
     );
 
     /// <summary>Null unless a link can lead there: it must use HTTPS, or be on this machine.</summary>
-    public static Uri? Of(IConfiguration configuration) =>
+    public static Uri? Read(IConfiguration configuration) =>
         Uri.TryCreate(configuration[Setting], UriKind.Absolute, out var address) && IsProtected(address)
             ? address
             : null;

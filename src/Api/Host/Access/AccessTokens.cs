@@ -73,7 +73,7 @@ public sealed class AccessTokens
             {
                 Issuer = Issuer,
                 Audience = Audience,
-                Subject = new ClaimsIdentity(AccountClaims.Of(account, name, stamp, oneTime, session)),
+                Subject = new ClaimsIdentity(AccountClaims.Build(account, name, stamp, oneTime, session)),
                 IssuedAt = now,
                 NotBefore = now,
                 Expires = now + Lifetime,

@@ -30,7 +30,7 @@ internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options
         var token = (JsonWebToken)result.SecurityToken;
         if (FaultOfContent(token, latestIssue: time.GetUtcNow().UtcDateTime + rules.ClockSkew) is { } fault)
             return (null, fault);
-        var logout = ProviderLogout.Of(token);
+        var logout = ProviderLogout.From(token);
         return logout is { Subject: null, Session: null } ? (null, "it has neither sub nor sid") : (logout, null);
     }
 

@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Access;
 /// <param name="Session">the provider's own id of the session (sid)</param>
 internal sealed record ProviderLogout(string Issuer, string? Subject, string? Session, DateTime IssuedAt)
 {
-    public static ProviderLogout Of(JsonWebToken token) =>
+    public static ProviderLogout From(JsonWebToken token) =>
         new(
             token.Issuer,
             TextOf(token, JwtRegisteredClaimNames.Sub),

@@ -11,7 +11,7 @@ internal static partial class ProviderRefusal
     private const string NoCode = "no error code";
 
     /// <summary>Returns null unless the failure is a refusal that the OpenID Connect library has read.</summary>
-    public static string? In(Exception? failure) =>
+    public static string? Find(Exception? failure) =>
         failure?.Data["error"] is string error ? CodesOf(error, failure.Data["error_description"] as string) : null;
 
     /// <summary>Reads the body of an answer of the token endpoint (RFC 6749, section 5.2).</summary>

@@ -158,7 +158,7 @@ internal sealed class ProviderSignInEvents(
 
     private void Log(Exception? failure)
     {
-        if (ProviderRefusal.In(failure) is { } cause)
+        if (ProviderRefusal.Find(failure) is { } cause)
             log.LogWarning("The identity provider refused a sign-in: {Cause}", cause);
         else
             log.LogWarning(failure, "A sign-in at the identity provider failed.");

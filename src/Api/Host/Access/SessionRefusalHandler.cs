@@ -29,7 +29,7 @@ internal sealed class SessionRefusalHandler : IAuthorizationMiddlewareResultHand
     )
     {
         var viewer = authorizeResult.Forbidden
-            ? await http.RequestServices.GetRequiredService<CurrentViewer>().OfAsync(http.User)
+            ? await http.RequestServices.GetRequiredService<CurrentViewer>().FindAsync(http.User)
             : null;
         if (authorizeResult.Forbidden && viewer is null)
             await http.ChallengeAsync();
@@ -48,7 +48,7 @@ internal sealed class SessionRefusalHandler : IAuthorizationMiddlewareResultHand
     private static async Task RedirectOrRefuseAsync(HttpContext http, string page, Refusal refusalOfApi)
     {
         if (http.IsApi())
-            await Problems.Of(refusalOfApi, http).ExecuteAsync(http);
+            await Problems.Create(refusalOfApi, http).ExecuteAsync(http);
         else
             http.Response.Redirect(page);
     }

@@ -28,7 +28,7 @@ internal sealed class DemoActor(
     public Viewer Viewer(PersonId person)
     {
         var directory = referenceData.Current.Directory;
-        return Application.Shared.Viewing.Viewer.Of(
+        return Application.Shared.Viewing.Viewer.Create(
             "",
             person,
             "",
@@ -166,7 +166,7 @@ internal sealed class DemoActor(
                 data.Remove(field.Id);
             if (field.Id == step.Deadline?.BreachReason && offer.Late is not null)
                 data[field.Id] = OverdueReason;
-            if (DemoTexts.Of(field, @case) is { } words && (data.ContainsKey(field.Id) || field.Id == "workplace"))
+            if (DemoTexts.Find(field, @case) is { } words && (data.ContainsKey(field.Id) || field.Id == "workplace"))
                 data[field.Id] = words;
             if (field.Id == "birthDate" && @case.Subject.Facts.BirthDate is { } born)
                 data[field.Id] = born.ToIso();

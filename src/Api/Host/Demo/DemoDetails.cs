@@ -28,13 +28,13 @@ internal static class DemoDetails
         .. Working.Select(details => details.With(MemberDetails.Occupation, "Hưu trí")),
     ];
 
-    public static DetailValues Of(int person, DateOnly birth) =>
+    public static DetailValues Build(int person, DateOnly birth) =>
         (birth.Year < FirstWorkingYear ? Retired : Working)[DemoTree.Hash(person * 29) % Sets];
 
     private static DetailValues Make(int number)
     {
         var (occupation, education, qualification, training) = Careers[number % Careers.Length];
-        return DetailValues.Of([
+        return DetailValues.From([
             new(MemberDetails.Phone, $"0000 000 {100 + number}"),
             new(MemberDetails.Address, $"Số {number + 1} đường Hoa Sen"),
             new(MemberDetails.NativePlace, $"Tỉnh {DemoPlaces.Province}"),

@@ -49,7 +49,7 @@ internal sealed class DemoEvents(
             firstDay.AddDays(11),
             HolderAt(DemoProvince.MainCell)
         );
-        var result = await users.DoAsync(ActingUser.Of(actor.Viewer(absentee)), note);
+        var result = await users.DoAsync(ActingUser.From(actor.Viewer(absentee)), note);
         actor.LogIfRefused(result.Refusal, "The absence");
     }
 

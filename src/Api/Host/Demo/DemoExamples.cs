@@ -61,14 +61,14 @@ internal sealed class DemoExamples : IExampleWords
         var relation = $"{row["relation"]}";
         if (relation is "father" or "mother")
             return DemoPeople.NameOfParent(@case.Subject.Name, isMother: relation == "mother");
-        var names = DemoNames.Of(DemoPeople.Kinh, isFemale: rowIndex % 2 == 1);
+        var names = DemoNames.Build(DemoPeople.Kinh, isFemale: rowIndex % 2 == 1);
         return names[(@case.Subject.Name.Sum(letter => letter) + rowIndex) % names.Length];
     }
 
     /// <summary>Later rows get their number, because a list may not allow two equal rows.</summary>
     private static string? TextFor(string id, Field? field, JsonObject row, CaseState @case, int rowIndex)
     {
-        var words = (field is null ? null : DemoTexts.Of(field, @case)) ?? DemoPlaceholders.WordsFor(id, row, @case);
+        var words = (field is null ? null : DemoTexts.Find(field, @case)) ?? DemoPlaceholders.WordsFor(id, row, @case);
         if (words is null)
             return id.EndsWith(PaperNumberSuffix, StringComparison.Ordinal) ? $"{12 + rowIndex}" : null;
         return rowIndex == 0 ? words : $"{words} ({rowIndex + 1})";

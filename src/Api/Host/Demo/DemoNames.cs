@@ -54,7 +54,7 @@ internal static class DemoNames
     };
 
     /// <summary>Returns names that all differ. There are more of them than a cell has members.</summary>
-    public static ReadOnlySpan<string> Of(string ethnicity, bool isFemale) =>
+    public static ReadOnlySpan<string> Build(string ethnicity, bool isFemale) =>
         isFemale ? ByEthnicity[ethnicity].Women : ByEthnicity[ethnicity].Men;
 
     /// <param name="parts">for each part of a name, its choices with commas between them</param>

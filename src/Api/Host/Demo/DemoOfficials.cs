@@ -79,7 +79,7 @@ internal sealed class DemoOfficials(
             .Where(@case =>
                 @case.RunningVersion is not null
                 && @case.Procedure != DemoOwnProcedure.Id
-                && DemoStory.Of(@case.Procedure, @case.Organisation) is null
+                && DemoStory.Find(@case.Procedure, @case.Organisation) is null
             )
             .ToArray();
         var changed = running.Where(@case => cachedStates.GetValueOrDefault(@case.Id)?.Version != @case.RunningVersion);

@@ -66,7 +66,7 @@ internal sealed class DemoOwnProcedure(
         var opened = (await cases.AllIncludingClosedAsync(cancel)).Count(@case => @case.Procedure == Id);
         if (opened < Requests.Length && daysLeft <= FirstOpened - opened * DaysBetween)
             await actor.OpenAsync(Roles.CellSecretary, new(Id, Requests[opened].Cell, null, null));
-        var running = await cases.OfProcedureAsync(Id, cancel);
+        var running = await cases.ListForProcedureAsync(Id, cancel);
         foreach (var cell in running.Select(@case => @case.Organisation).Distinct())
         foreach (var @case in (await cases.StatesAsync(await cases.RunningAtAsync(Id, cell), cancel)).Values)
             await ProcessAsync(@case, opened);

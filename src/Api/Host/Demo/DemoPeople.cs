@@ -79,26 +79,26 @@ internal static class DemoPeople
         if (Namesakes.TryGetValue(person, out var namesake))
             return NameOf(namesake);
         var ethnicity = EthnicityOf(person);
-        var names = DemoNames.Of(ethnicity, IsFemale(person));
+        var names = DemoNames.Build(ethnicity, IsFemale(person));
         if (ethnicity == Kinh)
             names = names[ApplicantNames..];
         return names[person % names.Length];
     }
 
-    public static string NameOfApplicant(int number) => DemoNames.Of(Kinh, IsFemale(number))[..ApplicantNames][number];
+    public static string NameOfApplicant(int number) => DemoNames.Build(Kinh, IsFemale(number))[..ApplicantNames][number];
 
     public static string SexOfApplicant(string name) =>
-        DemoNames.Of(Kinh, isFemale: true).Contains(name) ? "female" : "male";
+        DemoNames.Build(Kinh, isFemale: true).Contains(name) ? "female" : "male";
 
     /// <summary>A father has the family name of his child.</summary>
     public static string NameOfParent(string child, bool isMother)
     {
-        var names = DemoNames.Of(Kinh, isMother);
+        var names = DemoNames.Build(Kinh, isMother);
         var name = names[DemoTree.Hash(child.Sum(letter => letter)) % names.Length];
         return isMother ? name : $"{child.Split(' ')[0]} {name.Split(' ', 2)[1]}";
     }
 
-    public static IEnumerable<MemberRow> Of(DemoCell cell)
+    public static IEnumerable<MemberRow> Build(DemoCell cell)
     {
         for (var i = 0; i < cell.Members; i++)
         {
@@ -160,7 +160,7 @@ internal static class DemoPeople
             DecisionDate = joinDate.AddDays(-20),
             JoinDate = joinDate,
             ProbationEnd = joinDate.AddYears(1),
-            Details = DemoDetails.Of(person, birth),
+            Details = DemoDetails.Build(person, birth),
         };
 
     private static string EthnicityOf(int person) =>

@@ -101,7 +101,7 @@ internal sealed class DemoPosts
     /// <summary>The secretary of one cell is away on a course for the whole demo, without a named substitute.</summary>
     public IReadOnlyList<Absence> Absences { get; private set; } = [];
 
-    public static DemoPosts Of(DemoTree tree)
+    public static DemoPosts Build(DemoTree tree)
     {
         var posts = new DemoPosts();
         var cellsBelow = CellsBelow(tree);

@@ -66,7 +66,7 @@ internal sealed class DemoProvince
     private DemoProvince(DemoTree tree)
     {
         this.tree = tree;
-        posts = DemoPosts.Of(tree);
+        posts = DemoPosts.Build(tree);
     }
 
     /// <summary>
@@ -118,7 +118,7 @@ internal sealed class DemoProvince
         );
 
     /// <summary>The register, person by person in the order of their ids, made while it is read.</summary>
-    public IEnumerable<MemberRow> Members() => tree.Cells.SelectMany(DemoPeople.Of);
+    public IEnumerable<MemberRow> Members() => tree.Cells.SelectMany(DemoPeople.Build);
 
     public OrganisationDirectory Directory(long version = 1) =>
         new(version, Organisations, Positions, Absences, BodyMembers);

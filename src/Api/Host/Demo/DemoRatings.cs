@@ -17,7 +17,7 @@ internal static class DemoRatings
 
     public static int LastYear => DemoProvince.Start.Year - 1;
 
-    public static IEnumerable<(MemberRecord Member, RegisterRecord Record)> Of(
+    public static IEnumerable<(MemberRecord Member, RegisterRecord Record)> Build(
         IEnumerable<MemberRow> members,
         int years = Years
     ) =>

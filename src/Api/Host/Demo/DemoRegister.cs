@@ -8,7 +8,7 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>What the register of a demo begins with.</summary>
 internal static class DemoRegister
 {
-    public static RegisterSeed Of(DemoMode demo)
+    public static RegisterSeed Build(DemoMode demo)
     {
         var province = demo.Full ? DemoProvince.Full() : DemoProvince.Small();
         Func<IEnumerable<MemberRow>> members = demo.LivedIn ? () => DemoLastYear.Members(province) : province.Members;
@@ -43,8 +43,8 @@ internal static class DemoRegister
     )
     {
         if (!demo.LivedIn)
-            return demo.Full ? [] : DemoRatings.Of(province.Members());
-        var ratings = demo.Full ? DemoRatings.Of(province.Members(), years: 1) : DemoRatings.Of(province.Members());
+            return demo.Full ? [] : DemoRatings.Build(province.Members());
+        var ratings = demo.Full ? DemoRatings.Build(province.Members(), years: 1) : DemoRatings.Build(province.Members());
         return ratings.Where(rating =>
             rating.Record.From.Year != DemoRatings.LastYear || !DemoStory.Rates(rating.Member.Cell)
         );

@@ -44,7 +44,7 @@ internal static class DemoSeeding
         {
             if (demo.LivedIn)
                 await past.BeginAsync(cancel);
-            await register.WriteAsync(DemoRegister.Of(demo), cancel);
+            await register.WriteAsync(DemoRegister.Build(demo), cancel);
         }
         else if (!await past.IsUnfinishedAsync(cancel))
         {

@@ -33,7 +33,7 @@ internal sealed class DemoStories(
         foreach (var story in DemoStory.All.Where(story => story.OpenedDaysAgo >= daysLeft))
         {
             var storyCases = allCases
-                .Where(@case => DemoStory.Of(@case.Procedure, @case.Organisation) == story)
+                .Where(@case => DemoStory.Find(@case.Procedure, @case.Organisation) == story)
                 .ToArray();
             if (
                 storyCases.Length > 0
@@ -52,7 +52,7 @@ internal sealed class DemoStories(
     {
         if (referenceData.Current.Definitions.Latest(story.Procedure) is null)
         {
-            var administrator = ActingUser.Of(actor.Holder(Roles.Administrator, DemoProvince.Province));
+            var administrator = ActingUser.From(actor.Holder(Roles.Administrator, DemoProvince.Province));
             actor.LogIfRefused(
                 await switches.SwitchOnAsync(administrator, [story.Procedure], SwitchOrder, clock.Today),
                 story.Procedure

@@ -79,12 +79,12 @@ internal sealed record DemoStory(string Procedure, OrganisationId Organisation, 
         new(DemoDoor.Discipline, Discipline, JudgingCell),
     ];
 
-    public static DemoStory? Of(string procedure, OrganisationId organisation) =>
+    public static DemoStory? Find(string procedure, OrganisationId organisation) =>
         All.FirstOrDefault(story => story.Procedure == procedure && story.Organisation == organisation);
 
     /// <summary>Such a cell holds its first congress in the demo, so the register begins without one.</summary>
-    public static bool HoldsCongress(OrganisationId cell) => Of(Congress, cell) is not null;
+    public static bool HoldsCongress(OrganisationId cell) => Find(Congress, cell) is not null;
 
     /// <summary>Such a cell rates its members in the demo, so the register begins without their last rating.</summary>
-    public static bool Rates(OrganisationId cell) => Of(Rating, cell) is not null;
+    public static bool Rates(OrganisationId cell) => Find(Rating, cell) is not null;
 }

@@ -29,7 +29,7 @@ internal sealed class DemoTargets(
         var day = clock.FirstDay;
         var year = FigurePeriod.Year(day.Year);
         var secretary = tree.Holders(Roles.CommitteeSecretary, tree.Root, day)[0].Person;
-        var cells = (await members.CurrentAsync(cancel)).In(year).Cells;
+        var cells = (await members.CurrentAsync(cancel)).ForPeriod(year).Cells;
         var percent = demo.Full ? PercentInWholeProvince : PercentOfMembers;
         // a unit of the small demo admits too few people for last year's result to be judged
         FigurePeriod[] years = demo.Full ? [year.YearBefore, year] : [year];

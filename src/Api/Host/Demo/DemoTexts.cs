@@ -52,7 +52,7 @@ internal static class DemoTexts
     ];
 
     /// <summary>Returns null to use the workflow's example value.</summary>
-    public static string? Of(Field field, CaseState @case) =>
+    public static string? Find(Field field, CaseState @case) =>
         field.Type is not (FieldType.Text or FieldType.LongText)
             ? null
             : field.Id switch
@@ -84,7 +84,7 @@ internal static class DemoTexts
     {
         foreach (var row in rows.OfType<JsonObject>())
         foreach (var column in list.Fields)
-            if (row[column.Id]?.ToString() == Placeholder && Of(column, @case) is { } words)
+            if (row[column.Id]?.ToString() == Placeholder && Find(column, @case) is { } words)
                 row[column.Id] = words;
     }
 

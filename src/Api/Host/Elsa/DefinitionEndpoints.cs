@@ -64,7 +64,7 @@ internal static class DefinitionEndpoints
     private static async Task<IResult> GetRoot(string id, DefinitionCommands commands, HttpContext http) =>
         await commands.ByIdAsync(id) is { } found
             ? Json(Details(found)["root"]!.DeepClone())
-            : Problems.Of(Refusals.NotFound, http);
+            : Problems.Create(Refusals.NotFound, http);
 
     private static void MapCommands(RouteGroupBuilder definitions)
     {
@@ -91,10 +91,10 @@ internal static class DefinitionEndpoints
                 )
         );
         definitions.MapPost("{definitionId}/execute", (string definitionId, HttpContext http) =>
-            ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http)
+            ElsaProblems.Create(DefinitionRefusals.OpenedElsewhere, http)
         );
         definitions.MapPost("{definitionId}/dispatch", (string definitionId, HttpContext http) =>
-            ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http)
+            ElsaProblems.Create(DefinitionRefusals.OpenedElsewhere, http)
         );
         definitions.MapDelete(
             "{definitionId}",
@@ -114,7 +114,7 @@ internal static class DefinitionEndpoints
                     commands.PublishAsync(id, PublishReason, caller.Viewer)
                 );
                 return results.Refusal is { } refusal
-                    ? ElsaProblems.Of(refusal, caller.Http)
+                    ? ElsaProblems.Create(refusal, caller.Http)
                     : Results.Json(
                         new
                         {
@@ -199,7 +199,7 @@ internal static class DefinitionEndpoints
     {
         foreach (var id in ids ?? [])
             if (await delete(id) is { } refusal)
-                return ElsaProblems.Of(refusal, http);
+                return ElsaProblems.Create(refusal, http);
         return TypedResults.Ok<object>(new { deleted = ids?.Length ?? 0 });
     }
 
@@ -229,7 +229,7 @@ internal static class DefinitionEndpoints
             {
                 "VERSION" => Ordered(found, version => version.Version, isDescending),
                 "CREATED" or "CREATEDAT" => Ordered(found, version => version.CreatedAt.Milliseconds, isDescending),
-                _ => Ordered(found, version => Folded.Of(version.Name), isDescending),
+                _ => Ordered(found, version => Folded.Fold(version.Name), isDescending),
             },
         ];
         var size = pageSize is > 0 and <= 1000 ? pageSize.Value : all.Length;
@@ -254,7 +254,7 @@ internal static class DefinitionEndpoints
     )
     {
         if (await commands.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")) is not { } found)
-            return Problems.Of(Refusals.NotFound, http);
+            return Problems.Create(Refusals.NotFound, http);
         return TypedResults.File(ExportBytes(found), "application/json", FileName(found.Version));
     }
 
@@ -282,9 +282,9 @@ internal static class DefinitionEndpoints
     private static async Task<IResult> Import(Caller caller, DefinitionCommands commands, bool overwrite = false)
     {
         if (await BodyOfAsync(caller.Http) is not { } body)
-            return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
+            return ElsaProblems.Create(DefinitionRefusals.TooLarge, caller.Http);
         if (!IncomingDefinition.TryRead(body, imported: true, out var incoming, out var refusal))
-            return ElsaProblems.Of(refusal, caller.Http);
+            return ElsaProblems.Create(refusal, caller.Http);
         var notes = incoming.Notes();
         var idInFile = incoming.DefinitionId;
         var result = await commands.ImportAsync(incoming, SeenRevision(caller.Http), overwrite, caller.Viewer);
@@ -316,9 +316,9 @@ internal static class DefinitionEndpoints
     private static async Task<IResult> ImportFiles(Caller caller, DefinitionCommands commands, bool overwrite = false)
     {
         if (caller.Http.Request.ContentLength > IncomingDefinition.MaxBytes)
-            return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
+            return ElsaProblems.Create(DefinitionRefusals.TooLarge, caller.Http);
         if (!caller.Http.Request.HasFormContentType)
-            return ElsaProblems.Of(DefinitionRefusals.NotJson, caller.Http);
+            return ElsaProblems.Create(DefinitionRefusals.NotJson, caller.Http);
         var form = await caller.Http.Request.ReadFormAsync(
             new FormOptions { MultipartBodyLengthLimit = IncomingDefinition.MaxBytes },
             caller.Aborted
@@ -328,14 +328,14 @@ internal static class DefinitionEndpoints
         {
             await using var content = file.OpenReadStream();
             if (await IncomingDefinition.ReadBodyAsync(content, file.Length, caller.Aborted) is not { } json)
-                return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
+                return ElsaProblems.Create(DefinitionRefusals.TooLarge, caller.Http);
             if (!IncomingDefinition.TryRead(json, imported: true, out var incoming, out var refusal))
-                return ElsaProblems.Of(refusal, caller.Http);
+                return ElsaProblems.Create(refusal, caller.Http);
             definitions.Add(incoming);
         }
         foreach (var incoming in definitions)
             if ((await commands.ImportAsync(incoming, null, overwrite, caller.Viewer)).Refusal is { } refusal)
-                return ElsaProblems.Of(refusal, caller.Http);
+                return ElsaProblems.Create(refusal, caller.Http);
         return TypedResults.Ok<object>(new { count = definitions.Count });
     }
 
@@ -349,7 +349,7 @@ internal static class DefinitionEndpoints
     )
     {
         if (result.Stored is not { } stored)
-            return ElsaProblems.Of(result.Refusal!, http);
+            return ElsaProblems.Create(result.Refusal!, http);
         http.Response.Headers.ETag = ETagOf(stored);
         return Json((shape ?? Details)(stored));
     }
@@ -357,13 +357,13 @@ internal static class DefinitionEndpoints
     private static string ETagOf(StoredDefinition stored) => $"\"{stored.Version.Revision}\"";
 
     private static IResult NoContentOrProblem(Refusal? refusal, HttpContext http) =>
-        refusal is null ? TypedResults.NoContent() : ElsaProblems.Of(refusal, http);
+        refusal is null ? TypedResults.NoContent() : ElsaProblems.Create(refusal, http);
 
     private static IResult Activities(HttpContext http) =>
         http.JsonOrNotModified(Descriptors.Activities, Descriptors.ETag);
 
     private static IResult ResultOrNotFound(StoredDefinition? found, HttpContext http) =>
-        found is null ? Problems.Of(Refusals.NotFound, http) : Result(new(found, null), http);
+        found is null ? Problems.Create(Refusals.NotFound, http) : Result(new(found, null), http);
 
     internal static ContentHttpResult Json(JsonNode json) =>
         TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
@@ -373,10 +373,10 @@ internal static class DefinitionEndpoints
     {
         var request = await ReadAsync(caller.Http);
         if (request.IsRefused)
-            return ElsaProblems.Of(request.Refusal, caller.Http);
+            return ElsaProblems.Create(request.Refusal, caller.Http);
         var (model, publish) = request.Value;
         if (!IncomingDefinition.TryRead(model, imported: false, out var incoming, out var refusal))
-            return ElsaProblems.Of(refusal, caller.Http);
+            return ElsaProblems.Create(refusal, caller.Http);
         var saved = await commands.SaveAsync(incoming, SeenRevision(caller.Http), caller.Viewer);
         if (saved.Stored is { } draft && publish)
         {

@@ -70,9 +70,9 @@ internal static class DefinitionResponses
             ["state"] = version.State,
             ["savedAt"] = version.SavedAt.ToString(),
             ["savedBy"] = version.AuthorName,
-            ["topic"] = Topic.Of(Value.At(workflow.RootElement, "customProperties.procedure.topic").Print()).Id,
-            ["nameEn"] = Value.At(workflow.RootElement, "customProperties.procedure.en.name").Print(),
-            ["descriptionEn"] = Value.At(workflow.RootElement, "customProperties.procedure.en.description").Print(),
+            ["topic"] = Topic.Find(Value.GetValue(workflow.RootElement, "customProperties.procedure.topic").Print()).Id,
+            ["nameEn"] = Value.GetValue(workflow.RootElement, "customProperties.procedure.en.name").Print(),
+            ["descriptionEn"] = Value.GetValue(workflow.RootElement, "customProperties.procedure.en.description").Print(),
         };
     }
 

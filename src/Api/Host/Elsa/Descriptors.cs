@@ -15,7 +15,7 @@ internal static class Descriptors
     {
         JsonObject[] all =
         [
-            .. StepKinds.All.Select(Of),
+            .. StepKinds.All.Select(Build),
             BaseDescriptor(ElsaFormat.Flowchart, "Sơ đồ", isContainer: true),
             BaseDescriptor(ElsaFormat.NotFound, "Loại bước không có", isContainer: false),
         ];
@@ -24,7 +24,7 @@ internal static class Descriptors
         );
     }
 
-    private static JsonObject Of(StepKind kind)
+    private static JsonObject Build(StepKind kind)
     {
         var descriptor = BaseDescriptor(kind.TypeName, kind.Name.Vi, isContainer: false);
         descriptor["category"] = kind.Category;
@@ -41,7 +41,7 @@ internal static class Descriptors
             .. kind.DrawsOutcomes ? [PortLists.Descriptor()] : Array.Empty<JsonObject>(),
         ]);
         if (kind.DrawsOutcomes)
-            descriptor["constructionProperties"] = new JsonObject { [PortLists.Name] = PortLists.Of(kind, null) };
+            descriptor["constructionProperties"] = new JsonObject { [PortLists.Name] = PortLists.Build(kind, null) };
         descriptor["customProperties"] = new JsonObject
         {
             ["procedures"] = new JsonObject

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Elsa;
 /// </summary>
 internal static class ElsaProblems
 {
-    public static ProblemHttpResult Of(Refusal refusal, HttpContext http)
+    public static ProblemHttpResult Create(Refusal refusal, HttpContext http)
     {
         var language = http.Language();
         var errors = refusal.Errors.IsEmpty

@@ -106,9 +106,9 @@ internal static class InstanceEndpoints
                 "bulk-actions/delete/workflow-instances",
             }
         )
-            elsa.MapPost(route, (HttpContext http) => ElsaProblems.Of(ReadOnlyRefusal, http));
+            elsa.MapPost(route, (HttpContext http) => ElsaProblems.Create(ReadOnlyRefusal, http));
         elsa.MapDelete("workflow-instances/{id}", (string id, HttpContext http) =>
-            ElsaProblems.Of(ReadOnlyRefusal, http)
+            ElsaProblems.Create(ReadOnlyRefusal, http)
         );
     }
 

@@ -18,7 +18,7 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder finder, Cu
     public async Task ObserveInstanceAsync(string instanceId)
     {
         if (
-            await current.OfAsync(Context.User!) is not { Administrator: true } viewer
+            await current.FindAsync(Context.User!) is not { Administrator: true } viewer
             || await finder.FindAsync(instanceId, viewer.ForReads()) is null
         )
             return;

@@ -19,7 +19,7 @@ internal static class ApiAntiforgery
                     && !IsSafe(http.Request.Method)
                     && !await http.RequestServices.GetRequiredService<IAntiforgery>().IsRequestValidAsync(http)
                 )
-                    await Problems.Of(Problems.FormExpired, http).ExecuteAsync(http);
+                    await Problems.Create(Problems.FormExpired, http).ExecuteAsync(http);
                 else
                     await next(http);
             }

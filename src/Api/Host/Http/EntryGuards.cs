@@ -52,7 +52,7 @@ internal static class EntryGuards
     {
         const string Vi = "Hệ thống chỉ nhận kết nối được mã hóa (HTTPS).";
         const string En = "This system accepts only encrypted connections (HTTPS).";
-        if (PublicAddress.Of(configuration) is not { IsLoopback: false } address)
+        if (PublicAddress.Read(configuration) is not { IsLoopback: false } address)
             return new(
                 $"{Vi} Đề nghị báo người quản trị máy chủ.\n{PublicAddress.HowToSet.Vi}",
                 $"{En} Tell the server operator.\n{PublicAddress.HowToSet.En}"

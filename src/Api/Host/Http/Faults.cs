@@ -16,7 +16,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
     {
         if (exception is OperationCanceledException && http.RequestAborted.IsCancellationRequested)
             return true;
-        var refusal = RefusalOf(exception, BodyLimit.Of(http));
+        var refusal = RefusalOf(exception, BodyLimit.Find(http));
         if (refusal == Refusals.Unexpected || DatabaseFaults.IsUnavailable(exception))
             log.LogError(
                 exception,
@@ -27,7 +27,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
         // the request's own path is already that of the error page here
         if (!ApiCalls.IsApi(http.Features.Get<IExceptionHandlerPathFeature>()?.Path ?? http.Request.Path))
             return false;
-        await Problems.Of(refusal, http).ExecuteAsync(http);
+        await Problems.Create(refusal, http).ExecuteAsync(http);
         return true;
     }
 
@@ -88,7 +88,7 @@ public static class FaultRegistration
             api =>
                 api.UseStatusCodePages(status =>
                     Problems
-                        .Of(Problems.OfStatus(status.HttpContext), status.HttpContext)
+                        .Create(Problems.OfStatus(status.HttpContext), status.HttpContext)
                         .ExecuteAsync(status.HttpContext)
                 )
         );

@@ -31,7 +31,7 @@ internal static class Hosting
 
     public static void AddHost(this WebApplicationBuilder builder)
     {
-        var demo = DemoMode.Of(builder.Configuration);
+        var demo = DemoMode.Read(builder.Configuration);
         if (demo.On && builder.Configuration["Clock:Start"] is null or "")
             builder.Configuration["Clock:Start"] = DemoMode.DefaultStart;
         builder.Services.AddSingleton(demo);

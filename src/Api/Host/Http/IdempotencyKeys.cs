@@ -38,7 +38,7 @@ internal static class IdempotencyKeys
                 {
                     if (http.Request.Headers[Header].ToString().Length is 0 or > MaxKeyLength)
                     {
-                        await Problems.Of(UnusableKey, http).ExecuteAsync(http);
+                        await Problems.Create(UnusableKey, http).ExecuteAsync(http);
                         return;
                     }
                     http.Request.EnableBuffering();

@@ -26,7 +26,7 @@ internal sealed class AddressCommand(
     {
         if (line.Argument is not { } typed)
         {
-            var stored = PublicAddress.Of(configuration) is { IsLoopback: false } known ? known : null;
+            var stored = PublicAddress.Read(configuration) is { IsLoopback: false } known ? known : null;
             await output.WriteLineAsync(
                 stored?.ToString() ?? StartFaults.Bilingual(PublicAddress.HowToSet.Vi, PublicAddress.HowToSet.En)
             );

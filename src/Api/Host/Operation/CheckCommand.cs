@@ -18,7 +18,7 @@ internal sealed record CheckCommand(string Target)
     /// <summary>The day of the rules and of the rehearsal; null: today.</summary>
     public DateOnly? Day { get; init; }
 
-    public static CheckCommand Of(CommandLine line) =>
+    public static CheckCommand Parse(CommandLine line) =>
         new(line.Argument!) { IsStrict = line.Has(CommandList.Strict), Day = DayOf(line.ValueOf(CommandList.Day)) };
 
     public int Run(TextWriter output)
@@ -43,8 +43,8 @@ internal sealed record CheckCommand(string Target)
         var errors = report.Problems.Count(problem => problem.Severity == Severity.Error);
         var warnings = report.Problems.Count - errors;
         output.WriteLine(
-            $"Checked {Plural.Of(report.Procedures, "procedure")} and ran {Plural.Of(report.Scenarios, "scenario")}: "
-                + $"{Plural.Of(errors, "error")}, {Plural.Of(warnings, "warning")}."
+            $"Checked {Plural.Format(report.Procedures, "procedure")} and ran {Plural.Format(report.Scenarios, "scenario")}: "
+                + $"{Plural.Format(errors, "error")}, {Plural.Format(warnings, "warning")}."
         );
         return errors > 0 || (IsStrict && warnings > 0) ? Failed : Passed;
     }

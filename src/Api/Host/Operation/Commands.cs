@@ -152,7 +152,7 @@ internal static class Commands
             await encryption.ChangeKeyAsync();
         await services.GetRequiredService<RestoreCommands>().FinishAsync(line.File!, outcome);
         var exitCode = await services.VerifyAsync(output);
-        var report = RestoreReport.Of(outcome);
+        var report = RestoreReport.Describe(outcome);
         await output.WriteBilingualAsync(report.Vi, report.En);
         return exitCode;
     }

@@ -15,7 +15,7 @@ internal static class HealthCommands
         var ofInstallation = await services.GetRequiredService<Doctor>().CheckAsync();
         var ofSender = await services.GetRequiredService<SenderDomainChecks>().RunAsync();
         Check[] checks = [.. ofInstallation.Concat(ofSender).OrderByDescending(check => check.Urgency)];
-        var site = PublicAddress.Of(services.GetRequiredService<IConfiguration>())?.AbsoluteUri.TrimEnd('/');
+        var site = PublicAddress.Read(services.GetRequiredService<IConfiguration>())?.AbsoluteUri.TrimEnd('/');
         foreach (var check in checks)
         {
             await output.WriteLineAsync($"{MarkOf(check.Urgency), -5} {check.Id}: {check.State.Vi} / {check.State.En}");

@@ -14,7 +14,7 @@ internal static class ListeningAddresses
 
     public static void Check(IConfiguration configuration)
     {
-        foreach (var (setting, address) in Of(configuration))
+        foreach (var (setting, address) in List(configuration))
         {
             if (!TryRead(address, out var endPoint))
                 throw new ConfigurationFaultException(
@@ -32,7 +32,7 @@ internal static class ListeningAddresses
             $"Another program is using the port. Set a different one in urls (such as {Example}). {message}"
         );
 
-    private static IEnumerable<(string Setting, string Address)> Of(IConfiguration configuration)
+    private static IEnumerable<(string Setting, string Address)> List(IConfiguration configuration)
     {
         foreach (var address in Parts("urls"))
             yield return ("urls", address);

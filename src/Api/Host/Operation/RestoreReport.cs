@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>Tells the operator what became of numbers and accounts in a restore.</summary>
 internal static class RestoreReport
 {
-    public static Text Of(RestoreOutcome outcome) =>
+    public static Text Describe(RestoreOutcome outcome) =>
         outcome switch
         {
             { IsComplete: false } => new(

@@ -94,7 +94,7 @@ internal static class UpgradeCommands
         await using var storage = new ServiceCollection().AddStorage(configuration).BuildServiceProvider();
         await storage.RequireStorageAsync();
         var outcome = await storage.GetRequiredService<Restoration>().CarryOverAsync();
-        var report = outcome.IsComplete ? RestoreReport.Of(outcome) : RestoreReport.NothingToCarryOver;
+        var report = outcome.IsComplete ? RestoreReport.Describe(outcome) : RestoreReport.NothingToCarryOver;
         await output.WriteBilingualAsync(report.Vi, report.En);
         return outcome.IsComplete ? 0 : 1;
     }

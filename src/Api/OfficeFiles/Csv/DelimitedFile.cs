@@ -95,7 +95,7 @@ internal static class TextCell
         "#NUM!",
     ];
 
-    public static Cell Of(string text)
+    public static Cell Create(string text)
     {
         if (string.IsNullOrWhiteSpace(text))
             return default;

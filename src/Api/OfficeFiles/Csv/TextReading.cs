@@ -38,7 +38,7 @@ internal sealed record TextReading(string Id, Encoding Encoding, FontEncoding Fo
             Font == FontEncoding.Tcvn3
             && typed.Count(char.IsAsciiLetterUpper) > 2
             && !typed.Any(char.IsAsciiLetterLower);
-        return TextCell.Of(isInCapitals ? text.ToUpperInvariant() : text);
+        return TextCell.Create(isInCapitals ? text.ToUpperInvariant() : text);
     }
 
     private static Encoding CodePage(int number) => CodePagesEncodingProvider.Instance.GetEncoding(number)!;

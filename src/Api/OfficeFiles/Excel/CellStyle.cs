@@ -30,7 +30,7 @@ internal static class StyleSheet
     private static readonly string[] ReservedFills = ["none", "gray125"];
     private static readonly Dictionary<string, int> BuiltInFormats = new() { ["General"] = 0, ["@"] = 49 };
 
-    public static string Of(IReadOnlyList<CellStyle> styles)
+    public static string Build(IReadOnlyList<CellStyle> styles)
     {
         var formats = styles.Select(style => style.Format).Except(BuiltInFormats.Keys).ToList();
         var codes = formats.Select(

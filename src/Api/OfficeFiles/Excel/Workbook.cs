@@ -50,7 +50,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
             "xl/workbook.xml",
             $"""<workbook xmlns="{Namespace}" xmlns:r="{Relations}"><sheets>{tabs}</sheets><definedNames>{names}</definedNames></workbook>"""
         );
-        WritePart("xl/styles.xml", StyleSheet.Of(styles));
+        WritePart("xl/styles.xml", StyleSheet.Build(styles));
 
         var toSheets = ForSheets((_, n) => Relation($"sheet{n}", "worksheet", $"worksheets/sheet{n}.xml"));
         WriteRelations("xl/_rels/workbook.xml.rels", toSheets + Relation("styles", "styles", "styles.xml"));

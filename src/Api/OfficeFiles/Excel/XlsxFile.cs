@@ -101,7 +101,7 @@ internal sealed partial class XlsxFile : TableFile
             else if (xml.LocalName == "mergeCell" && ParseMerge(xml.GetAttribute("ref")) is { } merge)
                 sheetMerges.Add(merge);
             else if (xml.LocalName is "oddHeader" or "firstHeader")
-                headers[sheet] = header = $"{header} {text.Of(xml)}";
+                headers[sheet] = header = $"{header} {text.Read(xml)}";
             if (sheetMerges.Count > MaxMerges)
                 throw new UnreadableException(ReadRefusals.TooManyMerges);
             if (header.Length > XmlText.MaxLength)
@@ -149,7 +149,7 @@ internal sealed partial class XlsxFile : TableFile
         {
             if (xml.NodeType != XmlNodeType.Element || xml.LocalName is not ("v" or "is"))
                 continue;
-            var raw = text.Of(xml);
+            var raw = text.Read(xml);
             if (raw.IsWhiteSpace())
                 continue;
             if (type == 's')

@@ -31,7 +31,7 @@ internal sealed class XlsxStrings
         var text = new XmlText();
         while (xml.Read())
             if (xml.NodeType == XmlNodeType.Element && xml.LocalName == "si")
-                strings.Add(text.Of(xml));
+                strings.Add(text.Read(xml));
         return strings;
     }
 
@@ -55,7 +55,7 @@ internal sealed class XmlText
     private readonly char[] buffer = new char[MaxLength + 1];
 
     /// <summary>Returns all text in the element, without Japanese phonetic readings. The reader stops at the element's end.</summary>
-    public ReadOnlySpan<char> Of(XmlReader xml)
+    public ReadOnlySpan<char> Read(XmlReader xml)
     {
         if (xml.IsEmptyElement)
             return [];

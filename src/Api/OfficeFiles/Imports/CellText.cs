@@ -12,7 +12,7 @@ public static class CellText
         if (IsClean(text))
             return text;
         var clean = new StringBuilder(text.Length);
-        foreach (var letter in text.Normalize(NormalizationForm.FormC).Select(Spelling.Of))
+        foreach (var letter in text.Normalize(NormalizationForm.FormC).Select(Spelling.Normalize))
             if (char.IsWhiteSpace(letter) || letter == '\u00A0')
             {
                 if (clean.Length > 0 && clean[^1] != ' ')
@@ -43,7 +43,7 @@ public static class CellText
     public static string Key(string text)
     {
         var key = new StringBuilder(text.Length);
-        foreach (var letter in Folded.Of(text))
+        foreach (var letter in Folded.Fold(text))
         {
             if (!char.IsLetterOrDigit(letter))
             {

@@ -46,7 +46,7 @@ public sealed record SheetPlan(
 
     /// <summary>As <see cref="Text"/>, but a date is written out.</summary>
     public string Printed(in Cell cell, FontEncoding? font = null) =>
-        cell.Kind == CellKind.Day && DateParser.OfNumber(cell.Number, cell.Shown) is { } day
+        cell.Kind == CellKind.Day && DateParser.ParseNumber(cell.Number, cell.Shown) is { } day
             ? day.ToString()
             : Text(cell, font);
 }
@@ -139,10 +139,10 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             column.TwoDigits++;
         ImmutableArray<KnownDay>? days =
             cell.Kind == CellKind.Day
-                ? DateParser.OfNumber(cell.Number, cell.Shown) is { } known
+                ? DateParser.ParseNumber(cell.Number, cell.Shown) is { } known
                     ? [known]
                     : null
-                : DateParser.Of(text, today);
+                : DateParser.Parse(text, today);
         if (days is not [var day, ..])
         {
             if (cell.Kind == CellKind.Day || DateParser.MonthFirst(text, today) is null)

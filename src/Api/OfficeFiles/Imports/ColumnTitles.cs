@@ -162,7 +162,7 @@ internal static class ColumnTitles
     );
 
     /// <summary>Returns the field that a title means and the rank of the match. 0 is the best match.</summary>
-    public static (Field Field, int Rank) Of(string title, ListKind kind)
+    public static (Field Field, int Rank) Match(string title, ListKind kind)
     {
         var table = kind == ListKind.Members ? OfMembers : OfOrganisations;
         if (

@@ -27,7 +27,7 @@ internal static partial class DateParser
     /// <summary>Returns the dates in a cell, in their order. Null if the text is not a date.</summary>
     /// <param name="text">cleaned</param>
     /// <param name="today">a two-digit year that would be after this day means 19xx</param>
-    public static ImmutableArray<KnownDay>? Of(string text, DateOnly today)
+    public static ImmutableArray<KnownDay>? Parse(string text, DateOnly today)
     {
         if (text.Length > 100)
             return null;
@@ -48,7 +48,7 @@ internal static partial class DateParser
     /// <summary>
     /// Converts Excel's count of days since 1900. A year typed into a date cell looks like a day in 1905, and is read as that year.
     /// </summary>
-    public static KnownDay? OfNumber(double number, KnownPart shown = KnownPart.Day)
+    public static KnownDay? ParseNumber(double number, KnownPart shown = KnownPart.Day)
     {
         if (number is >= FirstYear and <= LastYear && number == Math.Floor(number))
             return new KnownDay(new DateOnly((int)number, 1, 1), KnownPart.Year);
@@ -86,8 +86,8 @@ internal static partial class DateParser
     public static bool IsNumeric(string text) => NumericDate().IsMatch(text);
 
     /// <summary>Returns the dates in a cell, read with the month first. Null if they are not valid dates in that order.</summary>
-    public static ImmutableArray<KnownDay>? OfMonthFirst(string text, DateOnly today) =>
-        Of(NumericDate().Replace(text, "${second}/${first}/${year}"), today);
+    public static ImmutableArray<KnownDay>? ParseMonthFirst(string text, DateOnly today) =>
+        Parse(NumericDate().Replace(text, "${second}/${first}/${year}"), today);
 
     [GeneratedRegex(
         "(?<![0-9])(?<first>[0-9]{1,2})[/.-](?<second>[0-9]{1,2})[/.-](?<year>[0-9]{2,4})",
@@ -169,7 +169,7 @@ internal static partial class DateParser
         {
             2 => Day(0, 0, Year((number, 2), today)),
             4 when number is >= FirstYear and <= LastYear => Day(0, 0, number),
-            4 or 5 => OfNumber(number),
+            4 or 5 => ParseNumber(number),
             6 => Day(number / 10_000, number / 100 % 100, Year((number % 100, 2), today), whole: true)
                 ?? Day(0, number / 10_000, number % 10_000, monthKnown: true),
             7 or 8 => Day(number / 1_000_000, number / 10_000 % 100, number % 10_000, whole: true)

@@ -14,8 +14,8 @@ public static class DayCells
     public static KnownDay? ReadKnown(Cell cell, DateOnly latest)
     {
         if (cell.Kind == CellKind.Day)
-            return DateParser.OfNumber(cell.Number, cell.Shown);
-        return DateParser.Of(cell.Text, latest) is [var typed] ? typed : null;
+            return DateParser.ParseNumber(cell.Number, cell.Shown);
+        return DateParser.Parse(cell.Text, latest) is [var typed] ? typed : null;
     }
 
     /// <summary>

@@ -15,7 +15,7 @@ public static class EncodingQuestion
 
     public static bool IsChoice(string answer) => TextReading.Find(answer) is not null;
 
-    internal static ReadQuestion Of(string path, ListKind kind)
+    internal static ReadQuestion Create(string path, ListKind kind)
     {
         TableFile[] files = [.. TextReading.Old.Select(reading => FileKinds.Open(path, "", reading))];
         var header = files.Select(file => NameTitle(file, kind)).FirstOrDefault(place => place is not null);
@@ -50,7 +50,7 @@ public static class EncodingQuestion
     {
         foreach (var row in file.Rows(0).Take(Headers.SearchedRows))
         foreach (var (column, title) in Texts(row).Index())
-            if (ColumnTitles.Of(title, kind).Field is Field.Name or Field.FamilyName)
+            if (ColumnTitles.Match(title, kind).Field is Field.Name or Field.FamilyName)
                 return (row.Number, column);
         return null;
     }

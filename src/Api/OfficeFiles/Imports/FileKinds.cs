@@ -18,10 +18,10 @@ internal static partial class FileKinds
             throw new UnreadableException(ReadRefusals.TooLarge);
         var head = Head(path);
         if (head.AsSpan().StartsWith("PK"u8))
-            return OfZip(path);
+            return OpenZip(path);
         // the container of Office before 2007; a workbook with a password is put into one as well
         if (head.AsSpan().StartsWith((ReadOnlySpan<byte>)[0xD0, 0xCF, 0x11, 0xE0]))
-            return OfContainer(path);
+            return OpenContainer(path);
         // Excel 4 and earlier wrote their records without a container
         if (head is [0x09, 0x00 or 0x02 or 0x04 or 0x08, ..])
             return new XlsFile(path);
@@ -55,7 +55,7 @@ internal static partial class FileKinds
     }
 
     /// <summary>ExcelDataReader gives one error for a locked .xlsx and for a Word file, so the names of their parts must tell.</summary>
-    private static XlsFile OfContainer(string path)
+    private static XlsFile OpenContainer(string path)
     {
         var content = File.ReadAllBytes(path);
         if (HasPart("EncryptedPackage"))
@@ -67,7 +67,7 @@ internal static partial class FileKinds
         bool HasPart(string name) => content.AsSpan().IndexOf(Encoding.Unicode.GetBytes(name)) >= 0;
     }
 
-    private static XlsxFile OfZip(string path)
+    private static XlsxFile OpenZip(string path)
     {
         using (var zip = ZipFile.OpenRead(path))
         {

@@ -89,43 +89,43 @@ public sealed class Findings
             PartialBirth,
             "partial-date",
             $"{PartialBirth.Times} người chỉ có năm sinh; giữ nguyên như vậy.",
-            $"{Plural.Of(PartialBirth.Times, "person has", "people have")} only a year of birth. This was left unchanged."
+            $"{Plural.Format(PartialBirth.Times, "person has", "people have")} only a year of birth. This was left unchanged."
         );
         Note(
             PartialJoin,
             "partial-join-date",
             $"{PartialJoin.Times} người chỉ có năm vào Đảng; giữ nguyên như vậy.",
-            $"{Plural.Of(PartialJoin.Times, "person has", "people have")} only a year of admission. This was left unchanged."
+            $"{Plural.Format(PartialJoin.Times, "person has", "people have")} only a year of admission. This was left unchanged."
         );
         Note(
             PersonalZeros,
             "zeros-restored",
             $"Đã thêm lại số 0 ở đầu cho {PersonalZeros.Times} số định danh.",
-            $"Leading zeros were restored in {Plural.Of(PersonalZeros.Times, "identity number")}."
+            $"Leading zeros were restored in {Plural.Format(PersonalZeros.Times, "identity number")}."
         );
         Note(
             CardZeros,
             "card-zeros-restored",
             $"Đã thêm lại số 0 ở đầu cho {CardZeros.Times} số thẻ đảng viên.",
-            $"Leading zeros were restored in {Plural.Of(CardZeros.Times, "card number")}."
+            $"Leading zeros were restored in {Plural.Format(CardZeros.Times, "card number")}."
         );
         Note(
             CutNumbers,
             "number-cut",
             $"Excel đã rút gọn {CutNumbers.Times} số; những số này không dùng được. Định dạng cột là Văn bản rồi chép lại.",
-            $"Excel truncated {Plural.Of(CutNumbers.Times, "number")}, which cannot be used. Format the column as Text and copy the data again."
+            $"Excel truncated {Plural.Format(CutNumbers.Times, "number")}, which cannot be used. Format the column as Text and copy the data again."
         );
         Note(
             OldCards,
             "old-card",
             $"{OldCards.Times} người có số chứng minh nhân dân cũ (9 số); không dùng được.",
-            $"{Plural.Of(OldCards.Times, "person has", "people have")} an old 9-digit identity card number, which cannot be used."
+            $"{Plural.Format(OldCards.Times, "person has", "people have")} an old 9-digit identity card number, which cannot be used."
         );
         Note(
             FormulaErrors,
             "formula-error",
             $"{FormulaErrors.Times} ô công thức bị lỗi được coi là trống: {FormulaErrors.First}.",
-            $"{Plural.Of(FormulaErrors.Times, "formula error was", "formula errors were")} treated as blank: {FormulaErrors.First}."
+            $"{Plural.Format(FormulaErrors.Times, "formula error was", "formula errors were")} treated as blank: {FormulaErrors.First}."
         );
         Note(
             Duplicates,
@@ -133,19 +133,19 @@ public sealed class Findings
             Duplicates.Times == 1
                 ? $"{Duplicates.First}; chỉ tính một lần."
                 : $"{Duplicates.First}, và {Duplicates.Times - 1} dòng khác cũng lặp lại; chỉ tính một lần.",
-            $"{Plural.Of(Duplicates.Times, "duplicate row was", "duplicate rows were")} ignored."
+            $"{Plural.Format(Duplicates.Times, "duplicate row was", "duplicate rows were")} ignored."
         );
         Note(
             NumberWrong,
             "number-and-birth",
             $"Số định danh không khớp năm sinh hoặc giới tính ở {NumberWrong.Times} dòng: {mismatches}.",
-            $"The identity number does not match the year of birth or sex in {Plural.Of(NumberWrong.Times, "row")}: {mismatches}."
+            $"The identity number does not match the year of birth or sex in {Plural.Format(NumberWrong.Times, "row")}: {mismatches}."
         );
         Note(
             Provisional,
             "provisional-codes",
             $"Tệp không có mã tổ chức đảng; đã đặt mã tạm cho {Provisional.Times} tổ chức.",
-            $"The file has no codes. Provisional codes were assigned to {Plural.Of(Provisional.Times, "organisation")}."
+            $"The file has no codes. Provisional codes were assigned to {Plural.Format(Provisional.Times, "organisation")}."
         );
         return notes.ToImmutable();
     }

@@ -38,13 +38,13 @@ internal static class OldFonts
 
     public static string Decode(string text, FontEncoding letters) =>
         letters == FontEncoding.Unicode || !MayBeOld(text) ? text
-        : letters == FontEncoding.Tcvn3 ? OfTcvn3(text)
-        : OfVni(text);
+        : letters == FontEncoding.Tcvn3 ? DecodeTcvn3(text)
+        : DecodeVni(text);
 
     /// <summary>
     /// Detects the font encoding of names when the title does not reveal it. It looks for characters that no Vietnamese name has.
     /// </summary>
-    public static FontEncoding Of(IReadOnlyCollection<string> names)
+    public static FontEncoding Detect(IReadOnlyCollection<string> names)
     {
         var tcvn3 = names.Count(name => name.AsSpan().ContainsAny(OnlyTcvn3));
         var vni = names.Count(name =>
@@ -77,14 +77,14 @@ internal static class OldFonts
         return false;
     }
 
-    private static string OfTcvn3(string text) => string.Create(text.Length, text, static (decoded, typed) =>
+    private static string DecodeTcvn3(string text) => string.Create(text.Length, text, static (decoded, typed) =>
         {
             for (var i = 0; i < typed.Length; i++)
                 decoded[i] = Tcvn3.GetValueOrDefault(typed[i], typed[i]);
         });
 
     // capitals follow the same rule: the first character decides whether the letter is a capital
-    private static string OfVni(string text)
+    private static string DecodeVni(string text)
     {
         var decoded = new StringBuilder(text.Length);
         for (var i = 0; i < text.Length; i++)

@@ -52,7 +52,7 @@ internal static class Headers
             )
                 foreach (var encoding in (FontEncoding[])[FontEncoding.Unicode, FontEncoding.Tcvn3, FontEncoding.Vni])
                     if (
-                        Of(rows, first, last, kind, encoding, context.Answers) is var found
+                        Read(rows, first, last, kind, encoding, context.Answers) is var found
                         && (best is null || (found.HasName, found.Known).CompareTo((best.HasName, best.Known)) > 0)
                         && (chosen is not null || found.Known >= NeededTitles)
                     )
@@ -61,7 +61,7 @@ internal static class Headers
         return best;
     }
 
-    private static Header Of(
+    private static Header Read(
         IReadOnlyList<TableFileRow> rows,
         int first,
         int last,
@@ -85,7 +85,7 @@ internal static class Headers
             var proposed = ColumnMeanings.Propose(title, kind);
             var answer = answers.GetValueOrDefault(column.Id);
             var isAnswered = answer is not null && ColumnMeanings.ChoicesFor(kind).Any(choice => choice.Id == answer);
-            var isRemark = ColumnTitles.Of(title, kind).Field == Field.Remark;
+            var isRemark = ColumnTitles.Match(title, kind).Field == Field.Remark;
             if (proposed is not null || isRemark || isAnswered && title.Length > 0)
                 known++;
             if (isAnswered)

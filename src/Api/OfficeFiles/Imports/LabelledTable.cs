@@ -60,7 +60,7 @@ public sealed class LabelledTable
             [
                 .. titled
                     .Where(title =>
-                        !own.Contains(title.Key) && ColumnTitles.Of(title.Key, ListKind.Members).Field == field
+                        !own.Contains(title.Key) && ColumnTitles.Match(title.Key, ListKind.Members).Field == field
                     )
                     .SelectMany(title => title),
             ];
@@ -71,7 +71,7 @@ public sealed class LabelledTable
         from column in Enumerable.Range(0, rows.Max(row => row.Width)).Except(FoundColumns)
         where column != givenName?.Column && rows.Any(row => row[column].Text.Length > 0)
         let title = TextOf(header[column])
-        where ColumnTitles.Of(title, ListKind.Members).Field != Field.Order
+        where ColumnTitles.Match(title, ListKind.Members).Field != Field.Order
         select title is "" ? XlsxFile.ColumnLetters(column) : string.Concat(title.Take(MaxTitleLength));
 
     /// <summary>The numbers that the rows have in the file.</summary>
@@ -203,7 +203,7 @@ public sealed class LabelledTable
                 rows.Add(row.Copy());
             followsHeader = false;
             if (rows.Count > maxRows)
-                throw Unreadable($"Tệp có hơn {maxRows} dòng.", $"The file has more than {Plural.Of(maxRows, "row")}.");
+                throw Unreadable($"Tệp có hơn {maxRows} dòng.", $"The file has more than {Plural.Format(maxRows, "row")}.");
         }
         if (SecrecyMarks.AreInTitles([.. titles, source.PageHeader(sheet)]))
             throw new UnreadableException(SecrecyMarks.Refusal);

@@ -77,7 +77,7 @@ internal sealed class ListFile : IListFile
     }
 
     private static SheetValue Value(in Cell cell, FontEncoding font) =>
-        cell.Kind == CellKind.Day && DateParser.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day
+        cell.Kind == CellKind.Day && DateParser.ParseNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day
             ? (SheetValue)(KnownDay?)day
             : OldFonts.Decode(cell.Text, font);
 
@@ -99,7 +99,7 @@ internal sealed class ListFile : IListFile
         if (Outline.Kind == ListKind.Organisations)
             return head;
         var surveys = scans.Select(scan => scan.Survey!);
-        var questions = Questions.Of([.. surveys], plans, found, names, context.Answers, marksFullMembers);
+        var questions = Questions.List([.. surveys], plans, found, names, context.Answers, marksFullMembers);
         if (Outline.NewCells.IsEmpty && found.MissingCells.Question(context, names) is { } create)
             questions = questions.Insert(0, create);
         return head with { Questions = [.. Outline.Questions, .. questions] };

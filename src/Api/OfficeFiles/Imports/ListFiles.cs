@@ -42,7 +42,7 @@ public static class ListFiles
         }
         catch (DecoderFallbackException)
         {
-            return new RefusedFile(kind, ReadRefusals.NotUnicode, question: EncodingQuestion.Of(path, kind));
+            return new RefusedFile(kind, ReadRefusals.NotUnicode, question: EncodingQuestion.Create(path, kind));
         }
     }
 }

@@ -72,9 +72,9 @@ internal sealed class MemberReader(
     {
         if (line.Skipped is not null || line.BirthDate is null || line.Name.Length == 0)
             return line;
-        if (!seen.TryGetValue(MemberLineHash.Of(line), out var before))
+        if (!seen.TryGetValue(MemberLineHash.Compute(line), out var before))
         {
-            seen[MemberLineHash.Of(line)] = line.At;
+            seen[MemberLineHash.Compute(line)] = line.At;
             return line;
         }
         findings.Duplicates.Add(
@@ -106,7 +106,7 @@ internal sealed class MergedCells(ILookup<int, Merge> merges)
 /// <summary>Hashes the content of a line with FNV-1a, to detect duplicate rows without keeping the rows.</summary>
 internal static class MemberLineHash
 {
-    public static ulong Of(MemberLine line)
+    public static ulong Compute(MemberLine line)
     {
         var hash = 14695981039346656037UL;
         Add(ref hash, line.Name);

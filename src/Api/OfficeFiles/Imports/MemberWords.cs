@@ -112,7 +112,7 @@ internal static class MemberWords
     /// <param name="roles">the existing roles, which are matched by name</param>
     public static (string Role, PostLevel Level)? Post(string text, Roles roles)
     {
-        foreach (var title in PartyTitle.In(text))
+        foreach (var title in PartyTitle.Parse(text))
         {
             var key = title.Key.Replace("ubkt", "uy ban kiem tra", StringComparison.Ordinal);
             // in "Bí thư Đảng ủy xã Mẫu" the organisation follows the post

@@ -50,7 +50,7 @@ public sealed partial class MissingCells
             QuestionId,
             new(
                 $"Sổ chưa có {cells.Count} chi bộ mà tệp ghi (số người): {list}. Lập luôn khi ghi?",
-                $"The register lacks {Plural.Of(cells.Count, "cell")} that the file names (with the number of people): {list}. Create them with the import?"
+                $"The register lacks {Plural.Format(cells.Count, "cell")} that the file names (with the number of people): {list}. Create them with the import?"
             ),
             [new(DoNotCreate, new("Không lập", "No")), .. ways]
         );

@@ -56,8 +56,8 @@ internal static class OrganisationRowReader
         if (Text(Field.Founded) is { } day)
         {
             founded = (
-                CellOf(Field.Founded).Kind == CellKind.Day ? DateParser.OfNumber(CellOf(Field.Founded).Number)
-                : DateParser.Of(day, today) is [var parsed] ? parsed
+                CellOf(Field.Founded).Kind == CellKind.Day ? DateParser.ParseNumber(CellOf(Field.Founded).Number)
+                : DateParser.Parse(day, today) is [var parsed] ? parsed
                 : null
             )?.First;
             if (founded is null)

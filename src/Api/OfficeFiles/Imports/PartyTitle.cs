@@ -23,7 +23,7 @@ public sealed partial record PartyTitle(string Words)
     public string Key { get; } = CellText.Key(Words);
 
     /// <summary>Splits a cell into its titles. Words that say "no post" are left out.</summary>
-    public static IEnumerable<PartyTitle> In(string cell) =>
+    public static IEnumerable<PartyTitle> Parse(string cell) =>
         Separator()
             .Split(cell)
             .SelectMany(SplitLines)

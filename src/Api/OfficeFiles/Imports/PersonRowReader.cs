@@ -365,7 +365,7 @@ internal sealed class PersonRowReader(
         var cell = Cell(field);
         if (cell.Kind == CellKind.Day)
         {
-            if (DateParser.OfNumber(cell.Number, cell.Shown) is { } day)
+            if (DateParser.ParseNumber(cell.Number, cell.Shown) is { } day)
                 return
                 [
                     swapsDayAndMonth && plan.SwappedColumns.Contains(header[field])
@@ -384,10 +384,10 @@ internal sealed class PersonRowReader(
         else if (
             swapsDayAndMonth
             && plan.MonthFirst.Contains(header[field])
-            && DateParser.OfMonthFirst(text, context.Today) is { } exchanged
+            && DateParser.ParseMonthFirst(text, context.Today) is { } exchanged
         )
             return exchanged.Sort((a, b) => a.First.CompareTo(b.First));
-        else if (DateParser.Of(text, context.Today) is { } days)
+        else if (DateParser.Parse(text, context.Today) is { } days)
             return days.Sort((a, b) => a.First.CompareTo(b.First));
         AddFault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is not a valid date.");
         return [];

@@ -20,7 +20,7 @@ public static class Questions
         Age = "age",
         Each = "each";
 
-    public static ImmutableArray<ReadQuestion> Of(
+    public static ImmutableArray<ReadQuestion> List(
         IReadOnlyCollection<ColumnSurvey> surveys,
         IReadOnlyCollection<SheetPlan> plans,
         Findings findings,
@@ -49,7 +49,7 @@ public static class Questions
             Ask(
                 DayMonth,
                 $"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {swapped}?",
-                $"Excel may have swapped the day and month in {Plural.Of(cells, "date")}. Was {name} {en} {day} or {swapped}?",
+                $"Excel may have swapped the day and month in {Plural.Format(cells, "date")}. Was {name} {en} {day} or {swapped}?",
                 [
                     new(Exchange, new Text("Đảo lại", "Swap them back")),
                     new(Keep, new Text("Giữ nguyên", "Leave unchanged")),
@@ -60,7 +60,7 @@ public static class Questions
             Ask(
                 HiddenRows,
                 $"Tệp có {findings.Hidden.Times} dòng đang ẩn. Lấy cả những dòng này?",
-                $"The file has {Plural.Of(findings.Hidden.Times, "hidden row")}. Include hidden rows?",
+                $"The file has {Plural.Format(findings.Hidden.Times, "hidden row")}. Include hidden rows?",
                 [new(Take, new Text("Lấy cả", "Include")), new(Skip, new Text("Bỏ qua", "Skip"))]
             );
         if (plans.Any(plan => plan.TwoDigitColumns.Count > 0))
@@ -76,7 +76,7 @@ public static class Questions
             Ask(
                 CellAmbiguous + key,
                 $"Có {cells.Length} chi bộ tên “{cell}”. {people} người thuộc chi bộ nào?",
-                $"{cells.Length} cells are called “{cell}”. Which one should be used for {Plural.Of(people, "person", "people")}?",
+                $"{cells.Length} cells are called “{cell}”. Which one should be used for {Plural.Format(people, "person", "people")}?",
                 [
                     new(Each, new Text("Chọn cho từng người", "Choose for each person")),
                     .. cells.Select(candidate => new ReadChoice(
@@ -90,7 +90,7 @@ public static class Questions
                 OfficialUnknown,
                 $"Tệp không ghi ai đã chính thức. Coi người vào Đảng trên 12 tháng là chính thức, {findings.Probationers} người còn lại là dự bị?",
                 "No one is marked as a full member. Treat those who joined over 12 months ago as full members, "
-                    + $"and the other {Plural.Of(findings.Probationers, "person", "people")} as probationary?",
+                    + $"and the other {Plural.Format(findings.Probationers, "person", "people")} as probationary?",
                 [new(ByTime, new Text("Đồng ý", "Yes")), new(Leave, new Text("Không, để trống", "No, leave blank"))]
             );
         foreach (var raised in (FrequentQuestions[])[findings.Fonts, findings.Statuses, findings.Titles])

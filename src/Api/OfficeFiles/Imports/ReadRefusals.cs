@@ -109,7 +109,7 @@ public static class ReadRefusals
         new(
             "column-sorted",
             $"Số định danh và năm sinh không khớp ở {wrong}/{all} dòng: có lẽ một cột đã bị sắp xếp riêng. Đề nghị xem lại tệp.",
-            $"Identity numbers and years of birth do not match in {Numbers.Of(wrong).En} of {Plural.Of(all, "row")}. "
+            $"Identity numbers and years of birth do not match in {Numbers.Format(wrong).En} of {Plural.Format(all, "row")}. "
                 + "One column may have been sorted separately. Check the file."
         );
 }

@@ -73,7 +73,7 @@ internal sealed class SheetScan
                 return;
             var below = top.Where(row => row.Number > header.LastRow).ToList();
             if (encoding == FontEncoding.Unicode && header.HasName)
-                encoding = OldFonts.Of([
+                encoding = OldFonts.Detect([
                     .. below
                         .Select(row =>
                             row[header[Field.Name] >= 0 ? header[Field.Name] : header[Field.FamilyName]].Text

@@ -46,7 +46,7 @@ internal static partial class TitleRows
         foreach (var text in texts)
             if (
                 Until().Match(text) is { Success: true } found
-                && DateParser.Of(found.Groups[1].Value.Trim(' ', '.', ',', ';', '-', '/'), today)
+                && DateParser.Parse(found.Groups[1].Value.Trim(' ', '.', ',', ';', '-', '/'), today)
                     is [{ Part: KnownPart.Day } day]
                 && day.First <= today
             )

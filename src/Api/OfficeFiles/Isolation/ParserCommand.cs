@@ -30,7 +30,7 @@ public static class ParserCommand
         catch (Exception thrown)
 #pragma warning restore CA1031
         {
-            output.Write(JsonSerializer.SerializeToUtf8Bytes(ParserFailure.Of(thrown), ParserProcess.Json));
+            output.Write(JsonSerializer.SerializeToUtf8Bytes(ParserFailure.From(thrown), ParserProcess.Json));
             return Thrown;
         }
     }

@@ -5,7 +5,7 @@ namespace Procedures.Api.OfficeFiles.Isolation;
 /// <param name="IsOverLimit">the job needed too much time or memory, so the file may be sound</param>
 public sealed record ParserFailure(string Cause, bool IsOverLimit = false)
 {
-    internal static ParserFailure Of(Exception thrown)
+    internal static ParserFailure From(Exception thrown)
     {
         var first = thrown.GetBaseException();
         return new($"{first.GetType()}{Environment.NewLine}{first.StackTrace}", first is OutOfMemoryException);

@@ -15,15 +15,15 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     /// <summary>A taller row may go on over the end of a page, and a taller head is not repeated.</summary>
     private double TallestRow => pageHeight / 2;
 
-    public IEnumerable<Strip> Of(Block block, double width) =>
+    public IEnumerable<Strip> LayOut(Block block, double width) =>
         block.Element switch
         {
-            W.Paragraph paragraph => paragraphs.Of(paragraph, width),
-            W.Table table => OfTable(table, block.Rows ?? table.Elements<W.TableRow>()),
+            W.Paragraph paragraph => paragraphs.LayOut(paragraph, width),
+            W.Table table => LayOutTable(table, block.Rows ?? table.Elements<W.TableRow>()),
             _ => [],
         };
 
-    private IEnumerable<Strip> OfTable(W.Table table, IEnumerable<W.TableRow> tableRows)
+    private IEnumerable<Strip> LayOutTable(W.Table table, IEnumerable<W.TableRow> tableRows)
     {
         var hasBorders = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.BorderedTable;
         var rows = tableRows
@@ -53,7 +53,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
         {
             var properties = cell.TableCellProperties!;
             var width = int.Parse(properties.TableCellWidth!.Width!.Value!, CultureInfo.InvariantCulture);
-            var lines = cell.ChildElements.SelectMany(child => Of(new Block(child), width - 2 * padding));
+            var lines = cell.ChildElements.SelectMany(child => LayOut(new Block(child), width - 2 * padding));
             cells.Add(
                 new(
                     left,

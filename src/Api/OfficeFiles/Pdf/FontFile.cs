@@ -40,9 +40,9 @@ internal sealed class FontFile
     /// <summary>How far an upright stroke leans to the right for each unit of height.</summary>
     public double Slant => -Math.Tan(double.DegreesToRadians(tables.Value.TableRegister.PostScriptTable.ItalicAngle));
 
-    public static FontFile Of(XFont font) => Of(font.FontFamily.Name, font.Bold, font.Italic);
+    public static FontFile Get(XFont font) => Get(font.FontFamily.Name, font.Bold, font.Italic);
 
-    public static FontFile Of(string family, bool bold, bool italic) =>
+    public static FontFile Get(string family, bool bold, bool italic) =>
         (family, bold, italic) switch
         {
             (SignFamily, _, _) => Signs,

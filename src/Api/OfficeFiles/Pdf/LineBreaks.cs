@@ -19,7 +19,7 @@ internal static class LineBreaks
 {
     /// <param name="indent">of the first line</param>
     /// <returns>at least one line</returns>
-    public static IEnumerable<TextLine> Of(IEnumerable<Piece> pieces, double width, double indent, Typeface typeface)
+    public static IEnumerable<TextLine> Break(IEnumerable<Piece> pieces, double width, double indent, Typeface typeface)
     {
         var line = new List<Piece>();
         var used = indent;
@@ -67,7 +67,7 @@ internal static class LineBreaks
         if (word.Sum(piece => piece.Width) <= width)
             return [word];
         return from piece in word
-            from letter in PrintedLetters.Of(piece.Text)
+            from letter in PrintedLetters.Split(piece.Text)
             select new List<Piece> { piece with { Text = letter, Width = typeface.WidthOf(letter, piece.Font) } };
     }
 }

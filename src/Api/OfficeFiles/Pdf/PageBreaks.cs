@@ -5,7 +5,7 @@ internal static class PageBreaks
 {
     /// <param name="height">the room between the margins</param>
     /// <returns>at least one page</returns>
-    public static List<List<Strip>> Of(List<Strip> strips, double height)
+    public static List<List<Strip>> Break(List<Strip> strips, double height)
     {
         var pages = new List<List<Strip>>();
         var start = 0;

@@ -16,7 +16,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
 
     private readonly Dictionary<int, int> itemsOfList = [];
 
-    public IEnumerable<Strip> Of(W.Paragraph paragraph, double width)
+    public IEnumerable<Strip> LayOut(W.Paragraph paragraph, double width)
     {
         var properties = paragraph.ParagraphProperties!;
         var style = WordStyles.StyleOf(properties.ParagraphStyleId?.Val?.Value ?? WordStyles.Body);
@@ -27,7 +27,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
         }
         var room = width - style.Left - style.Right;
         var pieces = paragraph.Descendants<W.Run>().SelectMany(run => PiecesOf(run, style));
-        var lines = LineBreaks.Of(pieces, room, style.FirstLine, typeface).ToList();
+        var lines = LineBreaks.Break(pieces, room, style.FirstLine, typeface).ToList();
         var staysWithNext = style.StaysWithNext || properties.KeepNext is not null;
         foreach (var (at, line) in lines.Index())
         {

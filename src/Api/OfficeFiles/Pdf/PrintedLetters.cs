@@ -30,7 +30,7 @@ public static class PrintedLetters
             var line = string.Join(' ', words);
             if (FontFile.Regular.Prints(line) && line.IsNormalized())
                 continue;
-            var letters = Of(line).ToList();
+            var letters = Split(line).ToList();
             foreach (var (at, letter) in letters.Index())
                 if (IsMissing(letter) && !missing.ContainsKey(letter))
                     missing[letter] = new(letter, Around(letters, at));
@@ -42,7 +42,7 @@ public static class PrintedLetters
     /// Splits a text into letters, each with its accents. It joins a letter with its accents where Unicode can, so that a search finds it.
     /// What has no ink of its own is left out.
     /// </summary>
-    internal static IEnumerable<string> Of(string text)
+    internal static IEnumerable<string> Split(string text)
     {
         var visible = string.Concat(text.EnumerateRunes().Where(HasInk)).Normalize();
         var letters = StringInfo.GetTextElementEnumerator(visible);

@@ -26,10 +26,10 @@ internal sealed record TextMark(double X, double Y, string Text, XFont Font) : M
         var word = Convert.ToHexString(Encoding.BigEndianUnicode.GetBytes(Text));
         content.Append("/Span<</ActualText<FEFF").Append(word).Append(">>>BDC\n");
         var origin = Start;
-        foreach (var letter in PrintedLetters.Of(Text))
+        foreach (var letter in PrintedLetters.Split(Text))
         {
             Draw(page, letter[..1], origin);
-            foreach (var (accent, right, up) in Accents.On(letter, FontFile.Of(Font)))
+            foreach (var (accent, right, up) in Accents.On(letter, FontFile.Get(Font)))
                 Draw(page, $"{accent}", origin + new XVector(right, -up) * Font.Size);
             origin.X += page.MeasureString(letter, Font).Width;
         }

@@ -32,7 +32,7 @@ internal sealed class Typeface : IDisposable
     {
         var part = new StringBuilder();
         var fontOfPart = font;
-        foreach (var letter in PrintedLetters.Of(word))
+        foreach (var letter in PrintedLetters.Split(word))
         {
             var fontOfLetter = FontWith(letter, font);
             if (part.Length > 0 && (fontOfLetter ?? font) != fontOfPart)
@@ -51,7 +51,7 @@ internal sealed class Typeface : IDisposable
 
     private XFont? FontWith(string letter, XFont wanted)
     {
-        if (FontFile.Of(wanted).Prints(letter))
+        if (FontFile.Get(wanted).Prints(letter))
             return wanted;
         if (FontFile.Regular.Prints(letter))
             return Font(FontFile.TextFamily, wanted.Size, XFontStyleEx.Regular);
@@ -68,7 +68,7 @@ internal sealed class Typeface : IDisposable
     private sealed class EmbeddedFonts : IFontResolver
     {
         public FontResolverInfo ResolveTypeface(string familyName, bool bold, bool italic) =>
-            new(FontFile.Of(familyName, bold, italic).Name);
+            new(FontFile.Get(familyName, bold, italic).Name);
 
         public byte[] GetFont(string faceName) => FontFile.Read(faceName);
     }

@@ -16,13 +16,13 @@ public static partial class SecrecyMarks
     );
 
     /// <summary>The refusal beside the field of a form.</summary>
-    public static Refusal RefusalAt(string field) => Refusal.At(field, Refusal.Code, Refusal.Sentence);
+    public static Refusal RefusalAt(string field) => Refusal.ForField(field, Refusal.Code, Refusal.Sentence);
 
     /// <summary>Whether a text that stands by itself is a mark. The end of a sentence is none: it has punctuation, or begins in lower case.</summary>
     internal static bool IsMark(string text)
     {
         var letters = string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)));
-        return letters.Length <= MaxLength && Mark().IsMatch(Spelling.Of(letters));
+        return letters.Length <= MaxLength && Mark().IsMatch(Spelling.Normalize(letters));
     }
 
     /// <summary>The titles of a table are no sentences, so a mark also counts at their end. The "mật" in "bảo mật" does not.</summary>

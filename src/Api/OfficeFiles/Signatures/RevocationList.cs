@@ -26,12 +26,12 @@ public sealed class RevocationList
                 .GetInstance(entry.GetExtensionValue(X509Extensions.ReasonCode)?.GetOctets())
                 ?.IntValueExact;
             if (reason != CrlReason.RemoveFromCrl)
-                entries[entry.SerialNumber] = new(InUtc(entry.RevocationDate), reason == CrlReason.CertificateHold);
+                entries[entry.SerialNumber] = new(ToUtc(entry.RevocationDate), reason == CrlReason.CertificateHold);
         }
     }
 
     /// <summary>When the next list is due. A list that does not say so is never current.</summary>
-    public DateTimeOffset ExpiresAt => InUtc(crl.NextUpdate ?? crl.ThisUpdate);
+    public DateTimeOffset ExpiresAt => ToUtc(crl.NextUpdate ?? crl.ThisUpdate);
 
     /// <summary>Such a list has only the changes since a whole list.</summary>
     public bool IsDelta => crl.GetExtensionValue(X509Extensions.DeltaCrlIndicator) is not null;
@@ -48,10 +48,10 @@ public sealed class RevocationList
     /// <summary>The list in DER.</summary>
     public byte[] Encoded => crl.GetEncoded();
 
-    internal DateTimeOffset IssuedAt => InUtc(crl.ThisUpdate);
+    internal DateTimeOffset IssuedAt => ToUtc(crl.ThisUpdate);
 
     /// <summary>The lists of a PEM or DER file. Empty: the file holds none that can be read.</summary>
-    public static IReadOnlyList<RevocationList> In(byte[] file)
+    public static IReadOnlyList<RevocationList> Read(byte[] file)
     {
         try
         {
@@ -88,7 +88,7 @@ public sealed class RevocationList
     /// <summary>Whether the list is current, and would name this signer's certificate if it were revoked.</summary>
     internal bool Covers(X509Certificate2 certificate, DateTimeOffset now)
     {
-        var isCurrent = crl.NextUpdate is { } next && now <= InUtc(next);
+        var isCurrent = crl.NextUpdate is { } next && now <= ToUtc(next);
         // an authority takes expired certificates off its list
         var isInTime = crl.ThisUpdate <= certificate.NotAfter.ToUniversalTime();
         return isCurrent && isInTime && !IsDelta && IsInScope(certificate);
@@ -107,7 +107,7 @@ public sealed class RevocationList
         return namesOfPart.GetNames().Any(name => namedByCertificate.AsSpan().IndexOf(name.GetDerEncoded()) >= 0);
     }
 
-    private static DateTimeOffset InUtc(DateTime time) => new(time.Ticks, TimeSpan.Zero);
+    private static DateTimeOffset ToUtc(DateTime time) => new(time.Ticks, TimeSpan.Zero);
 
     /// <param name="IsOnHold">the certificate is only suspended, so a later list may leave it out again</param>
     internal sealed record Entry(DateTimeOffset RevokedAt, bool IsOnHold);

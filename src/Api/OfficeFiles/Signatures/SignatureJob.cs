@@ -23,7 +23,7 @@ public sealed record SignatureJob(
     {
         var authorities = new TrustedAuthorities(
             [.. Certificates.Select(encoded => X509CertificateLoader.LoadCertificate(encoded))],
-            [.. Lists.SelectMany(RevocationList.In)]
+            [.. Lists.SelectMany(RevocationList.Read)]
         );
         return Original is null
             ? SignedPdf.CheckForeign(File, authorities, Now)

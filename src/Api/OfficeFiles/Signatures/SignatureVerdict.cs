@@ -62,7 +62,7 @@ public sealed record CertificateHolder(
     /// <summary>When the certificate, or one above it, was revoked. In an accepted file that is after the signing.</summary>
     public DateTimeOffset? RevokedAt { get; init; }
 
-    internal static CertificateHolder Of(X509Certificate2 certificate) =>
+    internal static CertificateHolder From(X509Certificate2 certificate) =>
         new(
             Name: certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false),
             Subject: certificate.Subject,

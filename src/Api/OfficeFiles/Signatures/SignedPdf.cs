@@ -36,7 +36,7 @@ internal static class SignedPdf
 
     private static (SignatureFault? Fault, List<SignedRevision> Revisions) ReadIntact(byte[] file)
     {
-        var ranges = SignedRange.In(file);
+        var ranges = SignedRange.Read(file);
         if (ranges.Count > MaxSignatures)
             return (SignatureFault.Unsupported, []);
         if (!ranges.All(range => range.Fits(file)))

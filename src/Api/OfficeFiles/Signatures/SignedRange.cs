@@ -7,8 +7,8 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 internal sealed partial record SignedRange(int GapStart, int GapEnd, int End)
 {
     /// <summary>The ranges in the order of signing. A signature is never compressed, so no parser is needed to find it.</summary>
-    public static List<SignedRange> In(byte[] file) =>
-        [.. ByteRange().Matches(Encoding.Latin1.GetString(file)).Select(Of).Distinct().OrderBy(range => range.End)];
+    public static List<SignedRange> Read(byte[] file) =>
+        [.. ByteRange().Matches(Encoding.Latin1.GetString(file)).Select(From).Distinct().OrderBy(range => range.End)];
 
     public bool Fits(byte[] file) =>
         GapStart < GapEnd && End <= file.Length && file[GapStart] == '<' && file[GapEnd - 1] == '>';
@@ -24,7 +24,7 @@ internal sealed partial record SignedRange(int GapStart, int GapEnd, int End)
         return pairs.All(char.IsAsciiHexDigit) ? Convert.FromHexString(pairs) : null;
     }
 
-    private static SignedRange Of(Match match)
+    private static SignedRange From(Match match)
     {
         return new(NumberAt(1), NumberAt(2), NumberAt(2) + NumberAt(3));
 

@@ -21,7 +21,7 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
     )
     {
         var certificate = signature.Certificate;
-        var holder = CertificateHolder.Of(certificate) with { StampedAt = stampedAt };
+        var holder = CertificateHolder.From(certificate) with { StampedAt = stampedAt };
 
         // The clock of a stamp may be fast or slow, and that alone never refuses a file.
         var signedAt = stampedAt < now ? stampedAt.Value : now;

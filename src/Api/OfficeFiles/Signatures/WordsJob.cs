@@ -8,5 +8,5 @@ public sealed record PaperWords(IReadOnlyList<PdfWord> Words, bool IsMarkedSecre
 /// <summary>Reads the words of a signed PDF, for the comparison with its draft.</summary>
 public sealed record WordsJob(byte[] File) : ParserJob<PaperWords>
 {
-    internal override PaperWords Run() => PdfWords.Of(File);
+    internal override PaperWords Run() => PdfWords.Read(File);
 }

@@ -31,7 +31,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
     public int LineWidth => lineWidth;
 
     /// <param name="style">of paragraphs that have none of their own</param>
-    public List<Block> In(INode parent, string style)
+    public List<Block> ReadChildren(INode parent, string style)
     {
         var blocks = new List<Block>();
         var inlineText = new WordLine();
@@ -48,7 +48,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
             inlineText = new();
             if (element.ClassList.Contains("ends"))
                 KeepEndWithNext(blocks);
-            blocks.AddRange(Of(element, style));
+            blocks.AddRange(Read(element, style));
         }
         if (inlineText.InStyle(style) is { } last)
             blocks.Add(new(last));
@@ -63,13 +63,13 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
             blocks[at] = blocks[at].KeptWithNext();
     }
 
-    private IEnumerable<Block> Of(IElement element, string style)
+    private IEnumerable<Block> Read(IElement element, string style)
     {
         var classes = element.ClassList;
         switch (element)
         {
             case IHtmlTableElement table:
-                return [WordTable.Of(table, this), Spacer];
+                return [WordTable.Build(table, this), Spacer];
             // in templates, "heads" is the letterhead, and "ends" holds the recipients and signatures
             case var _ when classes.Contains("heads"):
                 return
@@ -96,15 +96,15 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
             case var _ when classes.Contains("letter"):
                 return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
             case { LocalName: "div" } when classes.Contains("together"):
-                var parts = In(element, style);
+                var parts = ReadChildren(element, style);
                 return [.. parts.SkipLast(1).Select(part => part.KeptWithNext()), .. parts.TakeLast(1)];
             case { LocalName: "div" or "article" or "section" or "header" }:
-                return In(element, classes.Contains("sign") ? WordStyles.Sign : style);
+                return ReadChildren(element, classes.Contains("sign") ? WordStyles.Sign : style);
             case { LocalName: "ul" or "ol" }:
                 return classes.Contains("to")
                     ? Lines(element.Children, at => at == 0 ? WordStyles.Recipients : WordStyles.Recipient)
                     : Items(element);
-            case { LocalName: "svg" } when WordCurve.Of(element, style) is { } curve:
+            case { LocalName: "svg" } when WordCurve.Read(element, style) is { } curve:
                 return [new(curve)];
             case { LocalName: "hr" }:
                 return [new(WordLine.Empty(WordStyles.Rule))];
@@ -158,7 +158,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
         {
             // the first line carries the mark; further paragraphs, lists and tables of the item follow it
             var isFirst = true;
-            foreach (var block in In(item, WordStyles.Item))
+            foreach (var block in ReadChildren(item, WordStyles.Item))
             {
                 if (isFirst && block.Element is W.Paragraph { ParagraphProperties: { NumberingProperties: null } line })
                     line.NumberingProperties = new W.NumberingProperties(
@@ -216,7 +216,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
 
     /// <summary>Converts the content of a column. For a table cell that is its children; any other element is converted as a whole.</summary>
     private IEnumerable<Block> ConvertCellContent(IElement content, string style) =>
-        content is IHtmlTableCellElement ? In(content, style) : Of(content, style);
+        content is IHtmlTableCellElement ? ReadChildren(content, style) : Read(content, style);
 
     /// <summary>A table without its rows.</summary>
     public static W.Table Table(string style, int[] widths) =>

@@ -21,7 +21,7 @@ internal static class WordCurve
     private const uint FirstId = 1_000;
 
     /// <summary>Null for any other picture.</summary>
-    public static W.Paragraph? Of(IElement svg, string style)
+    public static W.Paragraph? Read(IElement svg, string style)
     {
         var points = NumbersOf(svg.QuerySelector("polyline")?.GetAttribute("points")).Chunk(2).ToArray();
         if (

@@ -55,7 +55,7 @@ public static class WordFile
                 var parsed = new ParsedPaper(paper);
                 foreach (var block in parsed.Blocks(lists))
                     block.WriteTo(body);
-                var section = margins.Of(paper with { IsLandscape = parsed.IsLandscape });
+                var section = margins.Build(paper with { IsLandscape = parsed.IsLandscape });
                 // every paper but the last ends with a paragraph that holds its section's page settings
                 if (at == papers.Count - 1)
                     body.WriteElement(section);

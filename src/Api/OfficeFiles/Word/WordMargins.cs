@@ -22,7 +22,7 @@ internal sealed class WordMargins(MainDocumentPart document)
 
     private readonly string emptyHeader = AddHeader(document, WordLine.Empty(WordStyles.PageNumber));
 
-    public W.SectionProperties Of(WordPaper paper) =>
+    public W.SectionProperties Build(WordPaper paper) =>
         new([
             new W.HeaderReference { Type = W.HeaderFooterValues.Default, Id = pageNumberHeader },
             new W.HeaderReference

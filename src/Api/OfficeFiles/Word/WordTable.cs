@@ -40,7 +40,7 @@ internal sealed class WordTable
         widths = measured.FitTo(blocks.LineWidth, PaperLayout.Padding);
     }
 
-    public static Block Of(IHtmlTableElement table, WordBlocks blocks)
+    public static Block Build(IHtmlTableElement table, WordBlocks blocks)
     {
         var converter = new WordTable(table, blocks);
         return new(WordBlocks.Table(WordStyles.BorderedTable, converter.widths), converter.BuildRows(table));

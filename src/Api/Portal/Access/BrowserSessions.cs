@@ -71,7 +71,7 @@ public sealed class BrowserSessions(Sessions sessions)
     private static Task WriteCookieAsync(HttpContext http, Account account, Session session)
     {
         var oneTime = account.OneTime && session.Kind != SessionKind.Provider;
-        var claims = AccountClaims.Of(account.UserName, account.Name, account.Stamp, oneTime, session.Id);
+        var claims = AccountClaims.Build(account.UserName, account.Name, account.Stamp, oneTime, session.Id);
         var identity = new ClaimsIdentity(claims, Scheme, AccountClaims.Name, roleType: null);
         return http.SignInAsync(Scheme, new ClaimsPrincipal(identity), LifetimeOf(session));
     }

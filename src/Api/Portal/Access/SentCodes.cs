@@ -26,7 +26,7 @@ public sealed class SentCodes(
 {
     private const int Digits = 8;
 
-    private static readonly Refusal WrongCode = Refusal.At(
+    private static readonly Refusal WrongCode = Refusal.ForField(
         "code",
         "wrong-code",
         new(
@@ -53,7 +53,7 @@ public sealed class SentCodes(
         var userName = Logins.KeyOf(typedName);
         if (userName.Length is 0 or > UserNames.MaxLength)
             return Refusal.Invalid("userName", "Đề nghị nhập tên đăng nhập.", "Enter your username.");
-        if (!throttle.MaySendCode(userName, ClientNetwork.Of(http.Connection.RemoteIpAddress)))
+        if (!throttle.MaySendCode(userName, ClientNetwork.GetKey(http.Connection.RemoteIpAddress)))
             return TooMany;
         var account = await logins.FindAsync(userName, http.RequestAborted);
         return Send(userName, MayRecover(account) ? account : null, newAddress: null);
@@ -61,7 +61,7 @@ public sealed class SentCodes(
 
     /// <summary>The caller has checked that this is the owner.</summary>
     public Result<string> SendForAddress(HttpContext http, Account account, string address) =>
-        throttle.MaySendCode(account.UserName, ClientNetwork.Of(http.Connection.RemoteIpAddress))
+        throttle.MaySendCode(account.UserName, ClientNetwork.GetKey(http.Connection.RemoteIpAddress))
             ? Send(account.UserName, account, address)
             : TooMany;
 

@@ -117,7 +117,7 @@ public sealed class KnownBrowsers(IDataProtectionProvider protection)
     public SignInPlace PlaceOf(HttpContext http, string account) =>
         Read(http) is [var id, .. var accounts] && accounts.Contains(account)
             ? new(id, true)
-            : new(ClientNetwork.Of(http.Connection.RemoteIpAddress), false);
+            : new(ClientNetwork.GetKey(http.Connection.RemoteIpAddress), false);
 
     public void Remember(HttpContext http, string account)
     {

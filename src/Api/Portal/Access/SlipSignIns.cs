@@ -26,7 +26,7 @@ public sealed class SlipSignIns(
     {
         // no user name has a space
         var counted = $"slip {SlipLinks.PersonOf(slip)}";
-        var place = new SignInPlace(ClientNetwork.Of(http.Connection.RemoteIpAddress), IsKnown: false);
+        var place = new SignInPlace(ClientNetwork.GetKey(http.Connection.RemoteIpAddress), IsKnown: false);
         if (throttle.IsLockedOut(counted, place))
             return SignIns.TooManyFailures;
         if (await links.FindAsync(slip) is { } valid)

@@ -23,7 +23,7 @@ public sealed record UnlinkedIdentity(string Issuer, string Subject, string? Nam
         );
 
     /// <summary>Returns the person whom the provider has just authenticated in this browser, or null.</summary>
-    public static async Task<UnlinkedIdentity?> OfAsync(HttpContext http)
+    public static async Task<UnlinkedIdentity?> FindAsync(HttpContext http)
     {
         var user = (await http.AuthenticateAsync(ProviderSignIn.Linking)).Principal;
         if (user?.FindFirstValue(AccountClaims.Session) is not { } session)

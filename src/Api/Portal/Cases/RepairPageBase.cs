@@ -53,7 +53,7 @@ public abstract class RepairPageBase : PortalPage
     {
         if (Enum.TryParse<RepairAct>(PostedText("repair"), out var act))
             return act;
-        Refuse(FormErrors.At("act", T("Đề nghị chọn cách xử lý.", "Choose an action.")));
+        Refuse(FormErrors.ForField("act", T("Đề nghị chọn cách xử lý.", "Choose an action.")));
         return null;
     }
 }

@@ -14,7 +14,7 @@ public sealed record FrameView(string Organisation, string Name, IReadOnlyList<s
 
 internal sealed class FrameQueries(ViewContexts views)
 {
-    public FrameView Of(Viewer viewer, Language language)
+    public FrameView Build(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         var office = context.Organisations.OfficeAt(context.Today);
@@ -35,7 +35,7 @@ internal sealed class FrameQueries(ViewContexts views)
             highest ?? context.Organisations.LabelOf(office).In(language),
             viewer.Name,
             posts,
-            ViewerMenu.Of(context)
+            ViewerMenu.Build(context)
         )
         {
             Role = viewer.Posts.Select(post => context.Role(post.Role, post.Organisation)).FirstOrDefault(),

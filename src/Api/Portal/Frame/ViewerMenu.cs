@@ -45,7 +45,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries)
     /// <summary>The entries of a phone's bottom bar. If not all fit, its last place opens the rest.</summary>
     public IEnumerable<MenuEntry> Bar => Entries.Count <= PlacesInBar ? Entries : Entries.Take(PlacesInBar - 1);
 
-    public static ViewerMenu Of(ViewContext context)
+    public static ViewerMenu Build(ViewContext context)
     {
         MenuEntry[] entries = [.. EntriesOf(context)];
         var dropped = Dispensable.Intersect(entries).Take(entries.Length - MaxEntries);

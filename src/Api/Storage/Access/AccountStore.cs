@@ -171,23 +171,23 @@ public sealed class AccountStore(IDatabase database)
             row.Text(3)
         ));
 
-    public async Task<Account?> OfAsync(PersonId person, CancellationToken cancel = default) =>
+    public async Task<Account?> FindByPersonAsync(PersonId person, CancellationToken cancel = default) =>
         await FirstAsync(ByPerson.With(person), cancel);
 
     /// <summary>Returns one account of each of these persons, an enabled one if there is any. A person without one is left out.</summary>
-    public async Task<IReadOnlyDictionary<PersonId, Account>> OfAsync(IReadOnlyCollection<PersonId> persons)
+    public async Task<IReadOnlyDictionary<PersonId, Account>> ListByPeopleAsync(IReadOnlyCollection<PersonId> persons)
     {
         var found = new Dictionary<PersonId, Account>();
-        await database.ReadAllAsync(ByPersons.Of(persons, row => found.TryAdd(row.Person(2), Read(row))));
+        await database.ReadAllAsync(ByPersons.BuildQueries(persons, row => found.TryAdd(row.Person(2), Read(row))));
         return found;
     }
 
-    /// <summary>As <see cref="OfAsync(IReadOnlyCollection{PersonId})"/>, but quick enough for all officials of a province.</summary>
+    /// <summary>As <see cref="ListByPeopleAsync(IReadOnlyCollection{PersonId})"/>, but quick enough for all officials of a province.</summary>
     /// <param name="now">in real time</param>
     public async Task<Dictionary<PersonId, AccountState>> StatesAsync(IEnumerable<PersonId> persons, Instant now)
     {
         var found = new Dictionary<PersonId, AccountState>();
-        await database.ReadAllAsync(ReadStates.Of(persons, Add, now));
+        await database.ReadAllAsync(ReadStates.BuildQueries(persons, Add, now));
         return found;
 
         void Add(Row row)
@@ -223,7 +223,7 @@ public sealed class AccountStore(IDatabase database)
     )
     {
         var names = new Dictionary<PersonId, string>();
-        await database.ReadAllAsync(ByPersons.Of(persons, row => names.TryAdd(row.Person(2), row.Text(0))), cancel);
+        await database.ReadAllAsync(ByPersons.BuildQueries(persons, row => names.TryAdd(row.Person(2), row.Text(0))), cancel);
         return names;
     }
 

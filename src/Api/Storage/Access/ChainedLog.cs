@@ -109,7 +109,7 @@ internal sealed class ChainedLog
             void Add(Row row)
             {
                 var digest = DigestOf(types.Select((_, column) => PlainValue(row, column)));
-                last = new(row.Int(0), row.BytesOrNull(types.Length), Hashes.Of(last.Computed, digest));
+                last = new(row.Int(0), row.BytesOrNull(types.Length), Hashes.Compute(last.Computed, digest));
                 block.Add(last);
             }
         }
@@ -134,7 +134,7 @@ internal sealed class ChainedLog
 
     // JSON keeps the values separate, whatever characters they contain
     private static byte[] DigestOf(IEnumerable<object?> values) =>
-        Hashes.Of(JsonSerializer.SerializeToUtf8Bytes(values.Select(TextOf)));
+        Hashes.Compute(JsonSerializer.SerializeToUtf8Bytes(values.Select(TextOf)));
 
     private static string? TextOf(object? value) =>
         Call.Plain(value) switch

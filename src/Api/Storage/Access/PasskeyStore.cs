@@ -60,9 +60,9 @@ public sealed class PasskeyStore(IDatabase database)
     public async Task<Passkey?> FindAsync(string id) =>
         (await database.ListAsync(ById.With(id), Read)).SingleOrDefault();
 
-    public Task<List<Passkey>> OfAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
+    public Task<List<Passkey>> ListForAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
 
-    public static Task<List<Passkey>> OfAccountAsync(ITransaction transaction, string userName) =>
+    public static Task<List<Passkey>> ListForAccountAsync(ITransaction transaction, string userName) =>
         transaction.ListAsync(ByAccount.With(userName), Read);
 
     /// <summary>A counter that is in use must grow (WebAuthn, 7.2). Otherwise the passkey may have been copied.</summary>

@@ -47,9 +47,9 @@ public sealed class SessionStore(IDatabase database)
     private static readonly Statement DropExpired = new("delete from sessions where ends_at <= $1:long");
 
     /// <summary>The sessions that have the account's present stamp, the newest first.</summary>
-    public Task<List<Session>> OfAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
+    public Task<List<Session>> ListForAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
 
-    public static Task<List<Session>> OfAccountAsync(ITransaction transaction, string userName) =>
+    public static Task<List<Session>> ListForAccountAsync(ITransaction transaction, string userName) =>
         transaction.ListAsync(ByAccount.With(userName), Read);
 
     public async Task<string?> IdTokenAsync(string id) =>

@@ -71,10 +71,10 @@ internal static class CaseFilters
             rows = isOfWholeProvince
                 ? rows.Among(
                     all.Where(row => EF.Parameter(procedures).Contains(row.Procedure) && row.Period == period)
-                        .At(search)
+                        .FilterByPlace(search)
                 )
                 : rows.Where(row => row.Period + "" == period);
-        return rows.At(search);
+        return rows.FilterByPlace(search);
     }
 
     /// <summary>Keeps the cases in which each search word is the start of a word in the search column.</summary>
@@ -110,7 +110,7 @@ internal static class CaseFilters
         return rows.Where(row => ids.Contains(row.Id));
     }
 
-    private static IQueryable<CaseRow> At(this IQueryable<CaseRow> rows, CaseSearch search) =>
+    private static IQueryable<CaseRow> FilterByPlace(this IQueryable<CaseRow> rows, CaseSearch search) =>
         search.Places switch
         {
             null => rows,

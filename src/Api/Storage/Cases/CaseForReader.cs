@@ -65,7 +65,7 @@ internal sealed class CaseForReader
         ReadScope scope,
         CaseId id,
         CancellationToken cancel
-    ) => Cached.GetAsync(Key.Of(scope, id), async () =>
+    ) => Cached.GetAsync(Key.Create(scope, id), async () =>
         {
             var found = new CaseForReader();
             object[] forReader = [id, scope.Person, CaseAccessStatements.PostsOf(scope), scope.Now];
@@ -89,13 +89,13 @@ internal sealed class CaseForReader
         await database.ReadAsync(
             default,
             [
-                .. ReadOrdinary.Of(found.Keys, row => CaseOf(row).SetCase(row)),
-                .. StoredCases.ReadHistories.Of(found.Keys, row => CaseOf(row).AddEntry(row)),
-                .. ReadOwnWorkInMany.Of(found.Keys, row => CaseOf(row).AddWork(row), scope.Person),
+                .. ReadOrdinary.BuildQueries(found.Keys, row => CaseOf(row).SetCase(row)),
+                .. StoredCases.ReadHistories.BuildQueries(found.Keys, row => CaseOf(row).AddEntry(row)),
+                .. ReadOwnWorkInMany.BuildQueries(found.Keys, row => CaseOf(row).AddWork(row), scope.Person),
             ]
         );
         foreach (var (id, ordinary) in found.Where(pair => pair.Value.UnitPath is not null))
-            Cached.Put(Key.Of(scope, id), ordinary);
+            Cached.Put(Key.Create(scope, id), ordinary);
 
         CaseForReader CaseOf(Row row) => found[row.Case(row.LastColumn)];
     }
@@ -112,7 +112,7 @@ internal sealed class CaseForReader
 
     private sealed record Key(CaseId Case, PersonId Reader, string Posts, bool IsSystem)
     {
-        public static Key Of(ReadScope scope, CaseId id) =>
+        public static Key Create(ReadScope scope, CaseId id) =>
             new(id, scope.Person, CaseAccessStatements.PostsOf(scope), scope.IsSystem);
     }
 }

@@ -139,7 +139,7 @@ public sealed class CaseStore(
             unitPath,
             new VisibleDefinitions(referenceData.Current.Definitions, seesRestrictedSteps, state.Disclosed)
         );
-        return seesRestrictedSteps ? found : Redaction.Of(found, VersionsOf(state), scope.Person);
+        return seesRestrictedSteps ? found : Redaction.ApplyFor(found, VersionsOf(state), scope.Person);
     }
 
     /// <summary>Returns who may see an existing case now, by the same rules as <see cref="FindAsync"/>.</summary>
@@ -155,7 +155,7 @@ public sealed class CaseStore(
             new Query(ReadWork.With(id), row =>
             {
                 var assignee = row.Person(4);
-                if (AssignedWork.Read(row).GivesAccessIn(ReadScope.Of(assignee, current.Directory, clock.Today)))
+                if (AssignedWork.Read(row).GivesAccessIn(ReadScope.Create(assignee, current.Directory, clock.Today)))
                     work.Add((assignee, (Confidentiality)row.Int(0)));
             })
         );
@@ -170,7 +170,7 @@ public sealed class CaseStore(
     public FoundCase? ForOutsiders(FoundCase whole) =>
         whole.State.Class.IsNeedToKnow() || whole.State.Circle is not null
             ? null
-            : Redaction.Of(
+            : Redaction.ApplyFor(
                 whole with
                 {
                     Entries = whole.Entries.RemoveAll(entry => IsQuestionOfOthers(entry, reader: default)),
@@ -192,7 +192,7 @@ public sealed class CaseStore(
         await AccessLog.WriteAsync(database, found.State.Id, scope, cancel);
         if (steps.Count == 0)
             return found;
-        var redacted = Redaction.Of(
+        var redacted = Redaction.ApplyFor(
             found with
             {
                 State = found.State with { Class = Confidentiality.B },
@@ -271,7 +271,7 @@ public sealed class CaseStore(
     {
         if (command.By.Person is not { } person || !command.FitsIn(@case))
             return null;
-        ReadScope Scope() => ReadScope.Of(person, current.Directory, now.Day) with { Now = now };
+        ReadScope Scope() => ReadScope.Create(person, current.Directory, now.Day) with { Now = now };
         // for somebody outside an explicit circle, the engine needs to know only that they are outside
         if (@case.Circle is not null)
             return
@@ -279,7 +279,7 @@ public sealed class CaseStore(
                 && !command.FitsIn(part)
                 ? part
                 : null;
-        var visibleCase = Redaction.Of(@case, Redaction.VersionsOf(@case, current.Definitions), person);
+        var visibleCase = Redaction.ApplyFor(@case, Redaction.VersionsOf(@case, current.Definitions), person);
         if (command.FitsIn(visibleCase))
             return null;
         if (command.By.IsUnconfirmed)
@@ -441,7 +441,7 @@ public sealed class CaseStore(
             .ToListAsync(cancel);
         var limits = await ListedLimits.ReadAsync(database, referenceData.Current, open.Select(WorkOf), cancel);
         return open.OrderBy(item => item.Class.IsNeedToKnow())
-            .ThenBy(item => limits.Of(WorkOf(item)).Binding?.Due ?? DateOnly.MaxValue)
+            .ThenBy(item => limits.Compute(WorkOf(item)).Binding?.Due ?? DateOnly.MaxValue)
             .ThenBy(item => item.Due ?? DateOnly.MaxValue)
             .ThenBy(item => item.Item)
             .DistinctBy(item => item.CaseId)
@@ -458,7 +458,7 @@ public sealed class CaseStore(
             return new(item.Step, item.Due, item.Statutory)
             {
                 Item = item.Item,
-                Binding = @case.Status == CaseStatus.Running ? limits.Of(WorkOf(item)).Binding : null,
+                Binding = @case.Status == CaseStatus.Running ? limits.Compute(WorkOf(item)).Binding : null,
             };
         }
     }

@@ -102,7 +102,7 @@ public sealed class ClosingStore(IDatabase database)
     public async Task<HashSet<CaseId>> InScopeAsync(IEnumerable<CaseId> subCases)
     {
         var inScope = new HashSet<CaseId>();
-        await database.ReadAllAsync(ReadInScope.Of(subCases, row => inScope.Add(row.Case(0))));
+        await database.ReadAllAsync(ReadInScope.BuildQueries(subCases, row => inScope.Add(row.Case(0))));
         return inScope;
     }
 

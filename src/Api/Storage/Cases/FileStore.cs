@@ -71,7 +71,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         try
         {
             var read = await ReadPartAsync();
-            if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
+            if ((FileTypes.Detect(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
                 return new UploadResult.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
             name = anyType ? FileTypes.CleanName(name) : FileTypes.WithExtension(name, type);
@@ -245,7 +245,7 @@ public static class FileTypes
         return hasEnding ? clean : CleanName(clean + Endings[type][0]);
     }
 
-    public static string? Of(ReadOnlySpan<byte> start)
+    public static string? Detect(ReadOnlySpan<byte> start)
     {
         if (start.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G', 0x0D, 0x0A, 0x1A, 0x0A]))
             return "image/png";
@@ -265,7 +265,7 @@ public static class FileTypes
         var last = name.Replace('\\', '/').Split('/')[^1];
         var clean = new string([
             .. Spelling
-                .Of(last)
+                .Normalize(last)
                 .Where(letter =>
                     !char.IsControl(letter) && letter is not ('<' or '>' or ':' or '"' or '|' or '?' or '*')
                 ),

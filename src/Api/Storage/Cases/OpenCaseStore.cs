@@ -50,7 +50,7 @@ public sealed class OpenCaseStore(IDatabase database)
     );
 
     /// <summary>Restricted cases are not among them.</summary>
-    public Task<List<OpenCaseNumber>> OfProcedureAsync(string procedure, CancellationToken cancel) =>
+    public Task<List<OpenCaseNumber>> ListForProcedureAsync(string procedure, CancellationToken cancel) =>
         database.ListAsync(
             OfProcedure.With(procedure),
             row => new OpenCaseNumber(

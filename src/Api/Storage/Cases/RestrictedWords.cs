@@ -68,7 +68,7 @@ internal static class RestrictedWords
         Func<string, bool> matches
     )
     {
-        if (!db.Cipher.IsOn || !SearchPatterns.Of(query).Any())
+        if (!db.Cipher.IsOn || !SearchPatterns.Create(query).Any())
             return foundBySql;
         // an encrypted text may contain a short word by chance
         var ordinary = foundBySql.Where(row => !EF.Functions.Like(row.Search, DataCipher.TextMark + "%"));

@@ -85,7 +85,7 @@ public sealed class StaleCaseStore(IDatabase database)
     {
         var found = new List<CaseId>();
         object[] values = [.. staleness.Values, path, UnitPaths.EndOf(path), most];
-        await database.ReadAllAsync(ReadStaleSubCases.Of(parents, row => found.Add(row.Case(0)), values));
+        await database.ReadAllAsync(ReadStaleSubCases.BuildQueries(parents, row => found.Add(row.Case(0)), values));
         return found;
     }
 
@@ -96,7 +96,7 @@ public sealed class StaleCaseStore(IDatabase database)
     public async Task<Dictionary<CaseId, int>> OpenSubCasesAsync(IEnumerable<CaseId> parents)
     {
         var counts = new Dictionary<CaseId, int>();
-        await database.ReadAllAsync(CountOpenSubCases.Of(parents, row => counts[row.Case(0)] = (int)row.Long(1)));
+        await database.ReadAllAsync(CountOpenSubCases.BuildQueries(parents, row => counts[row.Case(0)] = (int)row.Long(1)));
         return counts;
     }
 
@@ -104,7 +104,7 @@ public sealed class StaleCaseStore(IDatabase database)
     public async Task<HashSet<CaseId>> LaunchingAsync(IEnumerable<CaseId> cases)
     {
         var launching = new HashSet<CaseId>();
-        await database.ReadAllAsync(ReadLaunching.Of(cases, row => launching.Add(row.Case(0))));
+        await database.ReadAllAsync(ReadLaunching.BuildQueries(cases, row => launching.Add(row.Case(0))));
         return launching;
     }
 }

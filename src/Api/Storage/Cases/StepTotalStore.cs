@@ -23,7 +23,7 @@ public sealed class StepTotalStore(IDatabase database)
         """
     );
 
-    public Task<List<StepTotal>> OfAsync(string procedure, DateOnly today, CancellationToken cancel) =>
+    public Task<List<StepTotal>> ListAsync(string procedure, DateOnly today, CancellationToken cancel) =>
         database.ListAsync(
             Read.With(procedure, Instant.StartOf(FirstDay), TimeSpan.MillisecondsPerDay, today),
             TotalOf,

@@ -14,7 +14,7 @@ public sealed class SubjectCaseStore(IDatabase database, CaseStore cases)
         ReadAsync(scope, CaseFilters.About(person, database.Cipher));
 
     /// <param name="paths">the paths of the organisations themselves; cases further below are left out</param>
-    public Task<CaseState[]> AtAsync(ReadScope scope, string[] paths, string[] procedures, DateOnly since)
+    public Task<CaseState[]> ListAsync(ReadScope scope, string[] paths, string[] procedures, DateOnly since)
     {
         var first = Instant.StartOf(since);
         return ReadAsync(scope, row =>

@@ -43,7 +43,7 @@ public sealed class WaitingQuestionStore(IDatabase database)
     );
 
     /// <summary>Returns the person's questions, the oldest first. The caller reads each case through the gate.</summary>
-    public Task<List<WaitingQuestion>> OfAsync(PersonId person) =>
+    public Task<List<WaitingQuestion>> ListAsync(PersonId person) =>
         database.ListAsync(Read.With(person), row => new WaitingQuestion(
             row.Case(0),
             row.Text(1),

@@ -49,7 +49,7 @@ internal static class HeldNumbers
     public static Call OfAllRecords => new Statement(Sharing(HeldRecords)) { IsLong = true }.With();
 
     /// <summary>The form in which member numbers are compared and stored; null if there is no number.</summary>
-    public static string? KeyOf(MemberRecord? member) => SameWords.Of(member?.MemberNumber).NullIfEmpty();
+    public static string? KeyOf(MemberRecord? member) => SameWords.Normalize(member?.MemberNumber).NullIfEmpty();
 
     /// <summary>The calls for a change of a member's record. An old duplicate stays as long as the number does.</summary>
     /// <param name="before">null for a person who is new to the register</param>
@@ -88,7 +88,7 @@ internal static class HeldNumbers
             .Distinct()
             .Select(number => kind == OfMember ? Concealed.Repeatable(number) : (object)number);
         var holders = new List<(string Number, PersonId Person)>();
-        Query[] queries = [.. ReadHolders.Of(stored, row => holders.Add((row.DecryptedText(0), row.Person(1))), kind)];
+        Query[] queries = [.. ReadHolders.BuildQueries(stored, row => holders.Add((row.DecryptedText(0), row.Person(1))), kind)];
         if (queries.Length > 0)
             await read(queries);
         return holders.ToLookup(held => held.Number, held => held.Person);

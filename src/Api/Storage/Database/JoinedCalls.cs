@@ -15,7 +15,7 @@ internal sealed class JoinedCalls
     private readonly List<Call> joined = [];
     private readonly List<Table> tables = [];
 
-    public static List<Call> Of(IEnumerable<Call> calls)
+    public static List<Call> Join(IEnumerable<Call> calls)
     {
         var all = new JoinedCalls();
         foreach (var call in calls)
@@ -69,7 +69,7 @@ internal sealed class JoinedCalls
         public void MoveTo(List<Call> calls)
         {
             if (columns is not null)
-                calls.Add(statement.OfLists().With([.. ValueList.Finish(columns)]));
+                calls.Add(statement.ForLists().With([.. ValueList.Finish(columns)]));
             for (var at = 0; at < pendingRows.Count; )
             {
                 var size = Array.Find(Sizes, size => size <= pendingRows.Count - at);
@@ -77,7 +77,7 @@ internal sealed class JoinedCalls
                     size == 0
                         ? pendingRows[at]
                         : statement
-                            .OfRows(size)
+                            .ForRows(size)
                             .With([.. pendingRows.Skip(at).Take(size).SelectMany(call => call.Values)])
                 );
                 at += Math.Max(size, 1);

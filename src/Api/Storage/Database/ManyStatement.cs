@@ -27,7 +27,7 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
 
     /// <summary>Returns the queries for these keys, or none if there are no keys.</summary>
     /// <param name="values">of the other parameters</param>
-    public IEnumerable<Query> Of<T>(IEnumerable<T> keys, Action<Row> onRow, params object?[] values) =>
+    public IEnumerable<Query> BuildQueries<T>(IEnumerable<T> keys, Action<Row> onRow, params object?[] values) =>
         Calls(keys, values).Select(call => new Query(call, onRow));
 
     /// <summary>Returns the calls of a statement that writes.</summary>

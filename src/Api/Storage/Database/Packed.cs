@@ -23,9 +23,9 @@ internal static class Packed
     private static readonly Compressor?[] OfCore = new Compressor?[Environment.ProcessorCount];
     private static readonly ConcurrentBag<Compressor> SparePackers = [];
 
-    public static byte[] Of(string text) => Of(Encoding.UTF8.GetBytes(text));
+    public static byte[] Pack(string text) => Pack(Encoding.UTF8.GetBytes(text));
 
-    public static byte[] Of(ReadOnlySpan<byte> text)
+    public static byte[] Pack(ReadOnlySpan<byte> text)
     {
         var core = Thread.GetCurrentProcessorId() % OfCore.Length;
         var packer = Interlocked.Exchange(ref OfCore[core], null)

@@ -395,7 +395,7 @@ internal sealed class PostgresStore : IStore
                 && await store.commits.RunAsync(step, TryCommitTogetherAsync);
             if (HasCommitted)
                 return;
-            var joined = store.locks.WithLockCheck(JoinedCalls.Of(calls));
+            var joined = store.locks.WithLockCheck(JoinedCalls.Join(calls));
             await store.CommitAsync(connection, hasBegun ? joined.Append(Commit) : joined, cancel);
             hasBegun = false;
             HasCommitted = true;
@@ -404,7 +404,7 @@ internal sealed class PostgresStore : IStore
         /// <returns>false if nothing was written; each step then commits alone to find out whether it was the cause</returns>
         private async Task<bool> TryCommitTogetherAsync(IReadOnlyList<IReadOnlyList<Call>> steps)
         {
-            var calls = JoinedCalls.Of(store.ordinarySteps.Merge(steps));
+            var calls = JoinedCalls.Join(store.ordinarySteps.Merge(steps));
             if (steps.Count == 1)
             {
                 await store.CommitAsync(connection, calls, cancel);

@@ -39,7 +39,7 @@ internal sealed class SqliteSession : IDisposable
         connection = new SqliteConnection(connectionString);
         connection.Open();
         // PostgreSQL has this function built in; ChainedLog uses it
-        connection.CreateFunction("sha256", (byte[] bytes) => Hashes.Of(bytes), isDeterministic: true);
+        connection.CreateFunction("sha256", (byte[] bytes) => Hashes.Compute(bytes), isDeterministic: true);
         // A commit is on the disk before the caller gets an answer. Readers never wait for the writer. SqliteLog does the checkpoints.
         using var settings = connection.CreateCommand();
         settings.CommandText =
@@ -127,8 +127,8 @@ internal sealed class SqliteSession : IDisposable
                 var boundOffset = boundOffsets[column];
                 for (var i = 0; i < rows; i++)
                 {
-                    var entry = list.At(offset);
-                    var old = rows == previousRows ? list.At(boundOffset) : [];
+                    var entry = list.GetValue(offset);
+                    var old = rows == previousRows ? list.GetValue(boundOffset) : [];
                     if (!entry.SequenceEqual(old))
                         Check(
                             SqliteValues.Bind(
@@ -160,7 +160,7 @@ internal sealed class SqliteSession : IDisposable
         multiRowWrites.TryGetValue((statement, rows), out var prepared)
             ? prepared
             : multiRowWrites[(statement, rows)] = Prepare(
-                statement.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal),
+                statement.ForRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal),
                 statement.Columns.Length * rows
             );
 

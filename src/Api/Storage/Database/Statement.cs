@@ -60,7 +60,7 @@ internal sealed class Statement(string sql, params Column[] columns)
             : throw new ArgumentException($"{values.Length} values for {Columns.Length} parameters: {Sql}");
 
     /// <summary>Returns this insert for a row that cannot exist yet, without the check for an existing row.</summary>
-    public Statement OfNew() =>
+    public Statement ForNew() =>
         ofNew
         ?? Interlocked.CompareExchange(
             ref ofNew,
@@ -69,7 +69,7 @@ internal sealed class Statement(string sql, params Column[] columns)
         )
         ?? ofNew;
 
-    public Statement OfLists()
+    public Statement ForLists()
     {
         if (ofLists is not null)
             return ofLists;
@@ -83,7 +83,7 @@ internal sealed class Statement(string sql, params Column[] columns)
         };
     }
 
-    public Statement OfRows(int count) => byRowCount.GetOrAdd(count, count =>
+    public Statement ForRows(int count) => byRowCount.GetOrAdd(count, count =>
         {
             var (begin, end) = FindValuesClause();
             var rows = Enumerable

@@ -96,13 +96,13 @@ internal sealed class ValueList(Column column)
     }
 
     /// <summary>Returns the value at this offset, with its length in front. The next value follows directly.</summary>
-    public ReadOnlySpan<byte> At(int at) =>
+    public ReadOnlySpan<byte> GetValue(int at) =>
         bytes.AsSpan(
             start + at,
             sizeof(int) + Math.Max(BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(start + at)), 0)
         );
 
-    /// <param name="entry">what <see cref="At"/> gives</param>
+    /// <param name="entry">what <see cref="GetValue"/> gives</param>
     /// <returns>false: it is missing</returns>
     public static bool TryGetValue(ReadOnlySpan<byte> entry, out ReadOnlySpan<byte> value)
     {

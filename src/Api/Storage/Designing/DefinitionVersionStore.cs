@@ -159,7 +159,7 @@ public sealed class DefinitionVersionStore(
             : null;
 
     /// <summary>The versions of a procedure, the latest first.</summary>
-    public Task<ImmutableArray<DefinitionVersion>> OfAsync(string procedure, CancellationToken cancel = default) =>
+    public Task<ImmutableArray<DefinitionVersion>> ListAsync(string procedure, CancellationToken cancel = default) =>
         ReadAsync(ReadOf.With(procedure), cancel);
 
     public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default) =>
@@ -183,7 +183,7 @@ public sealed class DefinitionVersionStore(
     /// <returns>the version as saved; null when somebody has saved since, or the version seen is not the latest</returns>
     public async Task<DefinitionVersion?> SaveAsync(DefinitionToSave saving, CancellationToken cancel = default)
     {
-        var versions = await OfAsync(saving.Procedure, cancel);
+        var versions = await ListAsync(saving.Procedure, cancel);
         var latest = versions.FirstOrDefault();
         if (!IsBasedOn(saving, latest))
             return null;
@@ -229,7 +229,7 @@ public sealed class DefinitionVersionStore(
         );
         return touched[0] == 0
             ? null
-            : (await OfAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
+            : (await ListAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
     }
 
     private static bool IsBasedOn(DefinitionToSave saving, DefinitionVersion? latest)

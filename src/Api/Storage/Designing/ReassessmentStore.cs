@@ -49,7 +49,7 @@ public sealed class ReassessmentStore(IDatabase database, CaseStore cases)
         foreach (var block in candidates.Chunk(BlockSize))
         {
             var histories = block.ToDictionary(id => id, _ => new List<CaseEntry>());
-            var reading = StoredCases.ReadHistories.Of(block, row =>
+            var reading = StoredCases.ReadHistories.BuildQueries(block, row =>
                 histories[row.Case(row.LastColumn)].Add(Entries.Read(row))
             );
             await database.ReadAllAsync(reading, cancel);
@@ -72,7 +72,7 @@ public sealed class ReassessmentStore(IDatabase database, CaseStore cases)
 
         ImmutableArray<Reassessed> Judge(CaseState state, IEnumerable<CaseEntry> history) =>
             data.Definitions.Find(state.DefinitionVersion) is { } definition
-                ? reassessment.Of(state, history, definition, data.CalendarOf(state.Organisation, today))
+                ? reassessment.Reassess(state, history, definition, data.CalendarOf(state.Organisation, today))
                 : [];
     }
 }

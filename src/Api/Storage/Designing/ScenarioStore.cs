@@ -38,7 +38,7 @@ public sealed class ScenarioStore(IDatabase database, TimeProvider time, string 
     public bool IsShipped(string procedure, string name) => shipped[procedure].Any(scenario => scenario.Name == name);
 
     /// <summary>Returns a procedure's scenarios, the shipped ones first. An updated copy replaces the shipped scenario of its name.</summary>
-    public async Task<ImmutableArray<StoredScenario>> OfAsync(string procedure, CancellationToken cancel = default)
+    public async Task<ImmutableArray<StoredScenario>> ListAsync(string procedure, CancellationToken cancel = default)
     {
         var saved = await database.ListAsync(
             List.With(procedure),

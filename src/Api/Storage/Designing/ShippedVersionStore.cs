@@ -46,5 +46,5 @@ public sealed class ShippedVersionStore(IDatabase database, DefinitionVersionSto
         );
 
     internal static Call Adding(ShippedVersion version, string json) =>
-        Insert.With(version.Id, version.Procedure, version.Version, version.ArrivedAt, Packed.Of(json));
+        Insert.With(version.Id, version.Procedure, version.Version, version.ArrivedAt, Packed.Pack(json));
 }

@@ -9,7 +9,7 @@ public static class MeetingPeriods
     private const string Grace = "recurring.entry-grace";
 
     /// <param name="months">1: a month; 3: a quarter</param>
-    public static Period Of(DateOnly start, int months) =>
+    public static Period GetPeriod(DateOnly start, int months) =>
         new(
             months == 1
                 ? start.ToString("yyyy-MM", CultureInfo.InvariantCulture)
@@ -22,6 +22,6 @@ public static class MeetingPeriods
     public static bool IsOver(Period period, ReferenceData referenceData, DateOnly today) =>
         referenceData.Calendars.Province.AddWorkingDays(
             period.End,
-            referenceData.Rules.At(Grace, period.End, referenceData.Province).Duration.Duration.Amount
+            referenceData.Rules.GetValue(Grace, period.End, referenceData.Province).Duration.Duration.Amount
         ) < today;
 }

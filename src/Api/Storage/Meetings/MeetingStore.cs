@@ -16,7 +16,7 @@ namespace Procedures.Api.Storage.Meetings;
 public sealed class MeetingStore(IDatabase database)
 {
     /// <summary>Returns one meeting for each cell and period that has a case. Cells that turned out to be out of scope are left out.</summary>
-    public async Task<ImmutableArray<PeriodMeeting>> OfAsync(
+    public async Task<ImmutableArray<PeriodMeeting>> ListAsync(
         ReadScope scope,
         string path,
         IReadOnlyCollection<string> procedures,
@@ -81,7 +81,7 @@ public sealed class MeetingStore(IDatabase database)
         string reason
     )
     {
-        if (!sitting.Step.IsSitting || Value.At(was, MeetingFields.MeetingDate).Day is not { } day)
+        if (!sitting.Step.IsSitting || Value.GetValue(was, MeetingFields.MeetingDate).Day is not { } day)
             return [];
         await using var db = database.Open();
         var recorded = await (
@@ -116,7 +116,7 @@ public sealed class MeetingStore(IDatabase database)
             cell,
             period,
             outcome,
-            Value.At(sheet, VoteSheetFields.Attended).Whole ?? 0,
-            Value.At(sheet, VoteSheetFields.Expected).Whole ?? 0
+            Value.GetValue(sheet, VoteSheetFields.Attended).Whole ?? 0,
+            Value.GetValue(sheet, VoteSheetFields.Expected).Whole ?? 0
         );
 }

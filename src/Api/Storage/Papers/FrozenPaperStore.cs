@@ -53,7 +53,7 @@ public sealed class FrozenPaperStore(IDatabase database)
             paper.Paper,
             paper.Listed,
             paper.IsOpen,
-            database.Cipher.Encrypt(Packed.Of(paper.Content)),
+            database.Cipher.Encrypt(Packed.Pack(paper.Content)),
             now,
             SealOf(paper, now)
         );
@@ -99,6 +99,6 @@ public sealed class FrozenPaperStore(IDatabase database)
     private static byte[] SealOf(FrozenPaper paper, Instant at)
     {
         object[] envelope = [paper.Case.ToString(), paper.Paper, paper.Listed, paper.IsOpen, at.Milliseconds];
-        return Hashes.Of(JsonSerializer.SerializeToUtf8Bytes(envelope), Encoding.UTF8.GetBytes(paper.Content));
+        return Hashes.Compute(JsonSerializer.SerializeToUtf8Bytes(envelope), Encoding.UTF8.GetBytes(paper.Content));
     }
 }

@@ -41,7 +41,7 @@ public sealed class PaperBookStore(IDatabase database)
         DateOnly? term
     )
     {
-        var call = StepStatements.ReadPaperBook.With(issuer, series, PaperBook.Of(on));
+        var call = StepStatements.ReadPaperBook.With(issuer, series, PaperBook.ForTerm(on));
         var latestBook = await read.OneAsync(call, row => row.IntOrNull(0));
         var book = new PaperBook(issuer, series, PaperBook.On(on, latestBook, term));
         return (book, await LastAsync(read, book));

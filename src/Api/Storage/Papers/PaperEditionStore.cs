@@ -39,7 +39,7 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     public PaperEdition this[int number] => editions.ElementAtOrDefault(number) ?? Current;
 
     /// <summary>The first edition also covers the time before it, in which a demo has its past.</summary>
-    public PaperEdition At(Instant time) => editions.LastOrDefault(edition => edition.From <= time) ?? editions[0];
+    public PaperEdition Find(Instant time) => editions.LastOrDefault(edition => edition.From <= time) ?? editions[0];
 
     public async Task<Shipped> FilesOfAsync(PaperEdition edition)
     {
@@ -56,14 +56,14 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     internal async Task LoadAsync(CancellationToken cancel)
     {
         var files = JsonSerializer.SerializeToUtf8Bytes(CurrentFiles(), CaseJson.Options);
-        var name = Convert.ToHexStringLower(Hashes.Of(files));
+        var name = Convert.ToHexStringLower(Hashes.Compute(files));
         editions = await ReadAsync(cancel);
         // of two hosts that add an edition at once, the first one counts
         while (editions.LastOrDefault()?.Name != name)
         {
             var added = editions.IsEmpty ? await FindEarlierAsync(cancel) : [];
             added.Add(new(editions.Length + added.Count, name, await StartTimeAsync(cancel)));
-            var packed = SettingStore.FirstSetting(FilesSetting + name, Convert.ToBase64String(Packed.Of(files)));
+            var packed = SettingStore.FirstSetting(FilesSetting + name, Convert.ToBase64String(Packed.Pack(files)));
             await database.WriteAsync([packed, .. added.Select(Adding)], cancel);
             editions = await ReadAsync(cancel);
         }
@@ -80,7 +80,7 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     {
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var folder in Folders)
-        foreach (var (name, text) in shipped.Shipped.In(folder, ending: ""))
+        foreach (var (name, text) in shipped.Shipped.ReadFolder(folder, ending: ""))
             files[$"{folder}/{name}"] = text;
         return files;
     }

@@ -27,7 +27,7 @@ public static class UnconfirmedBooks
             return false;
         // a book that begins after the restore has lost nothing
         var day = DateOnly.ParseExact(asked, "O", CultureInfo.InvariantCulture);
-        return book.Begins <= (book.IsOfTerm ? PaperBook.Of(day) : day.Year);
+        return book.Begins <= (book.IsOfTerm ? PaperBook.ForTerm(day) : day.Year);
     }
 
     /// <summary>Why the book cannot give a number; null if it can.</summary>

@@ -177,8 +177,8 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                         {
                             member.Id,
                             member.Name,
-                            Folded.Of(member.Name),
-                            NameOrder.Of(member.Name),
+                            Folded.Fold(member.Name),
+                            NameOrder.GetKey(member.Name),
                             member.BirthDate,
                             emails.GetValueOrDefault(member.Id),
                             Concealed.StateFor(database.Cipher, member.State),

@@ -26,7 +26,7 @@ public static class EarlierRecordStore
     )
     {
         var found = new List<StoredRecord>();
-        await read([.. (ofOrganisations ? OfOrganisations : OfPeople).Of(subjects, Add, kind)]);
+        await read([.. (ofOrganisations ? OfOrganisations : OfPeople).BuildQueries(subjects, Add, kind)]);
         return found;
 
         void Add(Row row)

@@ -30,7 +30,7 @@ public sealed class ListedMemberStore(IDatabase database)
     );
 
     /// <summary>Returns the people in the requested order. Unknown people get no row.</summary>
-    public async Task<ImmutableArray<ListedMemberRow>> OfAsync(
+    public async Task<ImmutableArray<ListedMemberRow>> ListAsync(
         IReadOnlyCollection<PersonId> people,
         DateOnly on,
         CancellationToken cancel
@@ -40,8 +40,8 @@ public sealed class ListedMemberStore(IDatabase database)
         var emails = new Dictionary<PersonId, string>();
         Query[] queries =
         [
-            .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)),
-            .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1)),
+            .. Cards.BuildQueries(people, row => cards[row.Person(0)] = row.TextOrNull(1)),
+            .. Emails.BuildQueries(people, row => emails[row.Person(0)] = row.Text(1)),
         ];
         var records = await RecordsAsync(people, on, queries, cancel);
         return
@@ -72,7 +72,7 @@ public sealed class ListedMemberStore(IDatabase database)
             var records = await RecordsAsync(block, on, [], cancel);
             ids.UnionWith(records.Values.SelectMany(record => record.Details.OwnIds));
         }
-        return [.. MemberDetails.InOrder(ids)];
+        return [.. MemberDetails.Sort(ids)];
     }
 
     /// <summary>Returns the people who match, in the given order. It stops reading when it has found enough.</summary>
@@ -105,7 +105,7 @@ public sealed class ListedMemberStore(IDatabase database)
     {
         var records = new Dictionary<PersonId, MemberRecord>(people.Count);
         var history = new List<MemberRow>();
-        Query[] queries = [.. Histories.Of(people, AddHistoryRow), .. others];
+        Query[] queries = [.. Histories.BuildQueries(people, AddHistoryRow), .. others];
         await database.ReadAllAsync(queries, cancel);
         if (history.Count > 0)
             FinishPerson();

@@ -30,7 +30,7 @@ public static class MemberConsequences
         DateOnly today
     ) => !IsGone(before) && IsGone(after) && !IsLastAdministrator(after.Id, directory, today);
 
-    internal static IEnumerable<Call> Of(
+    internal static IEnumerable<Call> BuildCalls(
         MemberRecord? before,
         MemberRecord after,
         OrganisationDirectory directory,

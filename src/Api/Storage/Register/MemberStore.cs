@@ -106,7 +106,7 @@ public sealed class MemberStore(
     {
         var roll = await RollAsync(cell, on, cancel);
         return VoteBase.HasChanged(
-            WhoCounts.By(referenceData.Current.Rules.At("vote.base.cell", on, referenceData.Current.Province)),
+            WhoCounts.By(referenceData.Current.Rules.GetValue("vote.base.cell", on, referenceData.Current.Province)),
             counted,
             excluded,
             roll,
@@ -140,12 +140,12 @@ public sealed class MemberStore(
     {
         if (await LastCongressAsync(organisation, cancel) is not { } congress)
             return null;
-        return congress.TryGetProperty("ratifiedOn", out _) ? null : Value.At(congress, "heldOn").Day;
+        return congress.TryGetProperty("ratifiedOn", out _) ? null : Value.GetValue(congress, "heldOn").Day;
     }
 
     /// <summary>Returns the number of committee seats that the organisation's last congress set, or null if none is set.</summary>
     public async Task<int?> SeatsAsync(OrganisationId organisation, CancellationToken cancel = default) =>
-        await LastCongressAsync(organisation, cancel) is { } congress ? Value.At(congress, "seats").Whole : null;
+        await LastCongressAsync(organisation, cancel) is { } congress ? Value.GetValue(congress, "seats").Whole : null;
 
     private Task<JsonElement?> LastCongressAsync(OrganisationId organisation, CancellationToken cancel) =>
         database.OneAsync<JsonElement?>(
@@ -261,7 +261,7 @@ public sealed class MemberStore(
         var asksForExpelled =
             filter is { State: MemberStates.Expelled or MemberStates.Out } or { State: null, WithExpelled: true };
         if (!db.Cipher.IsOn || !asksForExpelled)
-            return (Named(InState(rows, scope, filter), db, scope, filter), []);
+            return (Named(FilterByState(rows, scope, filter), db, scope, filter), []);
 
         var formerMembers = rows.Where(row => row.State == MemberStates.Out);
         var expelled = await ExpelledAmongAsync(formerMembers.Matching(filter.Query, row => row.Search), scope);
@@ -314,7 +314,7 @@ public sealed class MemberStore(
         return rows;
     }
 
-    private IQueryable<PersonRow> InState(IQueryable<PersonRow> rows, ReadScope scope, MemberFilter filter) =>
+    private IQueryable<PersonRow> FilterByState(IQueryable<PersonRow> rows, ReadScope scope, MemberFilter filter) =>
         filter.State switch
         {
             null when filter.WithExpelled && CellsWithVisibleSanctions(scope) is var visibleCells => rows.Where(
@@ -418,7 +418,7 @@ public sealed class MemberStore(
             .SelectMany(id => directory.WithinAt(id, today));
         var rows = new List<(OrganisationId Cell, string State, int Count)>();
         await database.ReadAllAsync(
-            CountByCell.Of(cells, row => rows.Add((row.Organisation(0), row.Text(1), (int)row.Long(2)))),
+            CountByCell.BuildQueries(cells, row => rows.Add((row.Organisation(0), row.Text(1), (int)row.Long(2)))),
             cancel
         );
         foreach (var (cell, state, count) in rows.Where(row => MemberStates.IsMember(row.State)))
@@ -476,7 +476,7 @@ public sealed class MemberStore(
         foreach (var person in people)
             if (NamesThen.Find((person, then)) is { } cached)
                 names[person] = cached;
-        await database.ReadAllAsync(ReadNamesThen.Of(people.Except(names.Keys), Add, then), cancel);
+        await database.ReadAllAsync(ReadNamesThen.BuildQueries(people.Except(names.Keys), Add, then), cancel);
         return names;
 
         void Add(Row row)
@@ -501,7 +501,7 @@ public sealed class MemberStore(
     )
     {
         var names = new Dictionary<PersonId, string>();
-        await database.ReadAllAsync(ReadNames.Of(people, Add), cancel);
+        await database.ReadAllAsync(ReadNames.BuildQueries(people, Add), cancel);
         return names;
 
         void Add(Row row)

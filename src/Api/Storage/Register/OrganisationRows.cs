@@ -37,7 +37,7 @@ internal static class OrganisationRows
     );
 
     /// <summary>Returns the calls that store a new or existing organisation. Its dated rows are replaced completely.</summary>
-    public static IEnumerable<Call> Of(Organisation organisation) =>
+    public static IEnumerable<Call> BuildCalls(Organisation organisation) =>
         [
             .. Undated(organisation),
             DropParents.With(organisation.Id),
@@ -67,7 +67,7 @@ internal static class OrganisationRows
             organisation.Code,
             organisation.Name,
             organisation.NameEn,
-            Folded.Of($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
+            Folded.Fold($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
             organisation.Area,
             organisation.Founded,
             organisation.Dissolved,

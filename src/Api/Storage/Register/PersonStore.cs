@@ -70,7 +70,7 @@ public sealed class PersonStore(IDatabase database)
         return
         [
             .. rows.GroupBy(row => row.Person)
-                .Select(history => PersonSummary.At(history, knownAt))
+                .Select(history => PersonSummary.FromHistory(history, knownAt))
                 .OfType<PersonSummary>()
                 .Where(person => person.Cell == cell && NamesakeGroups.IsListed(person.State)),
         ];
@@ -82,14 +82,14 @@ public sealed class PersonStore(IDatabase database)
         var rows = await RowsByPerson.GetAsync(person, () =>
             database.ListAsync(StepStatements.ReadHistory.With(person), MemberJson.Read)
         );
-        return PersonSummary.At(rows, knownAt);
+        return PersonSummary.FromHistory(rows, knownAt);
     }
 
     /// <summary>Returns the whole histories of those of these people whose record has changed after a moment.</summary>
     public async Task<ILookup<PersonId, MemberRow>> ChangedSinceAsync(IEnumerable<PersonId> people, Instant since)
     {
         var rows = new List<MemberRow>();
-        await database.ReadAllAsync(ChangedSince.Of(people, row => rows.Add(MemberJson.Read(row)), since), default);
+        await database.ReadAllAsync(ChangedSince.BuildQueries(people, row => rows.Add(MemberJson.Read(row)), since), default);
         return rows.ToLookup(row => row.Person);
     }
 

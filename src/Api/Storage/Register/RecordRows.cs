@@ -45,7 +45,7 @@ public static class RecordRows
     {
         var calls = new List<Call>();
         foreach (
-            var row in Unreplaced(await OfAsync(loader, person)).Where(row => row.State != RegisterRecord.Annulled)
+            var row in Unreplaced(await ListAsync(loader, person)).Where(row => row.State != RegisterRecord.Annulled)
         )
         {
             calls.Add(Copy.With(row.Id, survivor, now, cause, Concealed.Alias(survivor)));
@@ -57,12 +57,12 @@ public static class RecordRows
 
     /// <summary>Whether any record of a person counts.</summary>
     public static async Task<bool> AnyAsync(FactLoader loader, PersonId person) =>
-        Unreplaced(await OfAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
+        Unreplaced(await ListAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
 
-    internal static Task<List<RecordLink>> OfAsync(FactLoader loader, PersonId person) =>
+    internal static Task<List<RecordLink>> ListAsync(FactLoader loader, PersonId person) =>
         ReadAsync(loader, ReadOfPerson.With(person, Concealed.Alias(person)));
 
-    internal static Task<List<RecordLink>> OfAsync(FactLoader loader, OrganisationId organisation) =>
+    internal static Task<List<RecordLink>> ListAsync(FactLoader loader, OrganisationId organisation) =>
         ReadAsync(loader, ReadOfPlace.With(organisation));
 
     /// <summary>

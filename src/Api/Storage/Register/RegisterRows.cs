@@ -52,7 +52,7 @@ public static class RegisterRows
         ),
     ];
 
-    public static IEnumerable<Call> Of(Organisation organisation) =>
+    public static IEnumerable<Call> BuildCalls(Organisation organisation) =>
         [
             .. OrganisationRows.Undated(organisation),
             .. organisation.Parents.Select(row => PutParent.With(organisation.Id, row.From, row.To, row.Value)),
@@ -60,14 +60,14 @@ public static class RegisterRows
             .. organisation.Flags.Select(row => PutFlag.With(organisation.Id, row.Value, row.From, row.To)),
         ];
 
-    public static Call Of(Position post) =>
+    public static Call BuildCalls(Position post) =>
         PutPosition.With(post.Id, post.Person, post.Name, post.Organisation, post.Role, post.From, post.To);
 
-    public static Call Of(BodyMember seat) =>
+    public static Call BuildCalls(BodyMember seat) =>
         StepStatements.PutSeat.With(seat.Organisation, seat.Body, seat.Person, seat.Name, seat.From, seat.To);
 
     /// <summary>Returns the calls that add rows to a person's history, and that make every copy of the person's details follow.</summary>
-    public static IEnumerable<Call> Of(
+    public static IEnumerable<Call> BuildCalls(
         IEnumerable<MemberRow> history,
         IReadOnlyCollection<MemberRow> added,
         OrganisationDirectory directory,
@@ -80,7 +80,7 @@ public static class RegisterRows
         var today = MemberHistory.AsOf(all, now.Day, now) ?? all[^1].Record;
         List<Call> calls = [.. added.Select(MemberCall), PersonCall(today, directory, now.Day)];
         var before = MemberHistory.AsOf(history, now.Day, now);
-        calls.AddRange(MemberConsequences.Of(before, today, directory, now.Day));
+        calls.AddRange(MemberConsequences.BuildCalls(before, today, directory, now.Day));
         calls.AddRange(HeldNumbers.Following(MemberHistory.Final(history), MemberHistory.Final(all) ?? today));
         if (added.Any(row => row.Record.Details.OwnIds.Any()))
             calls.Add(OwnDetailsMark.Setting());
@@ -118,7 +118,7 @@ public static class RegisterRows
         foreach (var person in await loader.PeopleAtAsync(from, on))
         {
             var history = await loader.HistoryAsync(person);
-            calls.AddRange(Of(history, MemberHistory.FollowMergers(history, after, now, cause), after, now));
+            calls.AddRange(BuildCalls(history, MemberHistory.FollowMergers(history, after, now, cause), after, now));
         }
         return calls;
     }
@@ -136,7 +136,7 @@ public static class RegisterRows
         foreach (var person in await loader.PeopleAtAsync(ended.Id, ended.Dissolved))
         {
             var history = await loader.HistoryAsync(person);
-            calls.AddRange(Of(history, MemberHistory.LeaveSuccessor(history, ended, now, cause), after, now));
+            calls.AddRange(BuildCalls(history, MemberHistory.LeaveSuccessor(history, ended, now, cause), after, now));
         }
         return calls;
     }
@@ -182,8 +182,8 @@ public static class RegisterRows
         StepStatements.PutPerson.With(
             record.Id,
             record.Name,
-            Folded.Of(record.Name),
-            NameOrder.Of(record.Name),
+            Folded.Fold(record.Name),
+            NameOrder.GetKey(record.Name),
             record.BirthDate,
             Concealed.State(record.State),
             record.Cell,

@@ -29,7 +29,7 @@ public sealed class SanctionStore(IDatabase database)
         $"select id, valid_from, valid_to, data, state, replaces from records where person = $1:int and kind = '{RecordKinds.Sanction}' order by id"
     );
 
-    public async Task<List<SanctionHistoryRow>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
+    public async Task<List<SanctionHistoryRow>> ListForPersonAsync(PersonId person, CancellationToken cancel = default) =>
         await database.ListAsync(
             Read.With(Concealed.Alias(person)),
             row => new SanctionHistoryRow(FactQueries.RecordOf(row, RecordKinds.Sanction), row.LongOrNull(5)),
@@ -45,7 +45,7 @@ public sealed class SanctionStore(IDatabase database)
     {
         var sanctions = await database.ListAsync(
             ReadSanctions.With(first, end),
-            row => (On: row.Day(0), Grade: Value.At(row.DecryptedJson(1), "grade").Print()),
+            row => (On: row.Day(0), Grade: Value.GetValue(row.DecryptedJson(1), "grade").Print()),
             cancel
         );
         return [.. sanctions.CountBy(sanction => sanction).Select(same => (same.Key.On, same.Key.Grade, same.Value))];

@@ -16,7 +16,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
 
     /// <summary>The bases that change when rows are added to a person's history.</summary>
     /// <param name="firstLists">without them, a cell's votes on days before its first list are left out</param>
-    public static VoteBaseChange[] OfMember(
+    public static VoteBaseChange[] ListForMember(
         IReadOnlyCollection<MemberRow> history,
         IReadOnlyCollection<MemberRow> added,
         OrganisationDirectory directory,
@@ -73,7 +73,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
     }
 
     /// <param name="seats">each is new, or replaces the seat that begins on the same day</param>
-    public static VoteBaseChange[] OfSeats(IEnumerable<BodyMember> seats, OrganisationDirectory before)
+    public static VoteBaseChange[] ListForSeats(IEnumerable<BodyMember> seats, OrganisationDirectory before)
     {
         var changes = new List<VoteBaseChange>();
         foreach (var holding in seats.GroupBy(seat => (seat.Organisation, seat.Body, seat.Person)))
@@ -92,7 +92,7 @@ public sealed record VoteBaseChange(OrganisationId Organisation, string? Body, D
     }
 
     /// <summary>Moves, mergers, and changes of type or powers. A new organisation changes no vote.</summary>
-    public static VoteBaseChange[] OfTree(OrganisationDirectory before, OrganisationDirectory after)
+    public static VoteBaseChange[] ListForTree(OrganisationDirectory before, OrganisationDirectory after)
     {
         var changes = new List<VoteBaseChange>();
         foreach (var updated in after.All)

@@ -45,7 +45,7 @@ public static class VoteBaseStore
     )
     {
         var found = new List<RecordedBaseChange>();
-        await read([.. ReadSince.Of(organisations, Collect, since, since.Day)]);
+        await read([.. ReadSince.BuildQueries(organisations, Collect, since, since.Day)]);
         return found;
 
         void Collect(Row row) => found.Add(new(new(row.Organisation(0), row.Text(1), row.Day(2)), row.Instant(3)));
@@ -60,7 +60,7 @@ public static class VoteBaseStore
     {
         var isFound = false;
         var byCompetence = new List<(CaseId Case, int Item, HumanStep Step)>();
-        await read([.. ReadOpenSteps.Of(cells, Collect)]);
+        await read([.. ReadOpenSteps.BuildQueries(cells, Collect)]);
         if (isFound || byCompetence.Count == 0)
             return isFound;
 

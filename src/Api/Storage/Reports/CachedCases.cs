@@ -21,7 +21,7 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
     private sealed record StoredCase(CaseId Id, OrganisationId Organisation, ReportedCase? Case);
 
     /// <param name="serial">the result holds all rows up to this one</param>
-    public async Task<List<ReportedCase[]>> OfAsync(
+    public async Task<List<ReportedCase[]>> ReadAsync(
         IReadOnlyCollection<OrganisationId> organisations,
         long serial,
         CancellationToken cancel
@@ -49,7 +49,7 @@ internal sealed class CachedCases(string procedure, IDatabase database) : IDispo
         foreach (var block in organisations.Chunk(ManyStatement.MaxKeys))
         {
             var stored = new List<StoredCase>();
-            await database.ReadAllAsync(ReadOfOrganisations.Of(block, row => stored.Add(Read(row)), procedure), cancel);
+            await database.ReadAllAsync(ReadOfOrganisations.BuildQueries(block, row => stored.Add(Read(row)), procedure), cancel);
             foreach (var id in block)
                 byOrganisation[id] = [];
             Apply(stored);

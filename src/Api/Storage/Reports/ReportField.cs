@@ -27,7 +27,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
     private sealed record FieldsOfVersion(ReportField[] Shown, HashSet<string> Hidden, bool HidesAge);
 
     /// <summary>The fields of one version, in the order of its workflow.</summary>
-    public static IReadOnlyList<ReportField> Of(Definition version) => ByVersion.GetValue(version, Classify).Shown;
+    public static IReadOnlyList<ReportField> List(Definition version) => ByVersion.GetValue(version, Classify).Shown;
 
     public static bool IsHiddenIn(Definition version, string path) =>
         ByVersion.GetValue(version, Classify).Hidden.Contains(path);
@@ -43,7 +43,7 @@ public sealed record ReportField(string Path, HumanStep Step, Field Field, Text 
     /// <summary>Returns null if the form has no value for the field.</summary>
     internal ReportedValue? ValueIn(JsonElement form)
     {
-        var value = Value.At(form, Path[(Step.Id.Length + 1)..]);
+        var value = Value.GetValue(form, Path[(Step.Id.Length + 1)..]);
         var number = Type switch
         {
             ReportType.Number => value.Number,

@@ -150,7 +150,7 @@ public sealed class ReportIndexer(
         var emptying = Empty.Calls(cases.Except(reported.Select(found => found.Case.Id)), serial);
         var dequeuing = Dequeue.Calls(block.Select(queued => queued.Id));
         await database.WriteAsync(
-            [.. JoinedCalls.Of(putting), .. emptying, .. recording, .. dequeuing, SetSerial.With(serial)],
+            [.. JoinedCalls.Join(putting), .. emptying, .. recording, .. dequeuing, SetSerial.With(serial)],
             cancel
         );
         return block.Count == BlockSize;
@@ -200,9 +200,9 @@ public sealed class ReportIndexer(
     {
         // read before the histories, so that a whole history is never shorter
         var lengths = new Dictionary<CaseId, int>();
-        await database.ReadAllAsync(ReadLengths.Of(cases, row => lengths[row.Case(0)] = row.Int(1)), cancel);
+        await database.ReadAllAsync(ReadLengths.BuildQueries(cases, row => lengths[row.Case(0)] = row.Int(1)), cancel);
         var histories = cases.ToDictionary(id => id, _ => new List<CaseEntry>());
-        var reading = StoredCases.ReadHistories.Of(cases, row =>
+        var reading = StoredCases.ReadHistories.BuildQueries(cases, row =>
             histories[row.Case(row.LastColumn)].Add(Entries.Read(row))
         );
         await database.ReadAllAsync(reading, cancel);
@@ -216,7 +216,7 @@ public sealed class ReportIndexer(
             if (history.Count < length || StoredCases.Fold(history) is not { } state)
                 throw new InvalidDataException($"The history of case {id} is incomplete.");
             // the id of the rows counts, also where entries were copied from another case
-            if (ReportedCases.Of(state with { Id = id }, history, definitions) is { } reported)
+            if (ReportedCases.Build(state with { Id = id }, history, definitions) is { } reported)
                 found.Add((state.Procedure, reported));
         }
         return found;

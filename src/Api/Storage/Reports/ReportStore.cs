@@ -31,7 +31,7 @@ public sealed class ReportStore(
 
     /// <summary>Returns the cases of these organisations. The caller checks that the reader sees them.</summary>
     /// <returns>null while many changes still wait to be counted, as after an upgrade</returns>
-    public async Task<ReportSource?> OfAsync(
+    public async Task<ReportSource?> ReadAsync(
         string procedure,
         IReadOnlyCollection<OrganisationId> organisations,
         CancellationToken cancel
@@ -44,7 +44,7 @@ public sealed class ReportStore(
             _ => new CachedCases(procedure, database),
             new() { SlidingExpiration = IdleLifetime }
         );
-        var cases = await cached!.OfAsync(organisations, serial, cancel);
+        var cases = await cached!.ReadAsync(organisations, serial, cancel);
         // read last, because a case is recorded as unreadable in the commit that takes its row away
         var missing = await unreadable.ListAsync(cancel);
         return new(cases, [.. missing.Where(@case => @case.Procedure == procedure)]);
@@ -86,7 +86,7 @@ public sealed class ReportStore(
     {
         var summaries = new Dictionary<CaseId, CaseSummary>();
         await database.ReadAllAsync(
-            ReadSummaries.Of(cases, row => summaries[row.Case(0)] = CaseSummary.Read(row)),
+            ReadSummaries.BuildQueries(cases, row => summaries[row.Case(0)] = CaseSummary.Read(row)),
             cancel
         );
         return summaries;

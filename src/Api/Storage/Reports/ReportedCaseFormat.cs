@@ -37,7 +37,7 @@ internal static class ReportedCaseFormat
             foreach (var task in @case.Tasks)
                 Write(writer, task);
             if (!@case.Values.IsEmpty)
-                writer.Write(Packed.Of(Written(values => Write(values, @case.Values))));
+                writer.Write(Packed.Pack(Written(values => Write(values, @case.Values))));
         });
 
     /// <summary>Returns null for the bytes of another <see cref="Version"/>. Earlier ones begin with the method of packing.</summary>

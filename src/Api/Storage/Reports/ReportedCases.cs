@@ -13,7 +13,7 @@ internal static class ReportedCases
     private const string StoppedResult = "stopped";
 
     /// <summary>Returns null for a case that counts in no report: a restricted or a mistaken one.</summary>
-    public static ReportedCase? Of(CaseState whole, IEnumerable<CaseEntry> history, DefinitionCatalogue definitions)
+    public static ReportedCase? Build(CaseState whole, IEnumerable<CaseEntry> history, DefinitionCatalogue definitions)
     {
         var isRestricted = whole.Class.IsNeedToKnow() || whole.Circle is not null;
         var isMistaken = whole.Outcome is CaseEnds.Discarded or ClosingReasons.OpenedByMistake;
@@ -25,15 +25,15 @@ internal static class ReportedCases
             throw new InvalidDataException($"The workflow of case {whole.Id} is missing.");
 
         var found = new FoundCase(whole, [.. history], UnitPath: "", new(definitions, ShowsSecrets: false));
-        var (state, entries, _, _) = Redaction.Of(found, versions, reader: default);
+        var (state, entries, _, _) = Redaction.ApplyFor(found, versions, reader: default);
         return new(state.Id, state.Organisation, state.DefinitionVersion, state.OpenedAt)
         {
             Status = state.Status,
             Outcome = state.Outcome,
             Days = DaysOf(state, entries, latest),
             Age = versions.Any(ReportField.HidesAge) ? null : AgeOf(state),
-            Limits = StatutoryDeadlines.Of(state, entries, latest),
-            Tasks = [.. StepTimes.Of(state, entries)],
+            Limits = StatutoryDeadlines.Compute(state, entries, latest),
+            Tasks = [.. StepTimes.List(state, entries)],
             Values = [.. ValuesOf(state, versions)],
         };
     }
@@ -41,7 +41,7 @@ internal static class ReportedCases
     private static IEnumerable<ReportedValue> ValuesOf(CaseState state, Definition[] versions)
     {
         var written = state.Written;
-        var fields = versions.Reverse().SelectMany(ReportField.Of).Where(field => written.ContainsKey(field.Step.Id));
+        var fields = versions.Reverse().SelectMany(ReportField.List).Where(field => written.ContainsKey(field.Step.Id));
         foreach (var field in fields.DistinctBy(field => field.Path))
         {
             var isHidden = versions.Any(version => ReportField.IsHiddenIn(version, field.Path));

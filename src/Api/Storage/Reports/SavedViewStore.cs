@@ -58,7 +58,7 @@ public sealed class SavedViewStore(IDatabase database)
     private sealed record Content(string Name, IReadOnlyDictionary<string, string> Query);
 
     /// <summary>Returns a person's own views and those of a sharing that reaches them, the oldest first.</summary>
-    public async Task<List<SavedView>> OfAsync(
+    public async Task<List<SavedView>> ListAsync(
         PersonId person,
         Func<ViewSharing, bool> reaches,
         CancellationToken cancel

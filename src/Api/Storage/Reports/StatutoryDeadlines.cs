@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Reports;
 /// <summary>Finds how a case has kept its statutory deadlines.</summary>
 internal static class StatutoryDeadlines
 {
-    public static StatutoryLimits Of(CaseState state, IEnumerable<CaseEntry> entries, Definition definition)
+    public static StatutoryLimits Compute(CaseState state, IEnumerable<CaseEntry> entries, Definition definition)
     {
         var statutory = new Dictionary<int, Deadline>();
         var isLateById = new Dictionary<int, bool>();

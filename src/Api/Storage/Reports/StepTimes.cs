@@ -20,16 +20,16 @@ internal sealed class StepTimes
     private sealed record DoneTask(StepTime Time, int Entry);
 
     /// <summary>The tasks of a suspended case wait for nobody, so they are left out.</summary>
-    public static IEnumerable<StepTime> Of(CaseState state, IEnumerable<CaseEntry> entries)
+    public static IEnumerable<StepTime> List(CaseState state, IEnumerable<CaseEntry> entries)
     {
         var times = new StepTimes();
         foreach (var entry in entries)
             times.Follow(entry);
         var waiting = state.Status == CaseStatus.Running ? state.WorkItems.Values : [];
-        return times.done.Values.Select(task => task.Time).Concat(waiting.Select(item => times.OfOpen(item, state)));
+        return times.done.Values.Select(task => task.Time).Concat(waiting.Select(item => times.FromOpen(item, state)));
     }
 
-    private StepTime OfOpen(WorkItem item, CaseState state)
+    private StepTime FromOpen(WorkItem item, CaseState state)
     {
         var deadline = item.Deadline is { } id ? state.Deadlines.GetValueOrDefault(id) : null;
         var canBeLate = deadline is { IsWait: false, Reminder: null, RestingWith: null };

@@ -28,7 +28,7 @@ public sealed class UnreadableCases(IDatabase database)
     {
         var found = new List<UnreadableCase>();
         if (await IdsAsync(cancel) is [_, ..] ids)
-            await database.ReadAllAsync(ReadOutlines.Of(ids, row => found.Add(Read(row))), cancel);
+            await database.ReadAllAsync(ReadOutlines.BuildQueries(ids, row => found.Add(Read(row))), cancel);
         return [.. found.OrderBy(@case => @case.Number, StringComparer.Ordinal)];
     }
 

@@ -137,7 +137,7 @@ public sealed class DefinitionCatalogue
             var newestFirst = procedure
                 .OrderByDescending(version => version.Value.Version)
                 .Select(version => versions[version.Key].Value);
-            if (FigureFeed.Of(newestFirst) is { } feed)
+            if (FigureFeed.Find(newestFirst) is { } feed)
                 yield return (procedure.Key, feed);
         }
     }

@@ -23,7 +23,7 @@ public sealed class ProcedureUse(
         && !firstDays.Keys.Any(procedure => definitions.Latest(procedure) is { Start.OpensByItself: true });
 
     /// <summary>Whether the procedure is in use for the cases of this organisation itself.</summary>
-    public bool At(string procedure, OrganisationId organisation, DateOnly day)
+    public bool IsInUse(string procedure, OrganisationId organisation, DateOnly day)
     {
         if (definitions.IsOff(procedure))
             return false;
@@ -35,16 +35,16 @@ public sealed class ProcedureUse(
         // The province must be able to launch a campaign for the units that use its group.
         if (definition.Start.For is [OrganisationTypes.Province] || definition.AdoptsCases)
             return Within(definition.Topic, organisation, day);
-        return board.Of(definition.Topic).Of(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
+        return board.Get(definition.Topic).Get(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
     }
 
     /// <summary>Whether a group is in use at the organisation, or anywhere below it.</summary>
     public bool Within(Topic group, OrganisationId organisation, DateOnly day)
     {
-        var switches = board.Of(group);
+        var switches = board.Get(group);
         return organisation == directory.Root
-            ? directory.ChildrenAt(organisation, day).Prepend(organisation).Any(unit => switches.Of(unit).IsOnAt(day))
-            : switches.Of(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
+            ? directory.ChildrenAt(organisation, day).Prepend(organisation).Any(unit => switches.Get(unit).IsOnAt(day))
+            : switches.Get(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
     }
 
     /// <summary>Whether one of the chosen procedures is in use at the organisation, or anywhere below it.</summary>
@@ -67,7 +67,7 @@ public sealed class ProcedureUse(
     }
 
     public OrganisationId[] UnitsWithout(string procedure, DateOnly day) =>
-        [.. Switchboard.UnitsOn(day, directory).Where(unit => !At(procedure, unit, day))];
+        [.. Switchboard.UnitsOn(day, directory).Where(unit => !IsInUse(procedure, unit, day))];
 
     /// <summary>Returns the procedure's first day, limited to the units that use it. Null: it opens cases nowhere.</summary>
     public FirstDay? FirstDayOf(string procedure, DateOnly day) =>

@@ -97,12 +97,12 @@ public sealed record ReferenceData(
 
     /// <summary>Returns an organisation's working calendar, for its place in the tree on a date.</summary>
     public WorkingCalendar CalendarOf(OrganisationId organisation, DateOnly on) =>
-        Calendars.Of(organisation, Directory, on);
+        Calendars.Get(organisation, Directory, on);
 
     public Procedures.Running.Facts Facts() =>
         new(Directory, Competence, Rules, Calendars, Province)
         {
-            Drawings = Definitions.Find,
-            LatestDrawing = Definitions.Latest,
+            FindVersion = Definitions.Find,
+            FindLatestVersion = Definitions.Latest,
         };
 }

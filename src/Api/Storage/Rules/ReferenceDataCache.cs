@@ -71,11 +71,11 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         await database.ReadAsync(cancel, [ReadingVersion(stored => version = stored), .. otherQueries]);
         if (current is { } latest && latest.Version >= version)
             return latest;
-        return await database.WithReaderAsync(read => AtAsync(version, read), cancel);
+        return await database.WithReaderAsync(read => GetAsync(version, read), cancel);
     }
 
     /// <summary>The reference data of a version that a step has read.</summary>
-    public async Task<ReferenceData> AtAsync(long version, Func<Query[], Task> read)
+    public async Task<ReferenceData> GetAsync(long version, Func<Query[], Task> read)
     {
         if (current is { } latest && latest.Version >= version)
             return latest;
@@ -123,7 +123,7 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     /// <summary>Part of every commit that changes reference data: all hosts then read it again.</summary>
     public static Call Invalidating() => IncrementVersion.With();
 
-    /// <summary>Reads the version that <see cref="AtAsync"/> takes.</summary>
+    /// <summary>Reads the version that <see cref="GetAsync"/> takes.</summary>
     public static Query ReadingVersion(Action<long> found) =>
         new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
 

@@ -7,10 +7,10 @@ namespace Procedures.Api.Storage.Rules;
 /// <summary>Numbers repeat in other years, so a number and a date name a document.</summary>
 public sealed record DocumentName(string Number, DateOnly Date)
 {
-    public static DocumentName Of(LegalBasis basis) => new(basis.Number, basis.Date);
+    public static DocumentName From(LegalBasis basis) => new(basis.Number, basis.Date);
 
     /// <summary>"208-qd/tw" is "208-QĐ/TW".</summary>
-    public bool Is(string number, DateOnly date) => Date == date && Folded.Of(Number) == Folded.Of(number);
+    public bool Is(string number, DateOnly date) => Date == date && Folded.Fold(Number) == Folded.Fold(number);
 
     public bool Is(LegalBasis? basis) => basis is not null && Is(basis.Number, basis.Date);
 

@@ -29,7 +29,7 @@ public sealed record GroupSwitches(UnitSwitch Usual, ImmutableSortedDictionary<i
     [JsonIgnore]
     public bool IsOnSomewhere => Usual.IsOn || Units.Values.Any(unit => unit.IsOn);
 
-    public UnitSwitch Of(OrganisationId unit) => Units.GetValueOrDefault(unit.Value, Usual);
+    public UnitSwitch Get(OrganisationId unit) => Units.GetValueOrDefault(unit.Value, Usual);
 
     public GroupSwitches With(IEnumerable<OrganisationId> units, UnitSwitch to) =>
         this with
@@ -39,7 +39,7 @@ public sealed record GroupSwitches(UnitSwitch Usual, ImmutableSortedDictionary<i
 
     /// <summary>Changes the switch of units that are founded later. The units of today keep theirs.</summary>
     public GroupSwitches WithUsual(UnitSwitch to, IEnumerable<OrganisationId> unitsOfToday) =>
-        new(to, Units.SetItems(unitsOfToday.Select(unit => KeyValuePair.Create(unit.Value, Of(unit)))));
+        new(to, Units.SetItems(unitsOfToday.Select(unit => KeyValuePair.Create(unit.Value, Get(unit)))));
 }
 
 /// <summary>
@@ -57,7 +57,7 @@ public sealed record Switchboard(ImmutableSortedDictionary<string, GroupSwitches
     [JsonIgnore]
     public bool IsUntouched => Groups.IsEmpty;
 
-    public GroupSwitches Of(Topic group) => Groups.GetValueOrDefault(group.Id, GroupSwitches.AllOn);
+    public GroupSwitches Get(Topic group) => Groups.GetValueOrDefault(group.Id, GroupSwitches.AllOn);
 
     public Switchboard With(Topic group, GroupSwitches switches) => new(Groups.SetItem(group.Id, switches));
 

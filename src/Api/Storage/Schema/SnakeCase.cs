@@ -11,17 +11,17 @@ internal static partial class SnakeCase
         foreach (var table in model.Model.GetEntityTypes())
         {
             foreach (var column in table.GetProperties())
-                column.SetColumnName(Of(column.Name));
+                column.SetColumnName(Convert(column.Name));
             foreach (var key in table.GetKeys())
                 key.SetName("pk_" + table.GetTableName());
             foreach (var index in table.GetIndexes())
                 index.SetDatabaseName(
-                    $"ix_{table.GetTableName()}_{string.Join('_', index.Properties.Select(column => Of(column.Name)))}"
+                    $"ix_{table.GetTableName()}_{string.Join('_', index.Properties.Select(column => Convert(column.Name)))}"
                 );
         }
     }
 
-    public static string Of(string name) => Word().Replace(name, "_$0").TrimStart('_').ToLowerInvariant();
+    public static string Convert(string name) => Word().Replace(name, "_$0").TrimStart('_').ToLowerInvariant();
 
     [GeneratedRegex("[A-Z][a-z0-9]*")]
     private static partial Regex Word();

@@ -56,12 +56,12 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     {
         if (await settings.GetAsync(Setting, cancel) == RulesVersion)
             return;
-        await InBlocksAsync(
+        await RunInBlocksAsync(
             new PersonId(int.MinValue),
             Persons,
             row => row.Person(0),
             row =>
-                (Folded.Of(row.Text(1)), NameOrder.Of(row.Text(1))) is var (search, sorted)
+                (Folded.Fold(row.Text(1)), NameOrder.GetKey(row.Text(1))) is var (search, sorted)
                 && (search != row.Text(2) || sorted != row.Text(3))
                     ? [PutPerson.With(row.Person(0), search, sorted)]
                     : [],
@@ -70,12 +70,12 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         var organisations = new List<Call>();
         await database.ReadAsync(cancel, new Query(Organisations.With(), row =>
             {
-                if (Folded.Of($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search && search != row.Text(4))
+                if (Folded.Fold($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search && search != row.Text(4))
                     organisations.Add(PutOrganisation.With(row.Int(0), search));
             }));
         if (organisations.Count > 0)
             await database.WriteAsync(organisations, cancel);
-        await InBlocksAsync(default(CaseId), Cases, row => row.Case(0), OfCase, cancel);
+        await RunInBlocksAsync(default(CaseId), Cases, row => row.Case(0), OfCase, cancel);
         await database.WriteAsync([RefoldPapers.With()], cancel);
         await settings.SetAsync(Setting, RulesVersion, cancel);
     }
@@ -83,9 +83,9 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     private IEnumerable<Call> OfCase(Row row)
     {
         // if the case has a title, the subject's name follows it in the search column
-        var beginning = Folded.Of($"{row.Text(1)} {row.DecryptedText(2)}");
+        var beginning = Folded.Fold($"{row.Text(1)} {row.DecryptedText(2)}");
         var stored = row.DecryptedText(3);
-        var refolded = Folded.Of(stored);
+        var refolded = Folded.Fold(stored);
         var search = refolded.StartsWith(beginning, StringComparison.Ordinal) ? refolded : beginning;
         var isRestricted = ((Confidentiality)row.Int(5)).IsNeedToKnow();
         if (search != stored)
@@ -99,13 +99,13 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
                 opened.Procedure,
                 Concealed.SubjectKey(
                     opened.Procedure,
-                    SubjectKeys.Of(opened.Subject, opened.Occasion, settings.SubjectKey)
+                    SubjectKeys.Create(opened.Subject, opened.Occasion, settings.SubjectKey)
                 ),
                 opened.Id
             );
     }
 
-    private async Task InBlocksAsync<TId>(
+    private async Task RunInBlocksAsync<TId>(
         TId last,
         Statement read,
         Func<Row, TId> id,

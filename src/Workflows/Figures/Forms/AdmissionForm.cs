@@ -24,7 +24,7 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
             new(Religion, new("Có tôn giáo", "Religious affiliation"), 1),
             new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Youth Union members"), 1),
             new(Readmitted, new("Kết nạp lại", "Readmitted"), 1),
-            .. MemberLines.OfAges(Prefix, look),
+            .. MemberLines.ListForAges(Prefix, look),
             new(null, new("Trình độ học vấn", "Education")),
             .. EducationLevels.All.Select(level => new FormRow(Education + level.Id, level.Name, 1)),
             new(null, new("Nghề nghiệp", "Occupation")),
@@ -42,8 +42,8 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
         MemberLines.Count(Prefix, members, unit, known, tally);
         tally.Set(
             Figure.AdmittedDecided,
-            unit.Moves.Of(unit.Unit, UnitMoves.Decided),
-            unit.IsCountKnown(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
+            unit.Moves.Count(unit.Unit, UnitMoves.Decided),
+            unit.IsCountKnown(unit.Moves.Count(unit.Unit, UnitMoves.Decided))
         );
         DetailGroup.Work.Count(Prefix, members, known, tally);
         tally.Set(Readmitted, people.Count(move => move.Who.Readmitted), known);

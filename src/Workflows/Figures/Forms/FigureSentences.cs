@@ -25,7 +25,7 @@ public static class FigureSentences
     ];
 
     /// <summary>Returns the sentences by part of the report. A part without known numbers is left out.</summary>
-    public static IEnumerable<(string Name, ImmutableArray<string> Sentences)> Of(
+    public static IEnumerable<(string Name, ImmutableArray<string> Sentences)> Describe(
         IReadOnlyCollection<FigureLine> lines
     ) =>
         Parts
@@ -34,7 +34,7 @@ public static class FigureSentences
                     part.Name,
                     Sentences: part.Figures.Select(figure => lines.FirstOrDefault(line => line.Figure.Id == figure))
                         .Where(line => line is { Now: { IsKnown: true, Of: not 0 } })
-                        .Select(line => Of(line!))
+                        .Select(line => Describe(line!))
                         .ToImmutableArray()
                 )
             )
@@ -43,7 +43,7 @@ public static class FigureSentences
     /// <summary>
     /// Returns one sentence with the figure's name, its number and percentage, and the change since the year before.
     /// </summary>
-    public static string Of(FigureLine line)
+    public static string Describe(FigureLine line)
     {
         var now = line.Now;
         var count = (now.N, now.Percent) switch

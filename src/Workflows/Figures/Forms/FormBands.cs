@@ -22,7 +22,7 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
         );
 
     private static ImmutableArray<string> Items(RuleBook rules, string id, DateOnly day, string? province) =>
-        rules.At(id, day, province).Content is ListRule list ? list.Items : [];
+        rules.GetValue(id, day, province).Content is ListRule list ? list.Items : [];
 
     /// <summary>All age groups, each with the suffix of its figure id.</summary>
     public IEnumerable<(string Id, Text Name)> AgeGroups =>

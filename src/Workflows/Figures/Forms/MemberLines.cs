@@ -10,7 +10,7 @@ internal static class MemberLines
     private const int UnknownAge = int.MinValue;
 
     /// <param name="figure">the people to count: "members", "admitted"</param>
-    public static IEnumerable<FormRow> OfAges(string figure, FormLook look) =>
+    public static IEnumerable<FormRow> ListForAges(string figure, FormLook look) =>
         [
             new(null, new("Tuổi đời", "Age")),
             .. look.Bands.AgeGroups.Select(group => new FormRow($"{figure}.{group.Id}", group.Name, 1)),

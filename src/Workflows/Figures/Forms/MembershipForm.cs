@@ -18,7 +18,7 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
             new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
             .. DetailGroup.Religion.Rows(Prefix, look),
             new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Exempt from work and Party activities"), 1),
-            .. MemberLines.OfAges(Prefix, look),
+            .. MemberLines.ListForAges(Prefix, look),
             new(null, new("Thời gian vào Đảng", "Date joined")),
             .. look.Bands.JoinedGroups.Select(group => new FormRow($"{Prefix}.{group.Id}", group.Name, 1)),
             .. look.Shown.Contains(JoinDateUnknown)

@@ -98,18 +98,18 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
         foreach (var (figure, kind, _) in In.Concat(Out))
         {
             var count =
-                unit.Moves.Of(unit.Unit, kind)
+                unit.Moves.Count(unit.Unit, kind)
                 + kind switch
                 {
-                    MemberMoves.StruckOff => unit.Moves.Of(unit.Unit, MemberMoves.StruckOffProbationary),
-                    MemberMoves.OffList => unit.Moves.Of(unit.Unit, MemberMoves.AdmissionCancelled),
+                    MemberMoves.StruckOff => unit.Moves.Count(unit.Unit, MemberMoves.StruckOffProbationary),
+                    MemberMoves.OffList => unit.Moves.Count(unit.Unit, MemberMoves.AdmissionCancelled),
                     _ => 0,
                 };
             // the line for rare reasons appears only when there is such a case
             if (figure != Others || count > 0)
                 tally.Set(figure, count, unit.IsCountKnown(count));
         }
-        var probationers = unit.Moves.Of(unit.Unit, MemberMoves.StruckOffProbationary);
+        var probationers = unit.Moves.Count(unit.Unit, MemberMoves.StruckOffProbationary);
         tally.Set(OfProbationers, probationers, unit.IsCountKnown(probationers));
     }
 }

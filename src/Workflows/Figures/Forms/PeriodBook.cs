@@ -43,7 +43,7 @@ public sealed class PeriodBook
         this.facts = facts;
         openingCounts = Opening().ToFrozenDictionary();
         noted = facts.Noted.ToLookup(figure => figure.Place);
-        moves = UnitMoves.Of(facts.Members, facts.Period, facts.Tree);
+        moves = UnitMoves.From(facts.Members, facts.Period, facts.Tree);
     }
 
     public FigurePeriod Period => facts.Period;
@@ -51,7 +51,7 @@ public sealed class PeriodBook
     public OrganisationDirectory Tree => facts.Tree;
 
     /// <summary>Every figure of every form for an organisation and all below it.</summary>
-    public IReadOnlyDictionary<string, CountedFigure> Of(OrganisationId unit)
+    public IReadOnlyDictionary<string, CountedFigure> Count(OrganisationId unit)
     {
         if (counted.TryGetValue(unit, out var known))
             return known;

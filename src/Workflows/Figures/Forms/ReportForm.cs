@@ -18,7 +18,7 @@ public sealed record FormRow(string? Figure, Text Name, int Level = 0)
     public string Mark { get; init; } = "";
 
     /// <summary>Returns the line's number from the figures of a unit.</summary>
-    public FigureNumber In(IReadOnlyDictionary<string, FigureNumber> figures)
+    public FigureNumber GetNumber(IReadOnlyDictionary<string, FigureNumber> figures)
     {
         if (Sum.IsEmpty)
             return Figure is not { } figure ? FigureNumber.Unknown

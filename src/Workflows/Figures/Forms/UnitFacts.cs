@@ -69,7 +69,7 @@ internal sealed record UnitFacts(
     /// Checks whether a count of events is known. If the register covers only part of the period, a positive count is known and zero is
     /// not.
     /// </summary>
-    public bool IsCountKnown(long count) => FigureNumber.OfEvents(count, new(Period.First, On), Begins).IsKnown;
+    public bool IsCountKnown(long count) => FigureNumber.FromEvents(count, new(Period.First, On), Begins).IsKnown;
 }
 
 /// <summary>What the form of an admission asked about somebody. Null: it did not ask.</summary>

@@ -20,11 +20,11 @@ public sealed class UnitMoves
 
     private UnitMoves() { }
 
-    public static UnitMoves Of(MemberBook members, FigurePeriod period, OrganisationDirectory directory)
+    public static UnitMoves From(MemberBook members, FigurePeriod period, OrganisationDirectory directory)
     {
         var moves = new UnitMoves();
         var paths = new Dictionary<(OrganisationId, DateOnly), OrganisationId[]>();
-        var ofPeriod = members.In(period);
+        var ofPeriod = members.ForPeriod(period);
         foreach (var move in ofPeriod.Moves)
         {
             if (move.Kind == MemberMoves.Moved)
@@ -57,7 +57,7 @@ public sealed class UnitMoves
         return moves;
     }
 
-    public long Of(OrganisationId unit, string kind) => counts.GetValueOrDefault((unit, kind));
+    public long Count(OrganisationId unit, string kind) => counts.GetValueOrDefault((unit, kind));
 
     /// <summary>Returns everybody who was admitted there, including those who are no longer members.</summary>
     public IReadOnlyList<MemberMove> AdmittedIn(OrganisationId unit) => admitted.GetValueOrDefault(unit) ?? [];
@@ -75,7 +75,7 @@ public sealed class UnitMoves
             Add(unit, ArrivedWithin, count);
     }
 
-    private void Add(OrganisationId unit, string kind, long count) => counts[(unit, kind)] = Of(unit, kind) + count;
+    private void Add(OrganisationId unit, string kind, long count) => counts[(unit, kind)] = Count(unit, kind) + count;
 
     private List<MemberMove> AdmittedTo(OrganisationId unit) =>
         admitted.TryGetValue(unit, out var known) ? known : admitted[unit] = [];

@@ -40,13 +40,13 @@ public static class FigureLocking
             var unlockedCount = direct.Count(organisation => !book.IsLocked(organisation));
             var total = direct.Length;
             return Refuse(
-                Refusal.At(
+                Refusal.ForField(
                     "below",
                     "open-below",
                     new(
                         $"Còn {unlockedCount}/{total} đơn vị cấp dưới chưa chốt. Chờ các đơn vị này, hoặc chọn chốt thay.",
-                        $"Figures are still unlocked in {Numbers.Of(unlockedCount).En} of "
-                            + $"{Plural.Of(total, "subordinate unit")}. Wait, or lock them on their behalf."
+                        $"Figures are still unlocked in {Numbers.Format(unlockedCount).En} of "
+                            + $"{Plural.Format(total, "subordinate unit")}. Wait, or lock them on their behalf."
                     )
                 )
             );
@@ -58,7 +58,7 @@ public static class FigureLocking
                     $"{tree.NameOf(organisation)}: {fault.Vi}",
                     $"{tree.LabelOf(organisation).En}: {fault.En}"
                 );
-        return new(null, [.. open.Append(unit).Select(organisation => (organisation, book.Of(organisation)))]);
+        return new(null, [.. open.Append(unit).Select(organisation => (organisation, book.GetFigures(organisation)))]);
     }
 
     /// <summary>Those below that have not locked, the lowest first.</summary>
@@ -70,10 +70,10 @@ public static class FigureLocking
     /// <summary>Why an organisation's figures cannot be locked; null: they can.</summary>
     public static Text? FaultOf(ReportBook book, OrganisationId unit)
     {
-        var figures = book.Of(unit);
+        var figures = book.GetFigures(unit);
         if (!figures.GetValueOrDefault(Figure.Members).IsKnown)
             return new("chưa có danh sách đảng viên của kỳ này.", "there is no member list for this period.");
-        var balance = MovementBalance.Of(figures);
+        var balance = MovementBalance.Build(figures);
         return balance.Off == 0 ? null : balance.Words;
     }
 

@@ -25,15 +25,15 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
             return Off == 0
                 ? sum
                 : new(
-                    $"{sum.Vi}; danh sách có {Numbers.Of(Members).Vi}: lệch {Numbers.Of(Math.Abs(Off!.Value)).Vi}",
-                    $"{sum.En}; the member list shows {Numbers.Of(Members).En}, a difference of "
-                        + $"{Numbers.Of(Math.Abs(Off.Value)).En}"
+                    $"{sum.Vi}; danh sách có {Numbers.Format(Members).Vi}: lệch {Numbers.Format(Math.Abs(Off!.Value)).Vi}",
+                    $"{sum.En}; the member list shows {Numbers.Format(Members).En}, a difference of "
+                        + $"{Numbers.Format(Math.Abs(Off.Value)).En}"
                 );
         }
     }
 
     /// <summary>Builds the balance, counting unknown increases and decreases as zero. The sum shows whether that is right.</summary>
-    public static MovementBalance Of(IReadOnlyDictionary<string, FigureNumber> figures)
+    public static MovementBalance Build(IReadOnlyDictionary<string, FigureNumber> figures)
     {
         var adjusted = figures.GetValueOrDefault(MovementForm.Adjusted).N ?? 0;
         return new(

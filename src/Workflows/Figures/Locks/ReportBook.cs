@@ -61,7 +61,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         ReportingUnits.Below(unit, register.Tree, register.On);
 
     /// <summary>The figures of an organisation: as it has locked them, else as they would be locked now.</summary>
-    public IReadOnlyDictionary<string, FigureNumber> Of(OrganisationId unit) =>
+    public IReadOnlyDictionary<string, FigureNumber> GetFigures(OrganisationId unit) =>
         facts.Locked.TryGetValue(unit, out var locked) ? locked
         : reported.TryGetValue(unit, out var known) ? known
         : reported[unit] = Compute(unit);
@@ -74,7 +74,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         && facts.Locked.TryGetValue(unit, out var locked)
         && locked.GetValueOrDefault(figure).N is { } lockedCount
         && !facts.Typed[unit].Any(entry => entry.Figure == figure)
-        && register.Of(unit).TryGetValue(figure, out var now)
+        && register.Count(unit).TryGetValue(figure, out var now)
         && now.IsKnown
         && now.N != lockedCount
             ? now.N - lockedCount
@@ -86,13 +86,13 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
 
     private Dictionary<string, FigureNumber> Compute(OrganisationId unit)
     {
-        var counted = register.Of(unit);
+        var counted = register.Count(unit);
         var figures = counted.ToDictionary(pair => pair.Key, pair => pair.Value.Number, StringComparer.Ordinal);
         OrganisationId[] below = [.. Below(unit).Concat(merged[unit]).Where(Differs)];
         var unitsBelow = Below(unit).Count();
         foreach (
             var figure in below
-                .SelectMany(organisation => Of(organisation).Keys)
+                .SelectMany(organisation => GetFigures(organisation).Keys)
                 .Distinct()
                 .Where(figure => AddsUp(figure, counted))
                 .ToArray()
@@ -105,8 +105,8 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
             var reportsBelow = below
                 .Select(organisation =>
                     (
-                        Reported: Of(organisation).GetValueOrDefault(figure),
-                        Counted: register.Of(organisation).GetValueOrDefault(figure)
+                        Reported: GetFigures(organisation).GetValueOrDefault(figure),
+                        Counted: register.Count(organisation).GetValueOrDefault(figure)
                     )
                 )
                 .Where(entry => entry.Reported.IsKnown)
@@ -130,7 +130,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         // if increases or decreases were entered by hand, they must add up without an adjustment
         if (
             !facts.Typed[unit].Any(entry => MovementForm.IsPart(entry.Figure))
-            && MovementBalance.Of(figures).Off is not (null or 0) and var off
+            && MovementBalance.Build(figures).Off is not (null or 0) and var off
         )
             figures[MovementForm.Adjusted] = new(off);
         return figures;

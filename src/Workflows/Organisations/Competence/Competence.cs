@@ -129,7 +129,7 @@ public sealed record Competence(
                         .All(listedGrade => body.May.Over(listedGrade) == Power.Decide);
 
     /// <summary>Returns a sentence that names the competent body on that day and the legal basis, for a user who chose another body.</summary>
-    internal Text InWords(DateOnly on, OrganisationDirectory organisations) =>
+    internal Text Describe(DateOnly on, OrganisationDirectory organisations) =>
         new(
             $"Ngày {on.Print()} thẩm quyền thuộc {organisations.Bodies.NameOf(DeciderBody).ToLowerInvariant()} {organisations.NameOf(Decider)} ({Basis}).",
             $"On {on.Print()} the competent body is the {organisations.Bodies.LabelOf(DeciderBody).En} of {organisations.LabelOf(Decider).En} ({Basis})."

@@ -275,7 +275,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                 ? current!.Rows[number - 1]
                 : null;
         var row = new CompetenceRow(
-            previous?.Case ?? Slug.Of("own", rowIds),
+            previous?.Case ?? Slug.Create("own", rowIds),
             [matter],
             null,
             null,

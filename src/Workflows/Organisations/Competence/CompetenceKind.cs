@@ -29,7 +29,7 @@ internal sealed class CompetenceKind : OwnKind
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         var words = WordsOf(key, look);
-        Text[] rows = [.. CompetenceOverride.Read(content).Rows.Select(words.Of)];
+        Text[] rows = [.. CompetenceOverride.Read(content).Rows.Select(words.Describe)];
         return rows is [var only]
             ? only
             : new(Numbered(rows.Select(row => row.Vi)), Numbered(rows.Select(row => row.En)));
@@ -38,7 +38,7 @@ internal sealed class CompetenceKind : OwnKind
     public override Text? Short(string key, JsonElement content)
     {
         var rows = CompetenceOverride.Read(content).Rows.Length;
-        return new($"{rows} dòng", Plural.Of(rows, "row"));
+        return new($"{rows} dòng", Plural.Format(rows, "row"));
     }
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
@@ -61,7 +61,7 @@ internal sealed class CompetenceKind : OwnKind
         }
     }
 
-    public override string KeyOf(JsonElement typed) => Slug.Of(new RuleInput(typed).TextOf("vi") ?? "", []);
+    public override string KeyOf(JsonElement typed) => Slug.Create(new RuleInput(typed).TextOf("vi") ?? "", []);
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {

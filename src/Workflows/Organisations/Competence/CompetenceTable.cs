@@ -84,7 +84,7 @@ public sealed class CompetenceTable
 
     /// <summary>Returns the rows to search for a matter, in order. The first matching row applies.</summary>
     private IEnumerable<CompetenceRow> RowsOf(string matter, DateOnly on) =>
-        overrides.At(CompetenceOverride.Kind, matter, on) is { } entry
+        overrides.Find(CompetenceOverride.Kind, matter, on) is { } entry
             ? overridesByNumber[entry.Number].Rows
             : shippedRowsByMatter[matter];
 
@@ -219,11 +219,11 @@ public sealed class CompetenceTable
             .FirstOrDefault(row =>
                 row.AppliesTo(matter, on)
                 && row.When.All(condition =>
-                    condition.Holds(At(condition.Of, cell, on, directory), on, directory, isTarget, termOf)
+                    condition.Holds(ResolvePlace(condition.Of, cell, on, directory), on, directory, isTarget, termOf)
                 )
             );
 
-    private static OrganisationId At(string place, OrganisationId cell, DateOnly on, OrganisationDirectory directory) =>
+    private static OrganisationId ResolvePlace(string place, OrganisationId cell, DateOnly on, OrganisationDirectory directory) =>
         place switch
         {
             Places.Grassroots => directory.Place(Places.Grassroots, cell, on)!.Value,
@@ -266,7 +266,7 @@ public sealed class CompetenceTable
         ImmutableArray<CompetentBody> named =
         [
             .. row.Bodies!.Select(party =>
-                    party.BodyAt(At(party.Of, cell, on, directory), on, directory) is { } body
+                    party.BodyAt(ResolvePlace(party.Of, cell, on, directory), on, directory) is { } body
                         ? Body(party, body, party.May!)
                         : null
                 )
@@ -277,9 +277,9 @@ public sealed class CompetenceTable
         return named.IsEmpty ? null : Competence.ByGrade(row.Case, named, row.State, row.Basis);
 
         CompetentBody Acting(CompetentParty party, Powers may) =>
-            Body(party, party.ActingAt(At(party.Of, cell, on, directory), on, directory), may);
+            Body(party, party.ActingAt(ResolvePlace(party.Of, cell, on, directory), on, directory), may);
         CompetentBody Body(CompetentParty party, string body, Powers may) =>
-            new(At(party.Of, cell, on, directory), body, party.Rule, may);
+            new(ResolvePlace(party.Of, cell, on, directory), body, party.Rule, may);
     }
 }
 

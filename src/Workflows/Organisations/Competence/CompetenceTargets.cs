@@ -44,7 +44,7 @@ public static class CompetenceTargets
 
     /// <summary>Returns a person's target on a day, from their state, posts and seats. Null if the person never was a member.</summary>
     /// <param name="state">the person's state in the register on that day</param>
-    public static string? Of(
+    public static string? Find(
         PersonId person,
         string? state,
         bool isManagedAbove,

@@ -42,11 +42,11 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
     public static IEnumerable<(string Id, Text Name)> Named => Levels.Select(level => (level.Id, level.Name));
 
     /// <summary>The whole sentence.</summary>
-    public Text Of(CompetenceRow row) => new(Of(row, Language.Vietnamese), Of(row, Language.English));
+    public Text Describe(CompetenceRow row) => new(Describe(row, Language.Vietnamese), Describe(row, Language.English));
 
     public Text GradeName(string id) => grades.FirstOrDefault(grade => grade.Id == id)?.Name ?? new(id);
 
-    private string Of(CompetenceRow row, Language language)
+    private string Describe(CompetenceRow row, Language language)
     {
         var sentence = DescribeBodies(row, language).UpperFirst();
         if (row.When.Length > 0)

@@ -19,9 +19,9 @@ public sealed record RowChoice(string Id, Text Words)
     /// <summary>Takes the list's values.</summary>
     public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Use the file’s data"));
 
-    public static RowChoice Of(PersonId person, Text words) => new($"person/{person}", words);
+    public static RowChoice From(PersonId person, Text words) => new($"person/{person}", words);
 
-    public static RowChoice Of(OrganisationId cell, Text words) => new($"cell/{cell}", words);
+    public static RowChoice From(OrganisationId cell, Text words) => new($"cell/{cell}", words);
 }
 
 /// <summary>A member's record with the other data that the register has about the member.</summary>
@@ -70,7 +70,7 @@ public static class Comparison
     /// <param name="cellName">returns the name of a cell</param>
     /// <param name="probation">the length of probation in months</param>
     /// <param name="chosen">what somebody has chosen for this line</param>
-    public static Compared Of(
+    public static Compared Compare(
         ListedMember line,
         bool personal,
         KnownMember known,
@@ -93,7 +93,7 @@ public static class Comparison
         if (cell == default)
         {
             var choices = line
-                .Cells.Select(candidate => RowChoice.Of(candidate, new(cellName(candidate))))
+                .Cells.Select(candidate => RowChoice.From(candidate, new(cellName(candidate))))
                 .ToImmutableArray();
             return new(
                 RowState.Conflict,

@@ -60,7 +60,7 @@ public sealed class OrganisationMatching
         foreach (var organisation in existing)
             byCode.TryAdd(organisation.Code, organisation.Id);
         byName = existing.ToLookup(
-            organisation => (directory.ParentAt(organisation.Id, from) ?? default, SameWords.Of(organisation.Name)),
+            organisation => (directory.ParentAt(organisation.Id, from) ?? default, SameWords.Normalize(organisation.Name)),
             organisation => organisation.Id
         );
         matchedByCode =
@@ -143,7 +143,7 @@ public sealed class OrganisationMatching
             }
             OrganisationId[] named =
             [
-                .. byName[(ParentOf(index)!.Value, SameWords.Of(line.Name))]
+                .. byName[(ParentOf(index)!.Value, SameWords.Normalize(line.Name))]
                     .Where(organisation => line.Provisional || !matchedByCode.Contains(organisation)),
             ];
             matches[index] =

@@ -6,14 +6,14 @@ namespace Procedures.Organisations.Matching;
 /// </summary>
 public static class SameWords
 {
-    public static bool Are(string? a, string? b) => string.Equals(Of(a), Of(b), StringComparison.Ordinal);
+    public static bool Are(string? a, string? b) => string.Equals(Normalize(a), Normalize(b), StringComparison.Ordinal);
 
     /// <summary>The form in which spellings are compared.</summary>
-    public static string Of(string? text)
+    public static string Normalize(string? text)
     {
         if (string.IsNullOrWhiteSpace(text))
             return "";
-        var plain = Spelling.Of(text);
+        var plain = Spelling.Normalize(text);
         var result = new System.Text.StringBuilder(plain.Length);
         foreach (var letter in plain)
         {

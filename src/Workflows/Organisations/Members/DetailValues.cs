@@ -39,7 +39,7 @@ public readonly record struct DetailValues(string? Lines)
         }
     }
 
-    public static DetailValues Of(IEnumerable<KeyValuePair<string, string>> values) =>
+    public static DetailValues From(IEnumerable<KeyValuePair<string, string>> values) =>
         default(DetailValues).With(values);
 
     /// <summary>Sets a value. Null or an empty text removes it.</summary>
@@ -61,6 +61,6 @@ public readonly record struct DetailValues(string? Lines)
     public IEnumerable<string> Differing(DetailValues other)
     {
         var own = this;
-        return own == other ? [] : MemberDetails.InOrder(Ids.Concat(other.Ids)).Where(id => own[id] != other[id]);
+        return own == other ? [] : MemberDetails.Sort(Ids.Concat(other.Ids)).Where(id => own[id] != other[id]);
     }
 }

@@ -69,12 +69,12 @@ public static class MemberActs
         var decision = DecideByKind(act, facts);
         if (decision.Refusal is not null)
             return decision;
-        var before = MemberTimeline.Of(facts.History, facts.Now);
-        var after = MemberTimeline.Of([.. facts.History, .. decision.Added], facts.Now);
+        var before = MemberTimeline.From(facts.History, facts.Now);
+        var after = MemberTimeline.From([.. facts.History, .. decision.Added], facts.Now);
         if (after.FaultSince(before, facts.Directory) is { } fault)
-            return MemberDecision.Refuse(Refusal.At(act.Since is null ? "cell" : "from", "invalid", fault));
+            return MemberDecision.Refuse(Refusal.ForField(act.Since is null ? "cell" : "from", "invalid", fault));
         if (after.FaultSince(before, facts.Rules) is { } onOtherDay)
-            return MemberDecision.Refuse(Refusal.At(FieldOf(onOtherDay, act), "invalid", onOtherDay.Sentence));
+            return MemberDecision.Refuse(Refusal.ForField(FieldOf(onOtherDay, act), "invalid", onOtherDay.Sentence));
         var seats = MemberSeats.ChangedSeats(act.Person, before, after, facts.Directory);
         return decision with
         {
@@ -166,7 +166,7 @@ public static class MemberActs
         born is { } day && otherBorn is { } other && day.Agrees(other) && Matching.SameWords.Are(name, otherName);
 
     /// <summary>A typed name with composed letters and single spaces.</summary>
-    public static string Tidy(string? typed) => Spelling.Of(typed ?? "").CollapseWhitespace();
+    public static string Tidy(string? typed) => Spelling.Normalize(typed ?? "").CollapseWhitespace();
 
     private static MemberDecision Add(AddMember add, MemberFacts facts)
     {
@@ -218,12 +218,12 @@ public static class MemberActs
         if (facts.Record is { IsMember: true } existing)
             return MemberDecision.Refuse(There(existing, facts.Directory));
         var lastChange = MemberTimeline
-            .Of(facts.History, facts.Now)
+            .From(facts.History, facts.Now)
             .Changes(known => known.IsMember)
             .LastOrDefault()
             .Day;
         if (add.From < lastChange)
-            return MemberDecision.Refuse(Refusal.At("from", "invalid", ChangedLater(lastChange)));
+            return MemberDecision.Refuse(Refusal.ForField("from", "invalid", ChangedLater(lastChange)));
         // a person who is already in the register (a sympathiser, a former member) keeps the same identity
         var row = new MemberRow(record, add.From, null, facts.Now, facts.Cause);
         return new(
@@ -365,8 +365,8 @@ public static class MemberActs
         if (MemberStates.HasEnded(record.State))
             return MemberDecision.Refuse(WrongState(record));
         if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } recordOnDate)
-            return MemberDecision.Refuse(Refusal.At("from", "invalid", TooEarly(facts)));
-        var timeline = MemberTimeline.Of(facts.History, facts.Now);
+            return MemberDecision.Refuse(Refusal.ForField("from", "invalid", TooEarly(facts)));
+        var timeline = MemberTimeline.From(facts.History, facts.Now);
         var moved = timeline.Change(
             move.From,
             known => known.Cell == recordOnDate.Cell,
@@ -393,7 +393,7 @@ public static class MemberActs
             null,
             moved.RowsSince(timeline, facts.Now, facts.Cause),
             posts,
-            MemberField.Of("cell").Change(recordOnDate, wanted, facts.Directory.LabelOf),
+            MemberField.Get("cell").Change(recordOnDate, wanted, facts.Directory.LabelOf),
             Describe(posts, facts.Directory.Roles)
         );
     }
@@ -435,9 +435,9 @@ public static class MemberActs
                 ? new StruckOffProbationary(end.From, number!)
                 : new MembershipEnded(end.State, end.From, number);
         var decision = Apply(effect, record, facts, EndPosts(record.Id, end.From, facts, _ => true));
-        var timeline = MemberTimeline.Of(facts.History, facts.Now);
+        var timeline = MemberTimeline.From(facts.History, facts.Now);
         return decision.Refusal is null && FaultOfEndDay(timeline, end.From, facts.Directory) is { } fault
-            ? MemberDecision.Refuse(Refusal.At("from", "invalid", fault))
+            ? MemberDecision.Refuse(Refusal.ForField("from", "invalid", fault))
             : decision;
     }
 
@@ -449,7 +449,7 @@ public static class MemberActs
     )
     {
         if (MemberHistory.AsOf(facts.History, effect.From, facts.Now) is not { } recordOnDate)
-            return MemberDecision.Refuse(Refusal.At("from", "invalid", TooEarly(facts)));
+            return MemberDecision.Refuse(Refusal.ForField("from", "invalid", TooEarly(facts)));
         if (effect.MayApply(recordOnDate) is not null || effect.MayApply(record) is not null)
             return MemberDecision.Refuse(WrongState(record));
         var after = effect.Apply(recordOnDate);
@@ -457,7 +457,7 @@ public static class MemberActs
             null,
             MemberHistory.Change(facts.History, effect, facts.Now, facts.Cause),
             posts,
-            MemberField.Of("state").Change(recordOnDate, after),
+            MemberField.Get("state").Change(recordOnDate, after),
             Describe(posts, facts.Directory.Roles)
         );
     }
@@ -531,7 +531,7 @@ public static class MemberActs
     /// <summary>The day on which the membership ended. Null for an expulsion, whose day not every editor may know.</summary>
     private static DateOnly? EndOf(MemberRecord record, MemberFacts facts) =>
         MemberStates.HasEnded(record.State) && record.State != MemberStates.Expelled && facts.History.Length > 0
-            ? MemberAmendments.LastEnd(MemberTimeline.Of(facts.History, facts.Now))?.Day
+            ? MemberAmendments.LastEnd(MemberTimeline.From(facts.History, facts.Now))?.Day
             : null;
 
     /// <summary>Returns why an effect of a case would leave a day on which no cell counts the member, or null if it would not.</summary>

@@ -20,7 +20,7 @@ public static class MemberAmendments
     /// <summary>The day of a person's last event of a kind; null: there is none.</summary>
     public static DateOnly? DayOf(MemberEvent @event, IReadOnlyList<MemberRow> history, Instant now)
     {
-        var timeline = MemberTimeline.Of(history, now);
+        var timeline = MemberTimeline.From(history, now);
         return @event switch
         {
             MemberEvent.End => LastEnd(timeline)?.Day,
@@ -65,7 +65,7 @@ public static class MemberAmendments
                 )
             );
 
-        var before = MemberTimeline.Of(facts.History, facts.Now);
+        var before = MemberTimeline.From(facts.History, facts.Now);
         var after = before.Change(before.Stretches[0].From, known => known with { State = MemberStates.Out });
         var rows = after.RowsSince(before, facts.Now, facts.Cause);
         if (kept is null)
@@ -91,7 +91,7 @@ public static class MemberAmendments
 
     private static MemberDecision AmendEnd(DateOnly? correctedDate, MemberFacts facts)
     {
-        var before = MemberTimeline.Of(facts.History, facts.Now);
+        var before = MemberTimeline.From(facts.History, facts.Now);
         if (LastEnd(before) is not var (day, member, ended))
             return MemberDecision.Refuse(NothingToAmend);
         if (IsOfCase(facts, day, row => row.Record.State == ended.State))
@@ -130,7 +130,7 @@ public static class MemberAmendments
 
     private static MemberDecision AmendMove(DateOnly? correctedDate, MemberFacts facts)
     {
-        var before = MemberTimeline.Of(facts.History, facts.Now);
+        var before = MemberTimeline.From(facts.History, facts.Now);
         if (LastMove(before) is not var (day, left, arrived))
             return MemberDecision.Refuse(NothingToAmend);
         if (IsOfCase(facts, day, row => row.Cell == arrived.Cell))
@@ -194,8 +194,8 @@ public static class MemberAmendments
     {
         if (RemovalOf(facts.History, facts.Now) is not { } removal)
             return MemberDecision.Refuse(NothingToAmend);
-        var before = MemberTimeline.Of(facts.History, facts.Now);
-        var after = MemberTimeline.Of([.. facts.History.TakeWhile(row => row.Cause != removal.Cause)], facts.Now);
+        var before = MemberTimeline.From(facts.History, facts.Now);
+        var after = MemberTimeline.From([.. facts.History.TakeWhile(row => row.Cause != removal.Cause)], facts.Now);
         return BuildDecision(
             before,
             after,
@@ -241,7 +241,7 @@ public static class MemberAmendments
     /// </summary>
     private static MemberRow? RemovalOf(IReadOnlyList<MemberRow> history, Instant now)
     {
-        var isOut = MemberTimeline.Of(history, now).Stretches.All(stretch => stretch.Record.State == MemberStates.Out);
+        var isOut = MemberTimeline.From(history, now).Stretches.All(stretch => stretch.Record.State == MemberStates.Out);
         var wasIn = history.Any(row => row.Record.State != MemberStates.Out);
         return isOut && wasIn && !IsOfCase(history[^1]) ? history[^1] : null;
     }
@@ -283,5 +283,5 @@ public static class MemberAmendments
         Changes.Describe(name, new($"{day.Print()}"), new($"{date.Print()}"));
 
     private static MemberDecision Refuse(string field, Text sentence) =>
-        MemberDecision.Refuse(Refusal.At(field, "invalid", sentence));
+        MemberDecision.Refuse(Refusal.ForField(field, "invalid", sentence));
 }

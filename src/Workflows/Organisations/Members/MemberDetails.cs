@@ -63,8 +63,8 @@ public static class MemberDetails
         IsOwn(id) ? new(id[OwnPrefix.Length..]) : Known.FirstOrDefault(detail => detail.Id == id)?.Label ?? new(id);
 
     /// <summary>Returns each id once: the known details in their order, then the office's own by title.</summary>
-    public static IEnumerable<string> InOrder(IEnumerable<string> ids) =>
+    public static IEnumerable<string> Sort(IEnumerable<string> ids) =>
         ids.Distinct(IdComparer)
             .OrderBy(id => IsOwn(id) ? KnownIds.Length : KnownIds.IndexOf(id))
-            .ThenBy(Folded.Of, StringComparer.Ordinal);
+            .ThenBy(Folded.Fold, StringComparer.Ordinal);
 }

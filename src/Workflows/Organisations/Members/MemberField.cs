@@ -156,7 +156,7 @@ public sealed record MemberField(
         },
     ];
 
-    public static MemberField Of(string id) => All.Single(field => field.Id == id);
+    public static MemberField Get(string id) => All.Single(field => field.Id == id);
 
     /// <summary>The field of one of <see cref="MemberDetails"/>.</summary>
     public static MemberField OfDetail(string id) =>

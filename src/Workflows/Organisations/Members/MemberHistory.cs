@@ -45,7 +45,7 @@ public static class MemberHistory
         IEnumerable<MemberRow> added,
         MemberRules rules,
         Instant now
-    ) => MemberTimeline.Of([.. rows, .. added], now).FaultSince(MemberTimeline.Of(rows, now), rules);
+    ) => MemberTimeline.From([.. rows, .. added], now).FaultSince(MemberTimeline.From(rows, now), rules);
 
     /// <summary>As <see cref="AsOf"/>, with the row's own dates and cause.</summary>
     public static MemberRow? RowAsOf(IEnumerable<MemberRow> rows, DateOnly validOn, Instant recordedAt)
@@ -156,7 +156,7 @@ public static class MemberHistory
         string cause
     )
     {
-        var before = MemberTimeline.Of(rows, now);
+        var before = MemberTimeline.From(rows, now);
         return before.FollowingMergers(directory).RowsSince(before, now, cause);
     }
 
@@ -168,7 +168,7 @@ public static class MemberHistory
         string cause
     )
     {
-        var before = MemberTimeline.Of(rows, now);
+        var before = MemberTimeline.From(rows, now);
         if (ended.Dissolved is not { } lastDay || before.On(lastDay)?.Cell != ended.Id)
             return [];
         return before

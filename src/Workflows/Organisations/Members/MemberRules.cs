@@ -22,12 +22,12 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
     private const int MaxOwnDetails = 40;
 
     private static readonly DateOnly Earliest = new(1900, 1, 1);
-    private static readonly MemberField Birth = MemberField.Of("birthDate");
-    private static readonly MemberField Admission = MemberField.Of("joinDate");
-    private static readonly MemberField Decision = MemberField.Of("decisionDate");
-    private static readonly MemberField ProbationEnd = MemberField.Of("probationEnd");
-    private static readonly MemberField Official = MemberField.Of("officialDate");
-    private static readonly MemberField Voting = MemberField.Of("votingFrom");
+    private static readonly MemberField Birth = MemberField.Get("birthDate");
+    private static readonly MemberField Admission = MemberField.Get("joinDate");
+    private static readonly MemberField Decision = MemberField.Get("decisionDate");
+    private static readonly MemberField ProbationEnd = MemberField.Get("probationEnd");
+    private static readonly MemberField Official = MemberField.Get("officialDate");
+    private static readonly MemberField Voting = MemberField.Get("votingFrom");
 
     private static readonly MemberField[] AfterBirth = [Admission, Decision, Official, Voting, ProbationEnd];
     private static readonly (MemberField Later, MemberField Earlier)[] Orders =
@@ -40,7 +40,7 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
 
     /// <summary>The length of probation in months.</summary>
     public int ProbationMonths =>
-        rules.At("probation", today, province).Content
+        rules.GetValue("probation", today, province).Content
             is DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } }
             ? months
             : throw new InvalidOperationException("The rule value “probation” is not counted in months.");
@@ -192,7 +192,7 @@ public sealed class MemberRules(RuleBook rules, string? province, DateOnly today
             [field.Id, Birth.Id],
             new(
                 $"Sinh {born} thì đến {day} (“{field.Name.Vi}”) mới {months / 12} tuổi, chưa đủ {minAge.Short!.Vi}. Đề nghị kiểm tra lại hai ngày này.",
-                $"A person born on {born} was only {Plural.Of(months / 12, "year")} old on {day} (“{field.Name.En}”). "
+                $"A person born on {born} was only {Plural.Format(months / 12, "year")} old on {day} (“{field.Name.En}”). "
                     + $"The minimum age is {minAge.Short.En}. Check both dates."
             )
         );

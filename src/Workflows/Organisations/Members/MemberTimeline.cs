@@ -11,7 +11,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
 {
     public ImmutableArray<MemberStretch> Stretches => stretches;
 
-    public static MemberTimeline Of(IReadOnlyList<MemberRow> rows, Instant now) =>
+    public static MemberTimeline From(IReadOnlyList<MemberRow> rows, Instant now) =>
         new([.. MemberHistory.Known(rows, now).Select(known => new MemberStretch(known.Record, known.From, known.To))]);
 
     public MemberRecord? On(DateOnly day) =>

@@ -28,7 +28,7 @@ public static class MemberUndo
 
     /// <summary>The rows to add, or why it cannot be done.</summary>
     /// <param name="cause">the cause to store in the new rows</param>
-    public static (ImmutableArray<MemberRow> Rows, Text? Fault) Of(
+    public static (ImmutableArray<MemberRow> Rows, Text? Fault) BuildRows(
         IReadOnlyList<MemberRow> history,
         IReadOnlySet<string> undone,
         OrganisationDirectory directory,
@@ -36,7 +36,7 @@ public static class MemberUndo
         string cause
     )
     {
-        var current = MemberTimeline.Of(history, now);
+        var current = MemberTimeline.From(history, now);
         var timeline = current;
         var groups = history
             .Index()
@@ -44,8 +44,8 @@ public static class MemberUndo
             .GroupBy(row => row.Item.Cause, row => row.Index);
         foreach (var written in groups.Reverse())
         {
-            var before = MemberTimeline.Of([.. history.Take(written.Min())], now);
-            var after = MemberTimeline.Of([.. history.Take(written.Max() + 1)], now);
+            var before = MemberTimeline.From([.. history.Take(written.Min())], now);
+            var after = MemberTimeline.From([.. history.Take(written.Max() + 1)], now);
             if (Reverted(timeline, before, after) is not { } reverted)
                 return ([], BlockedByLaterChange(history[^1].Record.Name));
             timeline = reverted;

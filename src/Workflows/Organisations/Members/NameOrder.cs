@@ -18,7 +18,7 @@ public static class NameOrder
     private static readonly Recent<string, string> Keys = new(2_048, Key);
 
     /// <summary>Returns the sort key: "Nguyễn Văn Ân" is sorted under Ân. A number after the name is not a given name.</summary>
-    public static string Of(string name)
+    public static string GetKey(string name)
     {
         var words = name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         var given = Array.FindLastIndex(words, word => word.Any(char.IsLetter));
@@ -29,7 +29,7 @@ public static class NameOrder
         words[0] = first;
         var count = 0;
         foreach (var word in words)
-            if (Keys.Of(word) is { Length: > 0 } key)
+            if (Keys.Get(word) is { Length: > 0 } key)
                 words[count++] = key;
         return string.Join(' ', words, 0, count);
     }
@@ -41,7 +41,7 @@ public static class NameOrder
         var tone = -1;
         foreach (var letter in word.Normalize(NormalizationForm.FormD))
         {
-            switch (Spelling.Of(letter))
+            switch (Spelling.Normalize(letter))
             {
                 case 'đ' or 'Đ':
                     key.Append("d{");

@@ -31,10 +31,10 @@ internal sealed class BodiesKind : OwnKind
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         var body = PostBook.Read<BodyKind>(content);
-        return new(Of(body, Language.Vietnamese), Of(body, Language.English));
+        return new(Describe(body, Language.Vietnamese), Describe(body, Language.English));
     }
 
-    private static string Of(BodyKind body, Language language) =>
+    private static string Describe(BodyKind body, Language language) =>
         string.Join(
             " ",
             new[]
@@ -126,7 +126,7 @@ internal sealed class BodiesKind : OwnKind
     }
 
     public override string KeyOf(JsonElement typed) =>
-        Slug.Of(new RuleInput(typed).TextOf(Vi) ?? "", Bodies.Shipped.All);
+        Slug.Create(new RuleInput(typed).TextOf(Vi) ?? "", Bodies.Shipped.All);
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {

@@ -5,7 +5,7 @@ namespace Procedures.Organisations;
 public sealed class PartyOffices(OrganisationDirectory organisations, Func<OrganisationId, string> nameOf)
 {
     /// <summary>A removal ends the offices on the eve of its decision, so the offices of that eve count too.</summary>
-    public string Of(PersonId person, DateOnly day)
+    public string Describe(PersonId person, DateOnly day)
     {
         DateOnly[] days = [day.AddDays(-1), day];
         return string.Join(", ", Held(person, days).Select(office => office.Name).Distinct());
@@ -15,14 +15,14 @@ public sealed class PartyOffices(OrganisationDirectory organisations, Func<Organ
     internal IEnumerable<PartyOffice> Held(PersonId person, params DateOnly[] days)
     {
         foreach (var post in days.SelectMany(on => organisations.PostsOf(person, on)))
-            if (OfPost(post) is { } name)
+            if (DescribePost(post) is { } name)
                 yield return new(name, post.Organisation, post.Role, Body: null);
         foreach (var seat in days.SelectMany(on => organisations.SeatsOf(person, on)))
-            if (OfSeat(seat) is { } name)
+            if (DescribeSeat(seat) is { } name)
                 yield return new(name, seat.Organisation, Role: null, seat.Body);
     }
 
-    private string? OfPost(Position post) =>
+    private string? DescribePost(Position post) =>
         post.Role switch
         {
             Roles.CellSecretary or Roles.CommitteeSecretary => $"Bí thư {Committee(post.Organisation)}",
@@ -32,7 +32,7 @@ public sealed class PartyOffices(OrganisationDirectory organisations, Func<Organ
             _ => null,
         };
 
-    private string? OfSeat(BodyMember seat) =>
+    private string? DescribeSeat(BodyMember seat) =>
         seat.Body switch
         {
             Bodies.CellCommittee => $"Chi ủy viên {nameOf(seat.Organisation)}",
@@ -42,7 +42,7 @@ public sealed class PartyOffices(OrganisationDirectory organisations, Func<Organ
             _ => null,
         };
 
-    private string Committee(OrganisationId organisation) => CommitteeNames.Of(nameOf(organisation));
+    private string Committee(OrganisationId organisation) => CommitteeNames.GetName(nameOf(organisation));
 }
 
 /// <summary>An elected office: a post (<paramref name="Role"/>) or a seat (<paramref name="Body"/>).</summary>

@@ -8,7 +8,7 @@ namespace Procedures.Organisations;
 public sealed record PostCoverage(int Units, int Without)
 {
     /// <summary>Counts over all cells of the province on a day. Null if no cell has such a place.</summary>
-    public static PostCoverage? Of(
+    public static PostCoverage? Compute(
         string role,
         string place,
         string matter,

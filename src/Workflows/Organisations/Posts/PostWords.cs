@@ -17,7 +17,7 @@ public static class PostWords
         PostRight.Inspect,
     ];
 
-    public static Text Of(PostRight right) =>
+    public static Text Describe(PostRight right) =>
         right switch
         {
             PostRight.Lead => new(
@@ -45,10 +45,10 @@ public static class PostWords
         };
 
     /// <summary>Describes a post: where it exists, who steps in, and its holder's duties and rights.</summary>
-    public static Text Of(PostKind post, Roles roles) =>
-        new(Of(post, roles, Language.Vietnamese), Of(post, roles, Language.English));
+    public static Text Describe(PostKind post, Roles roles) =>
+        new(Describe(post, roles, Language.Vietnamese), Describe(post, roles, Language.English));
 
-    private static string Of(PostKind post, Roles roles, Language language)
+    private static string Describe(PostKind post, Roles roles, Language language)
     {
         string Listed(IEnumerable<Text> labels) =>
             string.Join(", ", labels.Select(label => label.In(language).LowerFirst()));
@@ -66,7 +66,7 @@ public static class PostWords
                 ? null
                 : $"{language.Say("Làm thay khi vắng", "Stand-ins during an absence")}: {standIns}",
             post.At.IsEmpty ? null : Reads.In(language),
-            .. post.May.Select(right => Of(right).In(language)),
+            .. post.May.Select(right => Describe(right).In(language)),
         ];
         return string.Join(" ", sentences.OfType<string>().Select(entry => entry.TrimEnd('.') + "."));
     }

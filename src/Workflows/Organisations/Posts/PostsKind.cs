@@ -33,7 +33,7 @@ internal sealed class PostsKind : OwnKind
     public override Text NameOf(string key, JsonElement content) => PostBook.Read<PostKind>(content).Name;
 
     public override Text Words(string key, JsonElement content, OwnLook look) =>
-        PostWords.Of(PostBook.Read<PostKind>(content), look.Known.Roles);
+        PostWords.Describe(PostBook.Read<PostKind>(content), look.Known.Roles);
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look)
     {
@@ -88,7 +88,7 @@ internal sealed class PostsKind : OwnKind
                     {
                         Options =
                         [
-                            .. PostWords.ToGive.Select(right => new FieldOption(WordOf(right), PostWords.Of(right))),
+                            .. PostWords.ToGive.Select(right => new FieldOption(WordOf(right), PostWords.Describe(right))),
                         ],
                     },
                 ],
@@ -161,7 +161,7 @@ internal sealed class PostsKind : OwnKind
     }
 
     public override string KeyOf(JsonElement typed) =>
-        Slug.Of(new RuleInput(typed).TextOf(Vi) ?? "", Roles.Shipped.All);
+        Slug.Create(new RuleInput(typed).TextOf(Vi) ?? "", Roles.Shipped.All);
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {

@@ -69,7 +69,7 @@ public sealed class Roles
 
     /// <summary>Returns the posts that an organisation of this type has, highest first.</summary>
     /// <param name="retired">also returns retired posts, which somebody may still hold</param>
-    public ImmutableArray<string> At(string type, bool retired = false) =>
+    public ImmutableArray<string> ListForType(string type, bool retired = false) =>
         [.. ofType[type].Where(kind => retired || !kind.Retired).Select(kind => kind.Id)];
 
     public PostKind? Find(string role) => known.GetValueOrDefault(role);

@@ -23,7 +23,7 @@ public static class SanctionRights
 
     /// <param name="place">the member's cell, even after an expulsion; or the sanctioned organisation itself</param>
     /// <param name="reader">the person whose posts of today are checked</param>
-    public static SanctionsTold Of(
+    public static SanctionsTold Compute(
         OrganisationId place,
         PersonId reader,
         OrganisationDirectory directory,

@@ -26,7 +26,7 @@ public static class Sanctions
         (Dissolution, new("Giải tán", "Dissolution")),
     ];
 
-    public static string GradeOf(RegisterRecord sanction) => Value.At(sanction.Data, "grade").Print();
+    public static string GradeOf(RegisterRecord sanction) => Value.GetValue(sanction.Data, "grade").Print();
 
     /// <summary>The name shown; an unknown grade shows as its id.</summary>
     public static Text NameOf(string grade) =>
@@ -38,7 +38,7 @@ public static class Sanctions
 
     /// <summary>The date of the decision, from which the bars on posts and badges are counted.</summary>
     public static DateOnly DecidedOn(RegisterRecord sanction) =>
-        Value.At(sanction.Data, "signedOn").Day ?? sanction.From;
+        Value.GetValue(sanction.Data, "signedOn").Day ?? sanction.From;
 
     /// <summary>The last day on which nobody gives the person a seat or a post; null: nothing bars it.</summary>
     /// <param name="months">the value of a rule on a day</param>

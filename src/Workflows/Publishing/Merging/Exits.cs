@@ -11,7 +11,7 @@ internal static class Exits
     public static string[] TargetsOf(WorkflowPart? exit) =>
         exit is null ? [] : [.. exit.Value.EnumerateArray().Select(target => target.GetString()!)];
 
-    public static IEnumerable<WorkflowPart> Of(WorkflowPart? step) =>
+    public static IEnumerable<WorkflowPart> List(WorkflowPart? step) =>
         step?[Outline.LeadsTo]?.Children.Values.AsEnumerable() ?? [];
 
     /// <param name="original">a step's exit in the origin</param>
@@ -30,7 +30,7 @@ internal static class Exits
         {
             leadsOn |= step == next && inserted.Count > 0;
             if (oldSteps[step] is null && inserted.Add(step))
-                foreach (var target in Of(newSteps[step]).SelectMany(TargetsOf))
+                foreach (var target in List(newSteps[step]).SelectMany(TargetsOf))
                     waiting.Enqueue(target);
         }
         return leadsOn ? new(inserted, next) : null;
@@ -39,7 +39,7 @@ internal static class Exits
     /// <summary>Checks whether one side has drawn a new arrow to a step. Inserting steps in front of it does not count.</summary>
     public static bool HasNewArrowTo(string target, WorkflowPart oldSteps, WorkflowPart newSteps)
     {
-        var exits = newSteps.Children.Values.SelectMany(Of).ToArray();
+        var exits = newSteps.Children.Values.SelectMany(List).ToArray();
         var inserted = exits
             .Select(exit => InsertionAt(OriginalOf(exit), exit))
             .Where(insertion => insertion?.Next == target)

@@ -7,7 +7,7 @@ internal sealed record PartVersions(WorkflowPart? Origin, WorkflowPart? Office, 
 
     public PartVersions this[string key] => new(Origin?[key], Office?[key], Update?[key]);
 
-    public WorkflowPart? Of(MergeSide side) => side == MergeSide.Office ? Office : Update;
+    public WorkflowPart? Get(MergeSide side) => side == MergeSide.Office ? Office : Update;
 }
 
 /// <param name="IsOrder">both sides have sorted the part's children differently</param>
@@ -73,15 +73,15 @@ internal sealed class PartMerge(Func<string, MergeSide> choose)
     {
         var conflict = new PartConflict(versions, IsOrder: false);
         var side = Choose(conflict);
-        var other = versions.Of(side == MergeSide.Office ? MergeSide.Update : MergeSide.Office);
+        var other = versions.Get(side == MergeSide.Office ? MergeSide.Update : MergeSide.Office);
         // steps that were inserted on an arrow lead on to where the other side now sends it
         if (
             conflict.IsExit
             && other is not null
-            && Exits.InsertionAt(versions.Origin, versions.Of(side)) is { } insertion
+            && Exits.InsertionAt(versions.Origin, versions.Get(side)) is { } insertion
         )
             redirections.Add((insertion, Exits.TargetsOf(other)));
-        return JsonOf(versions.Of(side));
+        return JsonOf(versions.Get(side));
     }
 
     private MergeSide Choose(PartConflict conflict)

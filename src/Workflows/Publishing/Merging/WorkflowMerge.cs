@@ -51,7 +51,7 @@ public sealed class WorkflowMerge
     /// <summary>Describes the changes of one side that need no choice.</summary>
     public ImmutableArray<DefinitionChange> ChangesOf(MergeSide side)
     {
-        var changes = PartChange.Between(workflows.Origin, workflows.Of(side));
+        var changes = PartChange.Between(workflows.Origin, workflows.Get(side));
         var free = changes.Where(change =>
             !conflicts.Any(conflict => ChangePaths.Contains(conflict.Change.Path, change.Path))
         );
@@ -89,8 +89,8 @@ public sealed class WorkflowMerge
     private Text ChoiceOf(PartConflict conflict, MergeSide side)
     {
         var origin = conflict.Versions.Origin;
-        var own = conflict.Versions.Of(side);
-        var other = conflict.Versions.Of(side == MergeSide.Office ? MergeSide.Update : MergeSide.Office);
+        var own = conflict.Versions.Get(side);
+        var other = conflict.Versions.Get(side == MergeSide.Office ? MergeSide.Update : MergeSide.Office);
         if (IsAboutItem(conflict) && own is null)
             return new("bỏ đi", "remove it");
         if (IsAboutItem(conflict) && other is null)

@@ -26,7 +26,7 @@ internal static class Outline
             new(Steps, Shapes.ListOf(StepFormat.AStep))
         );
 
-    public static JsonElement Of(WorkflowDocument document)
+    public static JsonElement Build(WorkflowDocument document)
     {
         var file = SourceOf(document);
         var lines = document.ToDefinition().Lines.ToLookup(line => line.From);

@@ -47,7 +47,7 @@ internal sealed class PartReader
 
     public static WorkflowPart? Read(WorkflowDocument document)
     {
-        var outline = new Source(Outline.Of(document), "$", Problems: []);
+        var outline = new Source(Outline.Build(document), "$", Problems: []);
         return new PartReader(document.ToDefinition()).Read(outline, new("", Outline.Shape), isItem: false);
     }
 

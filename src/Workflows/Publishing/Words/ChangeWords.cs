@@ -183,7 +183,7 @@ internal sealed class ChangeWords(ChangeContext context, Language language)
                 : language.Say("nay đặt ngay trong bước", "now set in the step itself");
             return language.Say($"hạn vẫn {current.Vi}, {source}", $"due in {current.En} as before, {source}");
         }
-        var length = old.Unit == current.Unit ? $"{Math.Abs(current.Amount)}" : words.InWords(current);
+        var length = old.Unit == current.Unit ? $"{Math.Abs(current.Amount)}" : words.Describe(current);
         return language.Say($"hạn {length} thay vì {old.Vi}", $"due in {length} instead of {old.En}");
     }
 

@@ -73,12 +73,12 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
 
     private readonly PathNames paths = new(place, context, rows);
 
-    public string Of(JsonElement formula)
+    public string Describe(JsonElement formula)
     {
         if (formula.ValueKind == JsonValueKind.String)
             return Reference(formula.GetString()!);
         if (formula.ValueKind == JsonValueKind.Array)
-            return string.Join(", ", formula.EnumerateArray().Select(Of));
+            return string.Join(", ", formula.EnumerateArray().Select(Describe));
         if (formula.ValueKind != JsonValueKind.Object)
             return Literal(formula);
         if (formula.TryGetProperty("all", out var all))
@@ -113,7 +113,7 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
 
     private string Joined(JsonElement conditions, string joint)
     {
-        var parts = ItemsOf(conditions).Select(part => IsGroup(part) ? $"({Of(part)})" : Of(part));
+        var parts = ItemsOf(conditions).Select(part => IsGroup(part) ? $"({Describe(part)})" : Describe(part));
         return string.Join(joint, parts);
 
         static bool IsGroup(JsonElement part) => Has(part, "all") || Has(part, "any");
@@ -121,37 +121,37 @@ internal sealed class FormulaWords(WorkflowPart place, ChangeContext context, La
 
     private string Alternative(JsonElement alternative)
     {
-        var value = Has(alternative, "is") ? Of(alternative.GetProperty("is")) : "…";
+        var value = Has(alternative, "is") ? Describe(alternative.GetProperty("is")) : "…";
         if (!Has(alternative, "when"))
             return language.Say($"còn lại là {value}", $"otherwise {value}");
-        var condition = Of(alternative.GetProperty("when"));
+        var condition = Describe(alternative.GetProperty("when"));
         return language.Say($"nếu {condition} thì {value}", $"if {condition} then {value}");
     }
 
     private string Comparison(JsonElement field, JsonElement row)
     {
         if (!row.TryGetProperty("op", out var op) || !Comparisons.TryGetValue(op.ToString(), out var pattern))
-            return Of(field);
+            return Describe(field);
         if (!row.TryGetProperty("value", out var value))
-            return Fill(pattern, [Of(field)]);
+            return Fill(pattern, [Describe(field)]);
         var isComputed = value.ValueKind == JsonValueKind.Object;
         var compared = field.ValueKind == JsonValueKind.String ? field.GetString()! : "";
-        return Fill(pattern, [Of(field), isComputed ? Of(value) : Literal(value, compared)]);
+        return Fill(pattern, [Describe(field), isComputed ? Describe(value) : Literal(value, compared)]);
     }
 
     private string Computation(JsonElement formula)
     {
         var properties = formula.EnumerateObject().ToArray();
         if (!properties.Any(property => Operators.ContainsKey(property.Name)))
-            return Properties(formula, Of);
+            return Properties(formula, Describe);
         var leading = properties.First(property => Operators.ContainsKey(property.Name));
-        var words = Fill(Operators[leading.Name], [.. ItemsOf(leading.Value).Select(Of)]);
+        var words = Fill(Operators[leading.Name], [.. ItemsOf(leading.Value).Select(Describe)]);
         var inRows = new FormulaWords(place, context, language, paths.FieldAt(leading.Value.ToString()) ?? rows);
         string[] options =
         [
             .. properties
                 .Where(option => option.Name != leading.Name)
-                .Select(option => $"{SettingNames.Of("formula", option.Name)?.In(language)} {inRows.Of(option.Value)}"),
+                .Select(option => $"{SettingNames.Find("formula", option.Name)?.In(language)} {inRows.Describe(option.Value)}"),
         ];
         return options.Length == 0 ? words : $"{words} ({string.Join("; ", options)})";
     }

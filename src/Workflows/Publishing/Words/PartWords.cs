@@ -56,9 +56,9 @@ internal sealed class PartWords(ChangeContext context, Language language)
     public string NameOf(WorkflowPart part)
     {
         if (part.Parent is { Form: PartForm.Items or PartForm.Map } list)
-            return $"{SettingNames.OfItem(list.Key)?.In(language) ?? NameOf(list)} {LabelOf(part)}";
+            return $"{SettingNames.DescribeItem(list.Key)?.In(language) ?? NameOf(list)} {LabelOf(part)}";
         var owner = part.Parent is { Parent.Form: PartForm.Items or PartForm.Rows } item ? item.Parent : part.Parent;
-        var name = part.Input?.Label ?? SettingNames.Of(owner?.Key ?? "", part.Key);
+        var name = part.Input?.Label ?? SettingNames.Find(owner?.Key ?? "", part.Key);
         if (name is null)
             return $"“{part.Key}”";
         var words = name.In(language);
@@ -89,7 +89,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
         part switch
         {
             { Parent.Key: Outline.LeadsTo, Form: PartForm.Value } => StepNames(part.Workflow, Exits.TargetsOf(part)),
-            { Form: PartForm.Formula } => Formulas(part).Of(part.Value),
+            { Form: PartForm.Formula } => Formulas(part).Describe(part.Value),
             { Form: PartForm.Value, Text: { } text } => TextOf(part, text),
             { Form: PartForm.Value } => Formulas(part).Literal(part.Value),
             { Form: PartForm.Items } => Joined(part, ", ", LabelOf),
@@ -99,8 +99,8 @@ internal sealed class PartWords(ChangeContext context, Language language)
             { Form: PartForm.Map } => Joined(part, "; ", entry => $"{LabelOf(entry)}: {ValueOf(entry)}"),
             { ShapeName: "words" } => $"“{WithFieldNames(part, WordsOf(part))}”",
             { ShapeName: "assignee" } => Assignee(part),
-            { ShapeName: "effect" } => WithDetails(EffectNames.OfKind(part.Kind ?? "").In(language), part, "kind"),
-            { Key: PartReader.Duration } when DurationOf(part) is { } duration => InWords(duration),
+            { ShapeName: "effect" } => WithDetails(EffectNames.DescribeKind(part.Kind ?? "").In(language), part, "kind"),
+            { Key: PartReader.Duration } when DurationOf(part) is { } duration => Describe(duration),
             { Key: PartReader.ReminderPlan } when RemindersOf(part) is [_, ..] rows => string.Join(
                 "; ",
                 rows.Select(row => Reminders(part).Row(row).In(language))
@@ -137,7 +137,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
         return group["lasts"] is not null && step?.Deadline?.Lasts is [{ When: null } only] ? only.Length : null;
     }
 
-    public string InWords(Duration duration) => language.Say(duration.Vi, duration.En);
+    public string Describe(Duration duration) => language.Say(duration.Vi, duration.En);
 
     public ImmutableArray<LadderRung> RemindersOf(WorkflowPart? group)
     {
@@ -224,11 +224,11 @@ internal sealed class PartWords(ChangeContext context, Language language)
         var steps = ownStep is null ? workflow.HumanSteps : [ownStep];
         var name = setting.Key switch
         {
-            "type" when setting.Parent!.IsStep => StepKinds.Of(id)?.Name,
+            "type" when setting.Parent!.IsStep => StepKinds.Find(id)?.Name,
             "type" => Enum.TryParse<FieldType>(id, ignoreCase: true, out var type) && Enum.IsDefined(type)
-                ? FieldKind.Of(type).Name
+                ? FieldKind.Get(type).Name
                 : null,
-            "topic" => Topic.Of(id).Name,
+            "topic" => Topic.Find(id).Name,
             "role" or "signs" => context.Roles.LabelOf(id),
             "kind" => PostBook.Shipped.Bodies.Kinds.FirstOrDefault(body => body.Id == id)?.Name,
             "outcomes" when setting.Path == "outcomes" => workflow.Nodes.GetValueOrDefault(id)?.Label,
@@ -247,7 +247,7 @@ internal sealed class PartWords(ChangeContext context, Language language)
         return name
             ?? (namesStep ? new PathNames(setting, context, rows: null).LabelOf(id) : null)
             ?? setting.Input?.Options.FirstOrDefault(option => option.Id == id)?.Label
-            ?? SettingNames.OfValue(setting.Key, id);
+            ?? SettingNames.DescribeValue(setting.Key, id);
     }
 
     private string? PlaceName(string id) =>

@@ -6,16 +6,16 @@ namespace Procedures.Publishing;
 internal static class SettingNames
 {
     /// <param name="owner">the property that holds the object, such as "deadline", or the list that holds it, such as "papers"</param>
-    public static Text? Of(string owner, string property) =>
+    public static Text? Find(string owner, string property) =>
         Settings.GetValueOrDefault($"{owner}.{property}")
-        ?? (owner == "effects" ? EffectNames.OfValue(property) : null)
+        ?? (owner == "effects" ? EffectNames.DescribeValue(property) : null)
         ?? Settings.GetValueOrDefault(property);
 
     /// <summary>What one item of a list is called; null if the list's own name must serve.</summary>
-    public static Text? OfItem(string list) => Items.GetValueOrDefault(list);
+    public static Text? DescribeItem(string list) => Items.GetValueOrDefault(list);
 
     /// <summary>The words for one of a property's fixed values.</summary>
-    public static Text? OfValue(string property, string value) => Values.GetValueOrDefault($"{property}.{value}");
+    public static Text? DescribeValue(string property, string value) => Values.GetValueOrDefault($"{property}.{value}");
 
     private static readonly Dictionary<string, Text> Items = new()
     {

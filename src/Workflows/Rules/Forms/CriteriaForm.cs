@@ -182,7 +182,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                 );
             groups.Add(
                 same is null
-                    ? new(Slug.Of(name, before.Concat(groups).Select(group => group.Id)), name, name)
+                    ? new(Slug.Create(name, before.Concat(groups).Select(group => group.Id)), name, name)
                     : same with
                     {
                         Vi = name,

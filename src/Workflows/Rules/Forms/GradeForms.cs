@@ -34,7 +34,7 @@ internal static class RowIdentity
                 );
             ids.Add(
                 row.TextOf(Was)
-                    ?? Slug.Of(
+                    ?? Slug.Create(
                         row.TextOf(name)!,
                         ids.Concat(reserved).Concat(rows.Select(other => other.TextOf(Was)).OfType<string>())
                     )

@@ -15,7 +15,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
     /// <summary>The id of the new rule. Null if the form is of another content.</summary>
     public static string? KeyOf(RuleInput typed) =>
         typed.TextOf(KindName) is { } name
-            ? OfficeRecords.RuleOf(Slug.Of(name, RecordKinds.All.Select(kind => kind.Id)))
+            ? OfficeRecords.RuleOf(Slug.Create(name, RecordKinds.All.Select(kind => kind.Id)))
             : null;
 
     protected override ImmutableArray<Field> Fields(RecordRule? current, RuleFormContext context) =>

@@ -73,15 +73,15 @@ internal sealed class RuleInputException(string path, string vi, string en) : Ex
 /// <summary>A form that was read: every value has its field's type.</summary>
 internal readonly record struct RuleInput(JsonElement Data, string Path = "")
 {
-    private Value At(string field) => Value.At(Data, field);
+    private Value GetValue(string field) => Value.GetValue(Data, field);
 
-    public bool Has(string field) => !At(field).IsEmpty;
+    public bool Has(string field) => !GetValue(field).IsEmpty;
 
-    public decimal Number(string field, decimal otherwise = 0) => At(field).Number ?? otherwise;
+    public decimal Number(string field, decimal otherwise = 0) => GetValue(field).Number ?? otherwise;
 
     public int Whole(string field, int otherwise = 0) => (int)Number(field, otherwise);
 
-    public bool IsYes(string field) => At(field).IsSameAs(Value.Of(true));
+    public bool IsYes(string field) => GetValue(field).IsSameAs(Value.Of(true));
 
     public string? TextOf(string field) => Value.TextAt(Data, field);
 

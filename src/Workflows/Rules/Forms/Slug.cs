@@ -8,7 +8,7 @@ internal static class Slug
     private const int MaxLength = 40;
 
     /// <param name="taken">ids that it must not be</param>
-    public static string Of(string name, IEnumerable<string> taken)
+    public static string Create(string name, IEnumerable<string> taken)
     {
         var id = new StringBuilder();
         foreach (

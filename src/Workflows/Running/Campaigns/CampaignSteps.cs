@@ -41,7 +41,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         var completed = (
             Run.Events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted
         )?.Step;
-        var progress = SubCaseMeter.Of(
+        var progress = SubCaseMeter.Measure(
             campaign,
             State,
             counting.Progress,
@@ -94,7 +94,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         var (index, milestone) = milestones.Index().FirstOrDefault(entry => entry.Item.Id == id);
         if (milestone is null)
             return null;
-        var planned = milestone.Due is PathTerm term ? GivenValues.At(counting.Given, term.Path)?.Day : null;
+        var planned = milestone.Due is PathTerm term ? GivenValues.GetValue(counting.Given, term.Path)?.Day : null;
         return counting.Progress?.Milestones.ElementAtOrDefault(index).Due ?? planned;
     }
 
@@ -103,7 +103,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
 
     /// <summary>The campaign as it was configured when it opened the case.</summary>
     internal Campaign? CampaignOf(ParentCase parent) =>
-        Facts.Drawings?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
+        Facts.FindVersion?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
 
     /// <summary>Launches the campaign of a step without handlers as soon as a token arrives.</summary>
     internal void LaunchAtOnce(Token token, SubCases step)
@@ -131,7 +131,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Emit(moved);
             return Accept(Nothing);
         }
-        var completion = CompleteWorkItem.Of(item.Id, settled.Outcome, CaseJson.Empty, By);
+        var completion = CompleteWorkItem.Create(item.Id, settled.Outcome, CaseJson.Empty, By);
         Run.Completion.Write(item, context, settled, completion, CaseJson.Empty, "system");
         return Accept(new Answer(settled.Outcome, settled.Words));
     }
@@ -168,7 +168,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         Emit(new AnswersClosed(Today));
         if (Definition.RequestRole is RequestRole.Answers)
             Run.Finish(
-                RequestAnswer.Of(State).IsSent ? RequestSteps.Answered : AnswerWorkflow.Silent,
+                RequestAnswer.FromCase(State).IsSent ? RequestSteps.Answered : AnswerWorkflow.Silent,
                 withdrawn: false
             );
         else if (State.Visits.GetValueOrDefault(AnswerWorkflow.Answer) is { } answer && !(end.Withdrawn && isBusy))
@@ -243,7 +243,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Launch.CheckOrder([.. Launch.DueDates(campaign, Facts, new GivenValues(Values(), moved.Given))]) is
             { } refusal
         )
-            return Decision.Refuse(Refusal.At("to", refusal.Code, refusal.Sentence));
+            return Decision.Refuse(Refusal.ForField("to", refusal.Code, refusal.Sentence));
         Emit(new MilestoneMoved(move.Step, milestone.Id, milestone.Label, from, move.To, move.Reason, moved));
         return Accept(Nothing);
     }

@@ -16,13 +16,13 @@ public sealed record CaseTally(
 )
 {
     /// <param name="cases">how each ended (null: it is open), and what is kept of its last meeting</param>
-    public static CaseTally Of(IReadOnlyCollection<(string? Result, JsonElement? Meeting)> cases)
+    public static CaseTally From(IReadOnlyCollection<(string? Result, JsonElement? Meeting)> cases)
     {
         JsonElement[] held =
         [
             .. cases.Where(@case => @case.Result == Meeting.Held).Select(@case => @case.Meeting).OfType<JsonElement>(),
         ];
-        decimal[] points = [.. held.Select(sheet => Value.At(sheet, VoteSheetFields.Score).Number).OfType<decimal>()];
+        decimal[] points = [.. held.Select(sheet => Value.GetValue(sheet, VoteSheetFields.Score).Number).OfType<decimal>()];
         return new(
             cases.Count,
             cases
@@ -35,6 +35,6 @@ public sealed record CaseTally(
             points.Length == 0 ? null : decimal.Truncate(points.Sum() * 10 / points.Length) / 10
         );
 
-        int Sum(string field) => held.Sum(sheet => Value.At(sheet, field).Whole ?? 0);
+        int Sum(string field) => held.Sum(sheet => Value.GetValue(sheet, field).Whole ?? 0);
     }
 }

@@ -59,12 +59,12 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
         if (
             relatedCase.Case is null
             && CampaignOf(relatedCase) is { } campaign
-            && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(relatedCase.Row).Opens)?.Procedure != related.Procedure
+            && campaign.Opens.ElementAtOrDefault(ScopeKey.From(relatedCase.Row).Opens)?.Procedure != related.Procedure
         )
             return false;
         return related.When is not { } when
             || relatedCase.Case is { } other
-                && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } definition
+                && Facts.FindVersion?.Invoke(other.DefinitionVersion) is { } definition
                 && ReadsNoSecret(definition, when)
                 && when.Holds(new Run(other, definition, Facts, By, Now).Values());
     }
@@ -79,7 +79,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
         related.Case is { } other
         && other.Visits.GetValueOrDefault(step) is { Lapsed: false } visit
         && other.WorkItems.Values.All(item => item.Step != step)
-        && Facts.Drawings?.Invoke(other.DefinitionVersion)?.SecretSteps().Contains(step) != true
+        && Facts.FindVersion?.Invoke(other.DefinitionVersion)?.SecretSteps().Contains(step) != true
             ? visit
             : null;
 
@@ -103,10 +103,10 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
         related.Case is { } other
         && other.WorkItems.Values.FirstOrDefault(item => item.Step == step && item.WaitingCount is not null)
             is { WaitingCount: { } count }
-        && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } definition
+        && Facts.FindVersion?.Invoke(other.DefinitionVersion) is { } definition
         && !definition.SecretSteps().Contains(step)
         && definition.Nodes.GetValueOrDefault(step) is HumanStep { EventDate: { } day }
-            ? Value.At(count, day).Day
+            ? Value.GetValue(count, day).Day
             : null;
 
     /// <summary>
@@ -143,13 +143,13 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
     {
         if (CompletedVisit(related, step) is not { } visit)
             return Value.Empty;
-        var definition = Facts.Drawings?.Invoke(related.Case!.DefinitionVersion);
+        var definition = Facts.FindVersion?.Invoke(related.Case!.DefinitionVersion);
         return visit.ValueAt(path, definition?.Nodes.GetValueOrDefault(step));
     }
 
     private Campaign? CampaignOf(RelatedCase related) =>
         related is { Version: { } version, Step: { } step }
-            ? Facts.Drawings?.Invoke(version)?.Nodes.GetValueOrDefault(step)?.Campaign
+            ? Facts.FindVersion?.Invoke(version)?.Nodes.GetValueOrDefault(step)?.Campaign
             : null;
 
     internal MilestoneDay DayOf(RelatedCase related, string milestone) =>

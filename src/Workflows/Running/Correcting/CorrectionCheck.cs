@@ -108,7 +108,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             )
         );
         RefuseUnless(changedIds.Length > 0, NothingChanged);
-        var data = FormFields.Of([
+        var data = FormFields.Build([
             .. sent.Data.EnumerateObject().Where(field => !changedIds.Contains(field.Name)),
             .. newForm.EnumerateObject().Where(field => changedIds.Contains(field.Name)),
         ]);
@@ -155,13 +155,13 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         RefuseOn(errors.Without(field => !shared.ContainsKey(field)));
 
         var isUnanimous =
-            Value.At(sent.Data, VoteSheetFields.For).Whole == Value.At(sent.Data, VoteSheetFields.Present).Whole;
+            Value.GetValue(sent.Data, VoteSheetFields.For).Whole == Value.GetValue(sent.Data, VoteSheetFields.Present).Whole;
         if (change.WithoutObjection && isUnanimous && shared[VoteSheetFields.Present] is { } present)
             shared[VoteSheetFields.For] = present.DeepClone();
         var typed = counts.EnumerateObject().Where(count => SittingFields.Counts.Contains(count.Name));
         foreach (
             var count in typed.Where(count =>
-                $"{Value.At(sent.Data, count.Name).ToJson()}" != $"{Value.From(count.Value).ToJson()}"
+                $"{Value.GetValue(sent.Data, count.Name).ToJson()}" != $"{Value.From(count.Value).ToJson()}"
             )
         )
             shared[count.Name] = JsonNode.Parse(count.Value.GetRawText());
@@ -170,7 +170,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         // a restricted vote is typed on its own page, and keeps what it did not take from the sitting
         bool IsOwn(string field, JsonNode? ofSitting) =>
             SittingFields.OfConfirmation.Contains(field)
-            || !JsonNode.DeepEquals(ofSitting, Value.At(sent.Data, field).ToJson());
+            || !JsonNode.DeepEquals(ofSitting, Value.GetValue(sent.Data, field).ToJson());
     }
 
     /// <summary>
@@ -197,7 +197,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .Where(sheet => sheet is { } other && SameMeeting.IsSameRoom(typed, other));
         if (
             ofDays.Prepend(followed).FirstOrDefault(HasRoll) is not { } meeting
-            || Value.At(typed, VoteSheetFields.Present).Whole != Value.At(meeting, VoteSheetFields.Present).Whole
+            || Value.GetValue(typed, VoteSheetFields.Present).Whole != Value.GetValue(meeting, VoteSheetFields.Present).Whole
             || VoteSheetFields.BaseByRoll(vote, meeting) is not { } @base
             || VoteSheetFields.AlsoPresentRows(@base) is not { } rows
         )
@@ -252,8 +252,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     {
         var step = Definition.Step(done.Step);
         if (OutsideForm.Wrote(done.Data))
-            return OutsideForm.Of(step, Definition);
-        return done.PaperAuthor is null ? step : PaperForms.Of(step, Definition);
+            return OutsideForm.Build(step, Definition);
+        return done.PaperAuthor is null ? step : PaperForms.AdaptStep(step, Definition);
     }
 
     private (JsonElement Data, Settled? Settled, Errors Errors) ReadAgain(WorkItemCompleted done, JsonElement typed)
@@ -269,7 +269,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         context = context with { Typed = step.Fill(context) };
         var currentStep = context.Step with { Fields = step.CurrentFields(context), Foresees = null };
         var graded = Run.Scores.WithDefaultGrades(currentStep, context.Typed);
-        var completion = CompleteWorkItem.Of(done.WorkItem, done.Outcome, graded, By) with { Comment = done.Comment };
+        var completion = CompleteWorkItem.Create(done.WorkItem, done.Outcome, graded, By) with { Comment = done.Comment };
         var data = Run.FormChecks.ReadForm(
             currentStep,
             context.Chosen,
@@ -301,7 +301,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .Select(Definition.Nodes.GetValueOrDefault)
             .OfType<Node>()
             .Where(node => node is not ({ OnlySends: true } or ISendingStep))
-            .SelectMany(Mentions.Of)
+            .SelectMany(Mentions.List)
             .Where(mention =>
                 HasCarriedRows(mention)
                 || !CosmeticProperties.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal))
@@ -312,7 +312,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
                 mention.Node != step
                 || mention.Path.StartsWith($"outcomes[{sent.Done.Outcome}]", StringComparison.Ordinal)
             );
-        return ofNodes.Concat(Mentions.OfSpans(Definition));
+        return ofNodes.Concat(Mentions.ListInSpans(Definition));
 
         static string? NodeOf(CaseEvent @event) =>
             @event switch
@@ -372,7 +372,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             var paths = mention
                 .References.Where(reference => !reference.IsRule)
                 .SelectMany(reference => reference.Rows.Take(1).Append(reference.Name));
-            return string.Join(' ', paths.Select(path => ComparableText(values.At(path), path, mention)));
+            return string.Join(' ', paths.Select(path => ComparableText(values.GetValue(path), path, mention)));
         }
         catch (RuleFaultException fault)
         {
@@ -399,7 +399,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         string[] columns = ["member", .. mention.References.Select(reference => reference.Name)];
         var rows = value
             .Items.OfType<ObjectValue>()
-            .Select(row => string.Join(',', columns.Select(column => Value.At(row.Json, column).Print())));
+            .Select(row => string.Join(',', columns.Select(column => Value.GetValue(row.Json, column).Print())));
         return string.Join(';', rows.Order(StringComparer.Ordinal));
     }
 

@@ -39,7 +39,7 @@ public sealed record StepCorrected(string Step, int Entry, JsonElement Before, J
         var kept = visit.Data.EnumerateObject().Where(field => !Before.TryGetProperty(field.Name, out _));
         var corrected = visit with
         {
-            Data = FormFields.Of([.. kept, .. Data.EnumerateObject()]),
+            Data = FormFields.Build([.. kept, .. Data.EnumerateObject()]),
             Record = Record,
             Words = Words,
             Vote = Vote,

@@ -128,7 +128,7 @@ public sealed class CorrectionRights(
         )
             return Refusal.CaseClosed;
         // A correction bars the undo of a closing, and that refusal would tell an outsider of the secret step.
-        if (ClosingReasons.Of(@case) is not null && definition.SecretStepsIn(@case).Contains(step))
+        if (ClosingReasons.Find(@case) is not null && definition.SecretStepsIn(@case).Contains(step))
             return Refusal.CaseClosed;
         return null;
     }

@@ -54,7 +54,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
 
         var isAuthorInTime = rights.IsAuthor(sent) && Today <= LastDayOfAuthor(sent);
         var wasConfirmed =
-            Definition.Step(correct.Step).IsConfirmed && !Value.At(sent.Data, Confirmations.SecondPerson).IsEmpty;
+            Definition.Step(correct.Step).IsConfirmed && !Value.GetValue(sent.Data, Confirmations.SecondPerson).IsEmpty;
         var concernsOthers = !effects.All(IsAboutApplicant) || wasConfirmed;
         var concerned = PeopleOf(effects);
         var needsNoApproval = rights.IsOfficerAbove(correct.Step) && !concerned.Contains(By.Person!.Value);
@@ -98,7 +98,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var recorded = State.Visits[step.Id].Data;
         var changed = FormFields.Differing(recorded, FormFields.Over(recorded, correct.Data));
         if (changed.Intersect(SittingFields.FromRoll).FirstOrDefault() is { } field)
-            throw new RefusedException(Refusal.At(field, "invalid", SittingVotes.BelongsToMeeting(meeting)));
+            throw new RefusedException(Refusal.ForField(field, "invalid", SittingVotes.BelongsToMeeting(meeting)));
     }
 
     /// <summary>An applicant is not on the list of members yet, so the author's word is enough for the applicant's details.</summary>
@@ -123,8 +123,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
             ? Run.CorrectionCheck.Read(sent!, FormFields.Over(sent!.Data, correct.Data))
             : (sent!.Data, null, []);
         // the rest of the form stays out of a proposal, because it may belong to a secret outcome
-        var before = FormFields.Of(sent.Data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
-        var after = FormFields.Of(data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
+        var before = FormFields.Build(sent.Data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
+        var after = FormFields.Build(data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
         var requested = new StepCorrected(correct.Step, sent.Entry.Number, before, after, correct.Reason!.Trim());
         return refusal is null
             ? ReopenWith(requested)
@@ -215,7 +215,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
             errors.Add("number", numberError);
         RefuseOn(errors);
 
-        var number = given?.In(book) ?? NumberOfCorrection(paper, book);
+        var number = given?.Format(book) ?? NumberOfCorrection(paper, book);
         Emit(
             new PaperIssued(paper with { Number = number, Date = Today }, series, Today.Year)
             {
@@ -237,8 +237,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
     private string NumberOfCorrection(IssuedPaper original, PaperBook book)
     {
         var next = new BookNumber(Facts.NextPaperNumber(book));
-        var repeatsOriginal = PaperNumbers.AreSame(next.In(book.Series), original.Number, book.Series);
-        return (repeatsOriginal ? next with { Letter = "a" } : next).In(book.Series);
+        var repeatsOriginal = PaperNumbers.AreSame(next.Format(book.Series), original.Number, book.Series);
+        return (repeatsOriginal ? next with { Letter = "a" } : next).Format(book.Series);
     }
 
     /// <summary>The correcting paper that has already put these words right. Null: there is none, or a later one has changed them back.</summary>
@@ -259,7 +259,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
 
     private DateOnly LastDayOfAuthor(SentForm sent)
     {
-        var time = Facts.Rules.At(CorrectionRights.AuthorRule, Today, Facts.Province).Duration.Duration;
+        var time = Facts.Rules.GetValue(CorrectionRights.AuthorRule, Today, Facts.Province).Duration.Duration;
         return DeadlineArithmetic.Due(sent.Entry.At.Day, time, Calendar);
     }
 

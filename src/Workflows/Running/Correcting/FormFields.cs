@@ -18,10 +18,10 @@ public static class FormFields
 
     /// <summary>A form with some of its fields replaced. A null empties a field.</summary>
     public static JsonElement Over(JsonElement form, JsonElement given) =>
-        given.ValueKind == JsonValueKind.Object ? Of([.. form.EnumerateObject(), .. given.EnumerateObject()]) : form;
+        given.ValueKind == JsonValueKind.Object ? Build([.. form.EnumerateObject(), .. given.EnumerateObject()]) : form;
 
     /// <summary>A form of these fields. Of two with the same id the later one counts, and a null empties the field.</summary>
-    internal static JsonElement Of(IEnumerable<JsonProperty> fields)
+    internal static JsonElement Build(IEnumerable<JsonProperty> fields)
     {
         var form = new JsonObject();
         foreach (var field in fields)
@@ -33,5 +33,5 @@ public static class FormFields
     }
 
     private static JsonNode? ValueOf(JsonElement form, string id) =>
-        Value.At(form, id) is { IsEmpty: false } value ? value.ToJson() : null;
+        Value.GetValue(form, id) is { IsEmpty: false } value ? value.ToJson() : null;
 }

@@ -22,8 +22,8 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
 
     internal void Start(Span span, IValues values)
     {
-        var fixedDay = span.Due?.Of(values).Day;
-        if ((fixedDay ?? span.From?.Of(values).Day) is not { } start)
+        var fixedDay = span.Due?.Evaluate(values).Day;
+        if ((fixedDay ?? span.From?.Evaluate(values).Day) is not { } start)
             return;
         var running = State.DeadlineOfSpan(span.Id);
         var deadline = new Deadline

@@ -97,7 +97,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
 
     internal void Await(Token token, WaitStep wait)
     {
-        if (wait.Until.Of(Values()).Day is not { } day)
+        if (wait.Until.Evaluate(Values()).Day is not { } day)
         {
             Run.Park(
                 token,

@@ -47,7 +47,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
         {
             if (FormulaOf(deadline) is not { } formula || !DayFormulas.Reads(Definition, formula, head))
                 continue;
-            if (formula.Of(Values()).Day is { } day && day != deadline.Due)
+            if (formula.Evaluate(Values()).Day is { } day && day != deadline.Due)
                 Emit(
                     new DeadlineChanged(
                         Moved(deadline, day) with
@@ -127,7 +127,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
     private DateOnly? DayOf(Term formula, Deadline timer)
     {
         var values = new CaseValues(Run, null, null, State.EventDate, []) { Begun = (timer.Of, BegunOn(timer)) };
-        return StepContext.Try(() => formula.Of(values), out _)?.Day;
+        return StepContext.Try(() => formula.Evaluate(values), out _)?.Day;
     }
 
     private DateOnly BegunOn(Deadline timer)

@@ -17,7 +17,7 @@ public static class DailyOpening
         if (definition.Start.Daily is not { } daily)
             return null;
         var values = ValuesOf(definition, facts, member, now);
-        return daily.Members.Holds(values) ? daily.On.Of(values).Day : null;
+        return daily.Members.Holds(values) ? daily.On.Evaluate(values).Day : null;
     }
 
     /// <summary>
@@ -27,7 +27,7 @@ public static class DailyOpening
     {
         var values = ValuesOf(definition, facts, member, now);
         var once = definition.Start.Daily is { Once.IsDefault: false } daily ? daily.Once : [];
-        return string.Join('|', [definition.Id, member.Id.ToString(), .. once.Select(path => values.At(path).Print())]);
+        return string.Join('|', [definition.Id, member.Id.ToString(), .. once.Select(path => values.GetValue(path).Print())]);
     }
 
     /// <summary>
@@ -48,7 +48,7 @@ public static class DailyOpening
 
     private static IValues ValuesOf(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
-        var subject = new Subject(Subject.Member, member.Id, null, member.Name) { Facts = SubjectFacts.Of(member) };
+        var subject = new Subject(Subject.Member, member.Id, null, member.Name) { Facts = SubjectFacts.From(member) };
         return new OpeningCheck(definition, facts, subject, member.Cell, now).TrialRun(occasion: null).Values();
     }
 }

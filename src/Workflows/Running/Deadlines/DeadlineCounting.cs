@@ -82,7 +82,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     /// </summary>
     internal RuleValue RuleOn(string id, DateOnly start)
     {
-        var rule = Facts.Rules.At(id, start, Facts.Province);
+        var rule = Facts.Rules.GetValue(id, start, Facts.Province);
         if (rule.Content is not DurationRule { ChosenBy: { } field })
             return Rule(id, start);
         return Rule(id, State.LatestDay(field) ?? start);
@@ -99,12 +99,12 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         if (deadline.ExtendedBy != 0)
             (vi, en) = (
                 $"{vi}; gia hạn thêm {deadline.ExtendedBy} ngày làm việc",
-                $"{en}; extended by {Plural.Of(deadline.ExtendedBy, "working day")}"
+                $"{en}; extended by {Plural.Format(deadline.ExtendedBy, "working day")}"
             );
         if (deadline.RestedFor != 0)
             (vi, en) = (
                 $"{vi}; không tính {deadline.RestedFor} ngày làm việc tạm dừng",
-                $"{en}; excluding {Plural.Of(deadline.RestedFor, "working day")} while suspended"
+                $"{en}; excluding {Plural.Format(deadline.RestedFor, "working day")} while suspended"
             );
         return Schedule(
             deadline with
@@ -133,12 +133,12 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     internal Deadline RestartReminders(Deadline deadline) => Schedule(SkipPastReminders(deadline));
 
     internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> RemindersOf(Deadline deadline) =>
-        ScheduleOf(deadline)?.InOrder(deadline.LateAfter, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
+        ScheduleOf(deadline)?.ListInOrder(deadline.LateAfter, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
         ?? [];
 
     private Ladder? ScheduleOf(Deadline deadline) =>
         deadline.Plan.Designed
-        ?? (deadline.Ladder is { } preset ? Facts.Rules.At(preset, deadline.Start, Facts.Province).Ladder : null);
+        ?? (deadline.Ladder is { } preset ? Facts.Rules.GetValue(preset, deadline.Start, Facts.Province).Ladder : null);
 
     /// <summary>Sets the next timer: the next reminder, or the day after the due date. A paused deadline has no timer.</summary>
     internal Deadline Schedule(Deadline deadline)

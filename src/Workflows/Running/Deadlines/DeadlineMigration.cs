@@ -57,7 +57,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                 },
                 deadline,
                 settings.Rule,
-                settings.Due?.Of(values).Day,
+                settings.Due?.Evaluate(values).Day,
                 start,
                 reason,
                 length
@@ -78,8 +78,8 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     },
                     running,
                     newSpan.Rule,
-                    newSpan.Due?.Of(Values()).Day,
-                    newSpan.From?.Of(Values()).Day ?? running.Start,
+                    newSpan.Due?.Evaluate(Values()).Day,
+                    newSpan.From?.Evaluate(Values()).Day ?? running.Start,
                     reason
                 );
             else

@@ -132,6 +132,6 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         if (Definition.Terms.ContainsKey(person))
             return $"terms.{person}";
         var inForms = State.Visits.Keys.Select(step => $"{step}.{person}");
-        return inForms.FirstOrDefault(path => !Values().At(path).IsEmpty) ?? $"subject.{person}";
+        return inForms.FirstOrDefault(path => !Values().GetValue(path).IsEmpty) ?? $"subject.{person}";
     }
 }

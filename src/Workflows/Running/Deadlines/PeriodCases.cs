@@ -72,7 +72,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     /// <summary>Returns an error if the case has a planned date, and its first dated step is outside the period.</summary>
     internal Text? PeriodError(HumanStep step, JsonElement data)
     {
-        if (step.EventDate is not { } field || field == StepDay.FieldId || Value.At(data, field).Day is not { } on)
+        if (step.EventDate is not { } field || field == StepDay.FieldId || Value.GetValue(data, field).Day is not { } on)
             return null;
         if (Definition.HumanSteps.Any(other => other != step && other.EventDate is not null && Run.IsDone(other.Id)))
             return null;
@@ -103,12 +103,12 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                 PeriodNews.Missed,
                 new(
                     $"{State.Subject.Name}: {threshold} kỳ liền chưa có “{Definition.Name.Vi}”",
-                    $"{State.Subject.Name}: {Plural.Of(threshold, "period")} in a row without “{Definition.Name.En}”"
+                    $"{State.Subject.Name}: {Plural.Format(threshold, "period")} in a row without “{Definition.Name.En}”"
                 ),
                 new(
                     $"{State.Subject.Name} chưa có thông tin về “{Definition.Name.Vi}” {threshold} kỳ liền, gần nhất là {period.Name.Vi}. Đề nghị đồng chí trao đổi với đơn vị.",
                     $"{State.Subject.Name} has not submitted “{Definition.Name.En}” for "
-                        + $"{Plural.Of(threshold, "period")} in a row, most recently {period.Name.En}. Please "
+                        + $"{Plural.Format(threshold, "period")} in a row, most recently {period.Name.En}. Please "
                         + "follow up with them."
                 )
             );

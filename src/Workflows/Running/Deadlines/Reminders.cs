@@ -15,7 +15,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         foreach (var reminder in step.Reminders)
         {
             var number = 0;
-            foreach (var row in Values().At(reminder.Rows).Items.OfType<ObjectValue>())
+            foreach (var row in Values().GetValue(reminder.Rows).Items.OfType<ObjectValue>())
             {
                 number++;
                 if (DayOf(reminder, row) is { } day && day > Today)
@@ -35,14 +35,14 @@ internal sealed class Reminders(Run run) : RunPart(run)
             return null;
         if (step.Reminders.FirstOrDefault(reminder => reminder.Id == id) is not { } rowReminder)
             return null;
-        var rows = Values().At(rowReminder.Rows).Items.OfType<ObjectValue>();
+        var rows = Values().GetValue(rowReminder.Rows).Items.OfType<ObjectValue>();
         var row = rows.ElementAtOrDefault(int.Parse(number, CultureInfo.InvariantCulture) - 1);
         return row is null ? null : DayOf(rowReminder, row);
     }
 
     private DateOnly? DayOf(RowReminder reminder, ObjectValue row)
     {
-        if (Value.At(row.Json, reminder.From).Day is not { } from)
+        if (Value.GetValue(row.Json, reminder.From).Day is not { } from)
             return null;
         var due = DeadlineArithmetic.Due(from, Rule(reminder.Rule, from).Duration.Duration, Calendar);
         return Calendar.LastWorkingDayOnOrBefore(due);
@@ -142,7 +142,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         )
             return;
         var values = Values();
-        var rows = values.At(rowReminder.Rows).Items;
+        var rows = values.GetValue(rowReminder.Rows).Items;
         var row = int.Parse(parts[1], CultureInfo.InvariantCulture) - 1;
         if (row < rows.Length && rows[row] is ObjectValue found)
             values = values.InRow(found);
@@ -161,11 +161,11 @@ internal sealed class Reminders(Run run) : RunPart(run)
     private bool IsAnswered(RowReminder rowReminder, string row, int item) =>
         Facts.Draft(item) is { } draft
         && Value
-            .At(draft, rowReminder.Answers)
+            .GetValue(draft, rowReminder.Answers)
             .Items.OfType<ObjectValue>()
             .Any(answer =>
-                Value.At(answer.Json, rowReminder.Key).Print() == row
-                && !Value.At(answer.Json, rowReminder.Answered).IsEmpty
+                Value.GetValue(answer.Json, rowReminder.Key).Print() == row
+                && !Value.GetValue(answer.Json, rowReminder.Answered).IsEmpty
             );
 
     internal void EndReminders(WorkItem item)

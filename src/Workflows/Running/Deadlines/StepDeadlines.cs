@@ -33,7 +33,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         };
         if (settings.Due is { } fixedDay)
         {
-            if (fixedDay.Of(values).Day is not { } due)
+            if (fixedDay.Evaluate(values).Day is not { } due)
                 return;
             deadline = DeadlineCounting.WithFixedDate(deadline, due);
         }
@@ -155,17 +155,17 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             new Refusal(
                 "extended-already",
                 $"Thời hạn này chỉ được gia hạn {rule.Times} lần.",
-                $"This deadline allows only {Plural.Of(rule.Times, "extension")}."
+                $"This deadline allows only {Plural.Format(rule.Times, "extension")}."
             )
         );
         RefuseUnless(
             extend.WorkingDays > 0 && extend.WorkingDays <= rule.AtMost.Amount,
-            Refusal.At(
+            Refusal.ForField(
                 "workingDays",
                 "too-long",
                 new(
                     $"Chỉ được gia hạn từ 1 đến {rule.AtMost.Amount} ngày làm việc.",
-                    $"The extension must be between 1 and {Plural.Of(rule.AtMost.Amount, "working day")}."
+                    $"The extension must be between 1 and {Plural.Format(rule.AtMost.Amount, "working day")}."
                 )
             )
         );

@@ -28,9 +28,9 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
     public override ImmutableArray<RecordPath> Paths => Original.Paths;
 
     /// <summary>Whether a stored form was entered this way.</summary>
-    public static bool Wrote(JsonElement form) => !Value.At(form, Signer).IsEmpty;
+    public static bool Wrote(JsonElement form) => !Value.GetValue(form, Signer).IsEmpty;
 
-    public static OutsideForm Of(HumanStep step, Definition definition)
+    public static OutsideForm Build(HumanStep step, Definition definition)
     {
         var printed = definition.Papers.FirstOrDefault(paper =>
             paper.Of.Contains(step.Id) && paper.NumberField is not null
@@ -48,7 +48,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
             .. step.Fields.Where(field => field.Scores is not null).Select(field => field.Id),
         ];
         var ownFields = PaperForms
-            .Of(step with { EventDate = eventDate }, definition)
+            .AdaptStep(step with { EventDate = eventDate }, definition)
             .Fields.Where(field => !leftOut.Contains(field.Id) && field.Id != number && field.Id != date)
             .Where(field => field.Id != StepDay.FieldId || field.Id == eventDate);
         return new(step, number, date)
@@ -126,7 +126,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
         var from = context.Item is { } item ? context.Case.Tokens.GetValueOrDefault(item.Token)?.From : null;
         if (from is null || context.Visit(from) is not { Lapsed: false } before || context.Item?.Returned is not null)
             return [];
-        if (Value.At(before.Data, Number).IsEmpty)
+        if (Value.GetValue(before.Data, Number).IsEmpty)
             return [];
         return new()
         {
@@ -152,7 +152,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
         }
 
         var number = Value.TextAt(data, NumberField) ?? "";
-        var day = Value.At(data, DateField).Day ?? context.On;
+        var day = Value.GetValue(data, DateField).Day ?? context.On;
         var signer = Value.TextAt(data, Signer);
         var source = new Text(
             $"Theo văn bản của tỉnh số {number} ngày {day.Print()}, do {signer} ký.",
@@ -194,7 +194,7 @@ internal sealed record OutsideForm(HumanStep Original, string NumberField, strin
         var paper = new IssuedPaper(document.Code, number, day, tree.Root, Id);
         return
         [
-            new PaperIssued(paper, PaperSeries.At(document.Series, tree.Root, tree, day), day.Year)
+            new PaperIssued(paper, PaperSeries.Resolve(document.Series, tree.Root, tree, day), day.Year)
             {
                 IsOutside = true,
             },

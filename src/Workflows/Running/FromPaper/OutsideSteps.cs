@@ -38,6 +38,6 @@ internal sealed class OutsideSteps(Run run) : RunPart(run)
             && step is { Opens: false, Campaign: null }
             && State.Tokens.TryGetValue(item.Token, out var token)
             && Includes(step, token);
-        return isOutside ? OutsideForm.Of(step, Definition) : step;
+        return isOutside ? OutsideForm.Build(step, Definition) : step;
     }
 }

@@ -18,14 +18,14 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
         RefuseUnless(origin.Step == item.Step, Refusal.StaleVersion);
         RefuseUnless(PaperRights.Allows(State, Definition, item), PaperRights.NotFromPaper);
         RefuseUnless(MayEnter(item), PaperRights.NotYours);
-        var step = PaperForms.Of(Definition.Step(item.Step), Definition);
+        var step = PaperForms.AdaptStep(Definition.Step(item.Step), Definition);
         RefuseUnless(
             FormChecks.ChosenIn(step, done.Outcome) is not { } chosen || PaperRights.Allows(chosen),
             PaperRights.NotFromPaper
         );
         var accepted = Run.Completion.Enter(item, step, done, AsPaper);
         if (accepted.Answer is { Outcome: Answer.Rerouted, Explanation: { } reason })
-            return Decision.Refuse(Refusal.At(step.EventDate!, PaperRights.NotFromPaper.Code, reason));
+            return Decision.Refuse(Refusal.ForField(step.EventDate!, PaperRights.NotFromPaper.Code, reason));
         // whatever ends a case has decided it
         RefuseUnless(!accepted.State.IsClosed, PaperRights.NotFromPaper);
         return accepted;
@@ -82,7 +82,7 @@ internal sealed class PaperEntries(Run run) : RunPart(run)
             errors.Add(paper.Path, new("Đề nghị ghi số có trên bản giấy.", "Enter the number that the paper has."));
         if (!context.Step.IsConfirmed)
             return;
-        if (Value.At(context.Typed, Confirmations.SecondPerson).Whole is { } second && second == origin.DoneBy?.Value)
+        if (Value.GetValue(context.Typed, Confirmations.SecondPerson).Whole is { } second && second == origin.DoneBy?.Value)
             errors.Add(Confirmations.SecondPerson, Confirmations.OwnCount.Sentence);
         // the second person confirms what the typist has entered, so the record can name nobody else
         var isOfAnother = origin.DoneBy != By.Person && !errors.Has(DoneBy);

@@ -13,7 +13,7 @@ internal static class PaperForms
         new("Ngày thực hiện", "Date of this step")
     );
 
-    public static HumanStep Of(HumanStep step, Definition definition)
+    public static HumanStep AdaptStep(HumanStep step, Definition definition)
     {
         var hasDay = step.EventDate is not null || step.Issues is { Rows: not null, DateField: not null };
         if (!hasDay)
@@ -53,7 +53,7 @@ internal static class PaperForms
     /// <summary>Returns every part of every path that a condition, a term or an effect reads. A prefill decides nothing.</summary>
     private static HashSet<string> NamesReadIn(Definition definition)
     {
-        var mentions = definition.Nodes.Values.SelectMany(Mentions.Of).Concat(Mentions.OfSpans(definition));
+        var mentions = definition.Nodes.Values.SelectMany(Mentions.List).Concat(Mentions.ListInSpans(definition));
         var references = mentions
             .Where(mention => !mention.Path.EndsWith(".prefill", StringComparison.Ordinal))
             .SelectMany(mention => mention.References)

@@ -35,7 +35,7 @@ public sealed record PaperStep(CaseState Case, WorkItem Item, Offer Offer, JsonE
 public sealed record PaperPlan(ImmutableArray<PaperStep> Steps, ImmutableArray<DossierLine> Papers) : OfferResult
 {
     /// <summary>Returns the plan, or the facts that must be loaded first. It changes nothing.</summary>
-    public static OfferResult Look(
+    public static OfferResult Preview(
         CaseState @case,
         Definition definition,
         Facts facts,
@@ -43,7 +43,7 @@ public sealed record PaperPlan(ImmutableArray<PaperStep> Steps, ImmutableArray<D
         PaperEntry entry,
         Instant now
     ) =>
-        Of(
+        Compute(
             () => new PaperPlanner(definition, facts, by, entry, now).Plan(@case),
             onRuleFault: _ => new PaperPlan([], [])
         );

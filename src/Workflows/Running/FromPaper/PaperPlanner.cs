@@ -44,7 +44,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
     private CaseState? Try(CaseState state, WorkItem item)
     {
         var run = RunOn(state);
-        var step = PaperForms.Of(definition.Step(item.Step), definition);
+        var step = PaperForms.AdaptStep(definition.Step(item.Step), definition);
         var typed = entry.Forms.Property(step.Id) is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
         var initial = InitialValues(run, step, item);
         var form = FormFields.Over(initial, typed);
@@ -56,7 +56,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         var outcome = outcomes.FirstOrDefault(option => option.Id == Value.TextAt(typed, PaperEntry.Outcome))
             ?? outcomes.FirstOrDefault();
         var isDone = Value.TextAt(typed, PaperEntry.Outcome) != PaperEntry.NotDone;
-        var doneBy = Value.At(typed, PaperEntry.DoneBy).Whole ?? authors.FirstOrDefault()?.Person.Value;
+        var doneBy = Value.GetValue(typed, PaperEntry.DoneBy).Whole ?? authors.FirstOrDefault()?.Person.Value;
         var answers = new JsonObject
         {
             [PaperEntry.DoneBy] = doneBy,
@@ -103,7 +103,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
         var isWaiting = after?.WorkItems.GetValueOrDefault(item.Id)?.Pending is not null;
         if (!isWaiting || (entry.Until ?? item.Step) == item.Step)
             return null;
-        return Refusal.At(
+        return Refusal.ForField(
             Confirmations.SecondPerson,
             PaperRights.NotFromPaper.Code,
             new(
@@ -199,7 +199,7 @@ internal sealed class PaperPlanner(Definition definition, Facts facts, Actor by,
                 line => line.Code,
                 _ => new DossierTick(DossierState.Checked, null, null, null, null)
             );
-        return CompleteWorkItem.Of(item.Id, outcome.Computed ? null : outcome.Id, form, by) with
+        return CompleteWorkItem.Create(item.Id, outcome.Computed ? null : outcome.Id, form, by) with
         {
             Dossier = ticks,
             FromPaper = new(item.Step, doneBy is { } person ? new PersonId(person) : null),

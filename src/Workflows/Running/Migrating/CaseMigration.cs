@@ -156,7 +156,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 : (Vi: $" và cũng không có bước “{place}”", En: $" (“{place}” is also missing)");
         RefuseUnless(
             canHoldToken,
-            Refusal.At(
+            Refusal.ForField(
                 $"mapping.{node}",
                 "step-vanished",
                 new(
@@ -171,7 +171,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             (migrate.From.Nodes.GetValueOrDefault(node) as HumanStep)?.Class.IsNeedToKnow() != true
                 || (Definition[place] as HumanStep)?.Class.IsNeedToKnow() == true
                 || Definition.Class.IsNeedToKnow(),
-            Refusal.At(
+            Refusal.ForField(
                 $"mapping.{node}",
                 "step-less-secret",
                 new(
@@ -213,7 +213,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             Definition[place].WaitsUntil is { } until
             && State.Deadlines.Values.FirstOrDefault(deadline => deadline.IsWait && deadline.Token == token.Id)
                 is { } waiting
-            && until.Of(Values()).Day is { } day
+            && until.Evaluate(Values()).Day is { } day
             && day != waiting.Due
         )
         {

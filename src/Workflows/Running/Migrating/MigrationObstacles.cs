@@ -55,7 +55,7 @@ internal sealed class MigrationObstacles(Run run, MigrateCase migrate)
         string[] offPath = [.. before.Unreached.Select(PlaceOf)];
         var skipped = missed
             .Where(node => node is not FinishNode && !after.IsAhead(node.Id))
-            .Concat(new PassedSteps(Next).Of(migrate.From, offPath));
+            .Concat(new PassedSteps(Next).List(migrate.From, offPath));
         if (skipped.FirstOrDefault() is { } step)
             return MigrationRefusals.SkipsStep(step);
         if (missed.Length > 0 || after.Unreached.Except(before.Unreached).Any())

@@ -32,7 +32,7 @@ public static class MigrationRefusals
         refusal.Code == StepSkipped ? refusal.Errors.Keys.Single() : null;
 
     internal static Refusal SkipsStep(Node step) =>
-        Refusal.At(
+        Refusal.ForField(
             step.Id,
             StepSkipped,
             new(

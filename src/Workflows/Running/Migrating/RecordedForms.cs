@@ -74,7 +74,7 @@ internal sealed class RecordedForms(Run run, Definition from)
     private Definition VersionAt(int entry)
     {
         var version = Migrations.After(entry, run.Facts.History()).LastOrDefault()?.From;
-        return (version is null ? null : run.Facts.Drawings?.Invoke(version)) ?? from;
+        return (version is null ? null : run.Facts.FindVersion?.Invoke(version)) ?? from;
     }
 
     /// <summary>The form of an interrupt is treated like that of a task.</summary>
@@ -160,7 +160,7 @@ internal sealed class RecordedForms(Run run, Definition from)
     /// <summary>A term or a row may name a field without its step, so only a path that names another step is left out.</summary>
     private bool IsRead(string step, string field) =>
         MentionCache
-            .GetValue(run.Definition, definition => [.. Mentions.In(definition)])
+            .GetValue(run.Definition, definition => [.. Mentions.ListInDefinition(definition)])
             .Where(mention => mention.Node != step || !mention.Path.StartsWith("fields", StringComparison.Ordinal))
             .SelectMany(mention => mention.References.Where(reference => !reference.IsRule))
             .Select(reference => reference.Name.Split('.'))
@@ -174,7 +174,7 @@ internal sealed class RecordedForms(Run run, Definition from)
         );
 
     /// <summary>A column has a value if its table has rows.</summary>
-    private static bool HasValue(JsonElement form, string path) => !Value.At(form, Errors.FieldOf(path)).IsEmpty;
+    private static bool HasValue(JsonElement form, string path) => !Value.GetValue(form, Errors.FieldOf(path)).IsEmpty;
 
     private static FieldType StoredTypeOf(Field field) =>
         field.Type switch

@@ -59,7 +59,7 @@ internal sealed class VersionDifferences
         && !ConditionsOf(node).Any(named => ReadsChangedTerm(named.Condition.References));
 
     private bool IsChanged(Node node) =>
-        !unchangedNodes.Contains(node.Id) || Mentions.Of(node).Any(mention => ReadsChangedTerm(mention.References));
+        !unchangedNodes.Contains(node.Id) || Mentions.List(node).Any(mention => ReadsChangedTerm(mention.References));
 
     private bool ReadsChangedTerm(IEnumerable<Reference> references) =>
         references.Any(reference => changedTerms.Contains(reference.Name));
@@ -116,7 +116,7 @@ internal sealed class VersionDifferences
     {
         if (definition.Nodes.GetValueOrDefault(id) is not { } node)
             return [];
-        var conditions = Mentions.Of(node).Select(mention => mention.Condition).OfType<Condition>();
+        var conditions = Mentions.List(node).Select(mention => mention.Condition).OfType<Condition>();
         return [.. conditions.Where(condition => definition.Expand(condition.References).Any(IsSecret))];
 
         bool IsSecret(Reference reference) =>

@@ -14,5 +14,5 @@ public sealed record CancelPaper(string Code, string Number, string Reason) : Co
 /// <summary>Whether an entry has changed nothing but its own case: a boolean.</summary>
 public sealed record StaysInsideFact(int Entry) : FactKey
 {
-    public static bool Of(CaseEntry entry) => PaperCancellation.StaysInside(entry);
+    public static bool IsTrueOf(CaseEntry entry) => PaperCancellation.StaysInside(entry);
 }

@@ -58,7 +58,7 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
     {
         RefuseUnless(
             Definition.DossierLine(tick.Code) is not null,
-            Refusal.At(
+            Refusal.ForField(
                 $"dossier.{tick.Code}",
                 "unknown-line",
                 new($"Hồ sơ này không có mục “{tick.Code}”.", $"The dossier has no item “{tick.Code}”.")
@@ -66,7 +66,7 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
         );
         RefuseUnless(
             tick.Tick.PaperDate is not { } date || date <= Today,
-            Refusal.At(
+            Refusal.ForField(
                 "paperDate",
                 "invalid",
                 new(

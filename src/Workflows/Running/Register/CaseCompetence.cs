@@ -30,7 +30,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     /// Returns the competence row for a paper of that day, after the ballots so far. The subject's category is that of
     /// the day before, because the paper itself may end the subject's post.
     /// </summary>
-    internal Competence? OfPaper(DateOnly on)
+    internal Competence? FindForPaper(DateOnly on)
     {
         // on the register's first day, it may not know the day before
         var dayBefore = on.AddDays(-1);
@@ -50,7 +50,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     /// <summary>Returns the subject's category in the register on a day: one of <see cref="CompetenceTargets"/>.</summary>
     internal string? TargetOn(DateOnly on) =>
         Concerned is { } person
-            ? CompetenceTargets.Of(person, Facts.Member(person, on)?.State, IsManagedAbove(on), on, Facts.Organisations)
+            ? CompetenceTargets.Find(person, Facts.Member(person, on)?.State, IsManagedAbove(on), on, Facts.Organisations)
             : null;
 
     /// <summary>Returns a test of the subject's category, for one search of the table. It reads the register once for all rows.</summary>
@@ -93,7 +93,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     private Value TermOf(string name) =>
         !termGuard.IsEntered && Definition.Terms.TryGetValue(name, out var term) ? EvaluateGuarded(term) : Value.Empty;
 
-    private Value EvaluateGuarded(Term term) => termGuard.Enter(() => term.Of(Values()));
+    private Value EvaluateGuarded(Term term) => termGuard.Enter(() => term.Evaluate(Values()));
 
     /// <summary>The last ballot that still counts, or the organisation that has taken over the case since; null: nobody has voted.</summary>
     internal LastBallot? LastVoted =>

@@ -17,7 +17,7 @@ internal static class Nominations
 {
     private const string MemberColumn = "member";
 
-    public static IEnumerable<Nomination> In(Definition definition, HumanStep step, JsonElement form)
+    public static IEnumerable<Nomination> List(Definition definition, HumanStep step, JsonElement form)
     {
         if (!step.Fields.Any(NamesPeople))
             return [];
@@ -89,13 +89,13 @@ internal static class Nominations
         if (path.Split('.') is not [var head, var id, .. var rest] || head != step.Id)
             yield break;
         var field = step.Field(id);
-        if (IsChosen(field) && Value.At(form, id).Whole is { } person)
+        if (IsChosen(field) && Value.GetValue(form, id).Whole is { } person)
             yield return (id, new PersonId(person));
         var column = rest.FirstOrDefault() ?? defaultColumn;
         if (!IsChosen(field?.Fields.FirstOrDefault(candidate => candidate.Id == column)))
             yield break;
         foreach (var (index, row) in form.ItemsOf(id).Index())
-            if (Value.At(row, column).Whole is { } inRow)
+            if (Value.GetValue(row, column).Whole is { } inRow)
                 yield return ($"{id}[{index}].{column}", new PersonId(inRow));
     }
 

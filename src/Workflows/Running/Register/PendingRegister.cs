@@ -216,7 +216,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             );
         if (
             kind.Unique is { } unique
-            && Value.At(row.Data, unique).Print() is { Length: > 0 } number
+            && Value.GetValue(row.Data, unique).Print() is { Length: > 0 } number
             && IsTaken(new(row.Kind, unique, number, person))
         )
             return new($"Số {number} đã cấp cho người khác.", $"Number {number} is already assigned to someone else.");
@@ -231,7 +231,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             other.Record.Kind == number.Kind
             && other.Record.Counts
             && other.Person != number.Except
-            && Value.At(other.Record.Data, number.Value).Print() == number.Number
+            && Value.GetValue(other.Record.Data, number.Value).Print() == number.Number
         );
 
     /// <summary>Returns the records of a kind, including the changes of this step.</summary>

@@ -19,7 +19,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
             () => RecordOf(person, on),
             () => Facts.IsUnderReview(new(person, State.Id)),
             () => Run.PendingRegister.Records(RecordKinds.Sanction, person, null),
-            (rule, day) => Facts.Rules.At(rule, day, Facts.Province).Duration.Duration.Amount
+            (rule, day) => Facts.Rules.GetValue(rule, day, Facts.Province).Duration.Duration.Amount
         );
 
     /// <summary>
@@ -49,8 +49,8 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         var name = State.Subject.Name;
         throw new RefusedException(
             ground == NotRatedGrounds.Suspended
-                ? Refusal.At("subject", Refusal.SpeakFirst.Code, Causes.Barred(name))
-                : Refusal.At(
+                ? Refusal.ForField("subject", Refusal.SpeakFirst.Code, Causes.Barred(name))
+                : Refusal.ForField(
                     "subject",
                     "not-eligible",
                     new($"{name}: {ending.Name.Vi}. {cause.Vi}.", $"{name}: {ending.Name.En}. {cause.En}.")
@@ -62,7 +62,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
     internal void CheckNominations(HumanStep step, JsonElement form, Errors errors)
     {
         var on = Run.EventDateOf(step, form);
-        Nomination[] nominations = [.. Nominations.In(Definition, step, form).Where(named => !errors.Has(named.Path))];
+        Nomination[] nominations = [.. Nominations.List(Definition, step, form).Where(named => !errors.Has(named.Path))];
         // loads all records in one round trip
         _ = Facts.Members([.. nominations.Select(named => named.Person)], on < Today ? on : Today);
         foreach (var (path, person, purpose) in nominations)
@@ -94,7 +94,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         var belongs =
             directory.Find(record.Cell) is not null && directory.IsWithin(record.Cell, State.Organisation, on)
             || Run.RegisterValues.IsInCommittee(person, on);
-        return belongs || purpose != Purpose.Election ? RollMember.Of(record) : null;
+        return belongs || purpose != Purpose.Election ? RollMember.From(record) : null;
     }
 
     /// <summary>Returns the person who is barred from this change; null if nobody is. The effects of a review case are never barred.</summary>

@@ -19,7 +19,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             if (failed.Barred is { } barred && By.Person is not null)
                 throw new RefusedException(
                     failed.At is { } path
-                        ? Refusal.At(path, Refusal.SpeakFirst.Code, failed.Sentence)
+                        ? Refusal.ForField(path, Refusal.SpeakFirst.Code, failed.Sentence)
                         : Refusal.SpeakFirst with
                         {
                             Sentence = failed.Effect is TreeEffect ? failed.Sentence : Refusal.SpeakFirst.Sentence,
@@ -38,7 +38,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             RefuseUnless(
                 mayWait && !isMistypedDay && !isMistypedValue,
                 failed.At is { } at
-                    ? Refusal.At(at, "register-refuses", failed.Sentence)
+                    ? Refusal.ForField(at, "register-refuses", failed.Sentence)
                     : new Refusal("register-refuses", failed.Sentence.Vi, failed.Sentence.En)
             );
             Run.Park(token, failed.Sentence, failed.Lacking);
@@ -48,7 +48,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             return true;
         Emit(new RegisterChanged(step, effects));
         if (Concerned is { } subject && Run.PendingRegister.Changed(subject) is { } own)
-            Emit(new SubjectLookedUp(own.Name, SubjectFacts.Of(own)));
+            Emit(new SubjectLookedUp(own.Name, SubjectFacts.From(own)));
         return true;
     }
 
@@ -71,7 +71,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             if (Read(effect, row) is not { } unresolved)
             {
                 Run.PendingRegister.RollBackTo(before);
-                Term[] lacking = [.. effect.Values.Values.Where(term => effect.Each is null && term.Of(row).IsEmpty)];
+                Term[] lacking = [.. effect.Values.Values.Where(term => effect.Each is null && term.Evaluate(row).IsEmpty)];
                 return ([], new(null, MissingValueError(effect, row), null, null, lacking));
             }
             if (Run.Bars.WithoutRemoved(Resolve(unresolved)) is not { } resolved)
@@ -168,7 +168,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     {
         var named =
             effect.Values.GetValueOrDefault("of") is { } of && !IsOrganisation(of, effect.Each)
-                ? of.Of(row).Whole
+                ? of.Evaluate(row).Whole
                 : null;
         var name = named is { } person ? Run.Names.NameOf(new PersonId(person)) : State.Subject.Name;
         return new(
@@ -244,7 +244,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 ? of
                 : null;
         return values
-            .At(path)
+            .GetValue(path)
             .Items.Select(
                 (item, index) =>
                     (
@@ -337,8 +337,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     private bool HasSameKeys(RegisterRecord wanted, RegisterRecord row) =>
         Run.RegisterValues.KindOfRecord(row.Kind) is not { } kind
         || kind.Keys.All(key =>
-            Value.At(wanted.Data, key) is var keyValue
-            && (keyValue.IsEmpty || keyValue.IsSameAs(Value.At(row.Data, key)))
+            Value.GetValue(wanted.Data, key) is var keyValue
+            && (keyValue.IsEmpty || keyValue.IsSameAs(Value.GetValue(row.Data, key)))
         );
 
     /// <summary>Builds a register effect from the configured one; null if a value that it needs is missing.</summary>
@@ -348,7 +348,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var json = new JsonObject { ["kind"] = effect.Kind };
         foreach (var (name, term) in effect.Values)
         {
-            if (term.Of(values) is not { IsEmpty: false } value)
+            if (term.Evaluate(values) is not { IsEmpty: false } value)
                 continue;
             if (name.Split('.', 2) is ["values", var valueName])
                 ((JsonObject)(json["values"] ??= new JsonObject()))[valueName] = value.ToJson();
@@ -378,14 +378,14 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             [
                 .. rows
                     .Items.Select(row =>
-                        Value.At(Condition.Row(row).Json, row is ObjectValue ? "member" : "row").Number
+                        Value.GetValue(Condition.Row(row).Json, row is ObjectValue ? "member" : "row").Number
                     )
                     .OfType<decimal>()
                     .Select(member => (JsonNode)new JsonObject { ["member"] = (int)member }),
             ];
         var organisation = PlaceOf(effect, values);
         var electedOn = LastCongress(organisation);
-        var body = effect.Values["body"].Of(values).Print();
+        var body = effect.Values["body"].Evaluate(values).Print();
         var roster = SeatsSet.RosterBefore(Facts.Organisations, organisation, body, Today, electedOn);
         // loads them together
         _ = Facts.Members([.. roster.Select(seat => seat.Member)], Today);
@@ -401,7 +401,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     private void RestorePost(JsonObject json, Effect effect, IValues values)
     {
         var organisation = PlaceOf(effect, values);
-        var role = effect.Values.GetValueOrDefault("role")?.Of(values).Print() ?? "";
+        var role = effect.Values.GetValueOrDefault("role")?.Evaluate(values).Print() ?? "";
         var electedOn = LastCongress(organisation);
         var former = Facts
             .Organisations.PostAt(organisation, role, electedOn?.AddDays(-1) ?? Today)
@@ -413,14 +413,14 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     }
 
     private OrganisationId PlaceOf(Effect effect, IValues values) =>
-        effect.Values.GetValueOrDefault("organisation")?.Of(values).Number is { } at
+        effect.Values.GetValueOrDefault("organisation")?.Evaluate(values).Number is { } at
             ? new OrganisationId((int)at)
             : State.Organisation;
 
     /// <summary>The day of the congress as it was recorded before this step annuls it.</summary>
     private DateOnly? LastCongress(OrganisationId organisation) =>
         Facts.Records(RecordKinds.Congress, null, organisation) is [.., var congress]
-            ? Value.At(congress.Data, "heldOn").Day
+            ? Value.GetValue(congress.Data, "heldOn").Day
             : null;
 
     /// <summary>Whether somebody who belonged to the organisation on a day belongs to another one now.</summary>
@@ -455,7 +455,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         let person = leaving.Of ?? Concerned
         where !effects.Any(other => other is PostEnded { Everywhere: true } && (other.Of ?? Concerned) == person)
         let ending = new PostEnded(leaving.From, Everywhere: true) { Of = person, Organisation = State.Organisation }
-        let change = ending.Change(TreeLook.Of(Facts.Organisations, Now))
+        let change = ending.Change(TreeLook.Create(Facts.Organisations, Now))
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
 
@@ -466,7 +466,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         where person is not null
         from organisation in LeftBehind(person.GetValueOrDefault(), move)
         let ending = new PostEnded(move.From) { Of = person, Organisation = organisation }
-        let change = ending.Change(TreeLook.Of(Facts.Organisations, Now))
+        let change = ending.Change(TreeLook.Create(Facts.Organisations, Now))
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
 

@@ -20,7 +20,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         var rows = WithEnds(kind, Run.PendingRegister.Records(kind, person, organisation), person, organisation);
         if (value is null)
             return Value.Of([.. rows.Select(Row)]);
-        return rows.IsEmpty ? Value.Empty : Value.At(Row(rows[^1]).Json, value);
+        return rows.IsEmpty ? Value.Empty : Value.GetValue(Row(rows[^1]).Json, value);
     }
 
     /// <summary>Returns the register's records of a kind about the case's subject.</summary>
@@ -145,7 +145,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
 
     private Value Latest(OrganisationId organisation, string kind, string value) =>
         Run.PendingRegister.Records(kind, null, organisation) is [.., var latest]
-            ? Value.At(latest.Data, value)
+            ? Value.GetValue(latest.Data, value)
             : Value.Empty;
 
     /// <summary>Returns the number of seats that the organisation's congress decided; null if none is recorded.</summary>
@@ -222,7 +222,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             .Select(record => Run.PendingRegister.Changed(record.Id) ?? record)
             .Where(record => record.IsMember && cells.Contains(record.Cell))
             .OrderBy(record => cells.IndexOf(record.Cell))
-            .ThenBy(record => NameOrder.Of(record.Name), StringComparer.Ordinal);
+            .ThenBy(record => NameOrder.GetKey(record.Name), StringComparer.Ordinal);
     }
 
     /// <summary>Returns the members of a cell, or for a committee the members of all cells below it.</summary>
@@ -245,14 +245,14 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                 && path.Split('.', 2) is [var at, var rows]
                 && before.Visits.GetValueOrDefault(at) is { } listed
             )
-                foreach (var (number, row) in Value.At(listed.Data, rows).Items.OfType<ObjectValue>().Index())
+                foreach (var (number, row) in Value.GetValue(listed.Data, rows).Items.OfType<ObjectValue>().Index())
                     try
                     {
                         if (
                             Facts.InScope(before.Id, step.Id, new ScopeKey(index, number + 1).Row) is
                             { IsMeant: true, State: not "done" }
                         )
-                            unfinished.Add(column is null ? row : Value.At(row.Json, column));
+                            unfinished.Add(column is null ? row : Value.GetValue(row.Json, column));
                     }
                     // collects the missing facts, so that they are loaded together
                     catch (FactMissing exception)
@@ -355,7 +355,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         if (effect is not Recorded recorded || Facts.Rules.OfficeKind(recorded.Record, Today) is null)
             return effect;
         var values = JsonObject.Create(recorded.Row.Data)!;
-        values[KeptRecord.Keeper] = Value.At(recorded.Row.Data, KeptRecord.Keeper).Whole ?? State.Organisation.Value;
+        values[KeptRecord.Keeper] = Value.GetValue(recorded.Row.Data, KeptRecord.Keeper).Whole ?? State.Organisation.Value;
         return recorded with { Values = JsonSerializer.SerializeToElement(values) };
     }
 }

@@ -94,7 +94,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             _ when optionsFrom.StartsWith(FormReader.Records, StringComparison.Ordinal) => RecordOptions(
                 optionsFrom[FormReader.Records.Length..]
             ),
-            _ => RuleChoices.RuleOf(optionsFrom) is { } rule ? RuleChoices.Of(run.Rule(rule, run.Today)) : [],
+            _ => RuleChoices.RuleOf(optionsFrom) is { } rule ? RuleChoices.List(run.Rule(rule, run.Today)) : [],
         };
 
     /// <summary>Lists the subject's records of a kind as options, by record id. An example is the sanction to appeal against.</summary>
@@ -115,7 +115,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             kind.Id == RecordKinds.Sanction ? Sanctions.NameOf(grade)
             : grade.Length > 0 ? new Text(grade)
             : kind.Name;
-        var number = Value.At(row.Data, "decisionNo").Print();
+        var number = Value.GetValue(row.Data, "decisionNo").Print();
         return new(
             $"{name.Vi}{(number.Length > 0 ? $", {number}" : "")}, từ ngày {row.From.Print()}",
             $"{name.En}{(number.Length > 0 ? $", {number}" : "")}, from {row.From.Print()}"

@@ -16,7 +16,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         CellBase(State.Organisation, on, Attendance.Unknown, except);
 
     private VoteBase CellBase(OrganisationId cell, DateOnly on, Attendance attendance, PersonId? except) =>
-        VoteBase.OfCell(WhoCounts.By(Rule(WhoCounts.CellRule, on)), Facts.Roll(cell, on), on, attendance, except);
+        VoteBase.ForCell(WhoCounts.By(Rule(WhoCounts.CellRule, on)), Facts.Roll(cell, on), on, attendance, except);
 
     /// <summary>The base of a vote for or against, by the rule for a cell or that for a committee.</summary>
     internal VoteBase BaseOf(VotingBody body, DateOnly on, Attendance attendance)
@@ -37,8 +37,8 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         var named = by is WhoCounts.MembersOfBody or WhoCounts.Present ? null : WhoCounts.By(Rule(by, on));
         var concerned = everybody ? null : Concerned;
         return kind == VotingBody.CellMeeting
-            ? VoteBase.OfCell(named ?? WhoCounts.Everybody, Facts.Roll(organisation, on), on, attendance, concerned)
-            : VoteBase.OfCommittee(
+            ? VoteBase.ForCell(named ?? WhoCounts.Everybody, Facts.Roll(organisation, on), on, attendance, concerned)
+            : VoteBase.ForCommittee(
                 named ?? CommitteeRule(on),
                 WithMarks(MembersOf(body, on), on),
                 attendance,
@@ -64,7 +64,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         var (organisation, kind) = Seat(body, on);
         return kind == VotingBody.CellMeeting
             ? Facts.MeetingMembers(organisation, on)
-            : [.. Facts.Organisations.Body(organisation, kind, on).Select(RollMember.Of)];
+            : [.. Facts.Organisations.Body(organisation, kind, on).Select(RollMember.From)];
     }
 
     internal Seat Seat(VotingBody body, DateOnly on)

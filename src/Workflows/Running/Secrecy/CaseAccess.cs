@@ -63,7 +63,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 continue;
             var row = previous.FirstOrDefault(row => row.Person == person);
             if (row is null && person == By.Person)
-                row = KnowerOf(
+                row = CreateGrant(
                     person,
                     By.Name,
                     By.Role ?? "",
@@ -121,11 +121,11 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
     internal Instant EndOf(string rule) =>
         Instant.StartOf(
             DeadlineArithmetic
-                .Due(Today, Facts.Rules.At(rule, Today, Facts.Province).Duration.Duration, Calendar)
+                .Due(Today, Facts.Rules.GetValue(rule, Today, Facts.Province).Duration.Duration, Calendar)
                 .AddDays(1)
         );
 
-    internal Knower KnowerOf(
+    internal Knower CreateGrant(
         PersonId person,
         string name,
         string role,
@@ -136,7 +136,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
 
     /// <summary>Creates the row that excludes an involved person by name, so that no future post gives that person access.</summary>
     private Knower ExclusionOf(PersonId person) =>
-        KnowerOf(
+        CreateGrant(
             person,
             person == Concerned ? State.Subject.Name : Run.Names.NameOf(person),
             "",
@@ -155,7 +155,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 yield return Handling(assignee, assignee.How == Routing.AsPerson ? commission : assignee.Organisation);
             // delegated work and a disputed count both go back, so the people who had them stay in the circle
             if (item.DelegatedBy is { } delegator && item.Assignees is [.., var colleague])
-                yield return KnowerOf(
+                yield return CreateGrant(
                     delegator,
                     Run.Names.NameOf(delegator),
                     Roles.PostOf(colleague.Role),
@@ -168,7 +168,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 foreach (var assignee in sheet.First.Where(first => first.Person == sheet.EnteredBy))
                     yield return Handling(assignee, assignee.Organisation);
                 foreach (var duty in IsPersonnel ? [] : MeetingDuties)
-                    if (Value.At(JsonElement.Parse(sheet.Data), duty).Whole is { } personId)
+                    if (Value.GetValue(JsonElement.Parse(sheet.Data), duty).Whole is { } personId)
                         yield return Named(new(personId), duty);
             }
             foreach (var path in Definition.Circle?.Knows.GetValueOrDefault(item.Step, []) ?? [])
@@ -176,10 +176,10 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 yield return Named(person, path.Split('.')[^1]);
 
             Knower Handling(Assignee assignee, OrganisationId organisation) =>
-                KnowerOf(assignee.Person, assignee.Name, assignee.Role, organisation, Knower.Handles, item.Step);
+                CreateGrant(assignee.Person, assignee.Name, assignee.Role, organisation, Knower.Handles, item.Step);
 
             Knower Named(PersonId person, string role) =>
-                KnowerOf(person, Run.Names.NameOf(person), role, commission, Knower.Named, item.Step);
+                CreateGrant(person, Run.Names.NameOf(person), role, commission, Knower.Named, item.Step);
         }
     }
 
@@ -195,9 +195,9 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
                 ? rows.Fields.Where(field => field.Type == FieldType.Member).Select(field => field.Id).ToArray()
                 : [];
         return Values()
-            .At(path)
+            .GetValue(path)
             .Items.SelectMany(value =>
-                value is ObjectValue row ? columns.Select(column => Value.At(row.Json, column).Whole) : [value.Whole]
+                value is ObjectValue row ? columns.Select(column => Value.GetValue(row.Json, column).Whole) : [value.Whole]
             )
             .OfType<int>()
             .Select(id => new PersonId(id));
@@ -262,7 +262,7 @@ internal sealed class CaseAccess(Run run) : RunPart(run)
 
     /// <summary>The proposer and the decider; without a row of the competence table, the grassroots committee.</summary>
     private IEnumerable<OrganisationId> OrganisationBoards() =>
-        Run.Competence.OfPaper(State.EventDate) is { } table
+        Run.Competence.FindForPaper(State.EventDate) is { } table
             ? new[] { table.Proposer ?? table.Decider, table.Decider }.Distinct()
             : [Run.Routing.PlaceOf(Places.Grassroots)!.Value];
 

@@ -22,7 +22,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         RefuseUnless(post is not null, Refusal.NoSuchCase);
         RefuseUnless(
             !string.IsNullOrWhiteSpace(ask.Reason),
-            Refusal.At(
+            Refusal.ForField(
                 "reason",
                 Refusal.ReasonMissing.Code,
                 new("Đồng chí nêu lý do cần biết hồ sơ này.", "Explain why you need access.")
@@ -36,7 +36,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         Emit(
             new CircleChanged(
                 [
-                    Run.Access.KnowerOf(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
+                    Run.Access.CreateGrant(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
                     {
                         Id = Run.NextId(),
                         Until = Run.Access.EndOf(HeadAccessRule),
@@ -141,14 +141,14 @@ internal sealed class Involvement(Run run) : RunPart(run)
         foreach (var field in named.Distinct().Select(step.Field).OfType<Field>())
         {
             if (field.Type == FieldType.Member)
-                Refuse(field.Id, Value.At(data, field.Id));
+                Refuse(field.Id, Value.GetValue(data, field.Id));
             if (field.Type != FieldType.Repeat)
                 continue;
-            foreach (var (index, row) in Value.At(data, field.Id).Items.OfType<ObjectValue>().Index())
+            foreach (var (index, row) in Value.GetValue(data, field.Id).Items.OfType<ObjectValue>().Index())
             foreach (var column in field.Fields.Where(column => column.Type == FieldType.Member))
                 Refuse(
                     string.Create(CultureInfo.InvariantCulture, $"{field.Id}[{index}].{column.Id}"),
-                    Value.At(row.Json, column.Id)
+                    Value.GetValue(row.Json, column.Id)
                 );
         }
 

@@ -5,7 +5,7 @@ namespace Procedures.Running;
 /// <summary>Manages the agenda of a sitting.</summary>
 internal sealed class Agendas(Run run) : RunPart(run), IWaiting
 {
-    private static readonly Refusal AgendaFull = Refusal.At(
+    private static readonly Refusal AgendaFull = Refusal.ForField(
         SittingFields.Items,
         "agenda-full",
         new(
@@ -16,7 +16,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
 
     internal Decision ChangeAgenda(ChangeAgenda change)
     {
-        var sitting = Sitting.Of(State, Definition) ?? throw new RefusedException(Sitting.AgendaClosed);
+        var sitting = Sitting.Find(State, Definition) ?? throw new RefusedException(Sitting.AgendaClosed);
         RefuseUnless(change.Seen == State.Version, Refusal.StaleVersion);
         RefuseUnless(MayEditAgenda(sitting), Refusal.NotAllowed);
         RefuseUnless(change.Items.Length <= AgendaItem.MaxPerAgenda, AgendaFull);
@@ -41,7 +41,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     /// <summary>Updates the items. If the minutes are written, they are corrected.</summary>
     internal Decision FollowVotes(FollowVotes follow)
     {
-        if (Sitting.Of(State, Definition) is not { } sitting || State.Outcome == CaseEnds.Discarded)
+        if (Sitting.Find(State, Definition) is not { } sitting || State.Outcome == CaseEnds.Discarded)
             return Accept(Nothing);
         var items = follow.Votes.Aggregate(sitting.Items, WithVote);
         ImmutableArray<ItemCorrected> corrected =
@@ -126,7 +126,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     internal Sitting? SittingOf(CaseId id)
     {
         var other = Facts.OtherCase(id);
-        return Facts.Drawings?.Invoke(other.DefinitionVersion) is { } definition ? Sitting.Of(other, definition) : null;
+        return Facts.FindVersion?.Invoke(other.DefinitionVersion) is { } definition ? Sitting.Find(other, definition) : null;
     }
 
     // The vote keeps its place. The sitting cannot enter it while its case is suspended.

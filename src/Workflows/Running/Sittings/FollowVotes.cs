@@ -78,7 +78,7 @@ public sealed record FollowVotes(ImmutableArray<ChangedVote> Votes) : CaseComman
         var was = before.Visits.GetValueOrDefault(vote.Step);
         var now = after.Visits.GetValueOrDefault(vote.Step);
         if (now?.Sitting == vote.Link)
-            return isRenamed || !ReferenceEquals(was, now) ? ItemResult.Of(now) : null;
+            return isRenamed || !ReferenceEquals(was, now) ? ItemResult.From(now) : null;
         var isUndone = was?.Sitting == vote.Link && (now?.Number ?? 0) < was.Number;
         return isUndone || (IsPending(before) && !IsPending(after)) ? ItemResult.Voided : null;
 

@@ -40,7 +40,7 @@ public sealed record ItemResult(string Fate, Text Words)
     [JsonIgnore]
     public bool HadQuorum => Fate is Adopted or Rejected;
 
-    public static ItemResult Of(Refusal refusal)
+    public static ItemResult From(Refusal refusal)
     {
         if (refusal.Code == Refusal.AlreadyDone.Code || refusal.Code == Refusal.CaseClosed.Code)
             return Gone;
@@ -57,27 +57,27 @@ public sealed record ItemResult(string Fate, Text Words)
         };
     }
 
-    internal static ItemResult Of(Settled settled) => Of(settled.Outcome, settled.Vote, settled.Record);
+    internal static ItemResult From(Settled settled) => From(settled.Outcome, settled.Vote, settled.Record);
 
-    public static ItemResult Of(Visit vote) => Of(vote.Outcome, vote.Vote, vote.Record);
+    public static ItemResult From(Visit vote) => From(vote.Outcome, vote.Vote, vote.Record);
 
-    private static ItemResult Of(string? outcome, VoteRecord? vote, JsonElement? record)
+    private static ItemResult From(string? outcome, VoteRecord? vote, JsonElement? record)
     {
         if (outcome == Outcome.NoMeeting)
             return new(NoQuorum, new("Không đủ số người dự họp để biểu quyết", "No quorum for the vote"));
         if (vote is null)
-            return OfGrades(outcome, record ?? CaseJson.Empty);
+            return FromGrades(outcome, record ?? CaseJson.Empty);
         var count = $"{vote.For}/{vote.Base}";
         return outcome == Vote.Reached
             ? new(Adopted, new($"Thông qua, {count} tán thành", $"Adopted, {count} in favour"))
             : new(Rejected, new($"Không thông qua, {count} tán thành", $"Not adopted, {count} in favour"));
     }
 
-    private static ItemResult OfGrades(string? outcome, JsonElement record)
+    private static ItemResult FromGrades(string? outcome, JsonElement record)
     {
         if (Value.TextAt(record, "gradeName") is not { } grade)
             return new(Rejected, new("Không đủ số phiếu để quyết định", "Too few votes for a decision"));
-        var count = $"{Value.At(record, "sum").Print()}/{Value.At(record, "base").Print()}";
+        var count = $"{Value.GetValue(record, "sum").Print()}/{Value.GetValue(record, "base").Print()}";
         return outcome == GradedVote.Proposes
             ? new(Adopted, new($"Đề nghị: {grade}, {count} phiếu", $"Proposed: {grade}, {count} votes"))
             : new(Adopted, new($"{grade}, {count} phiếu", $"{grade}, {count} votes"));

@@ -14,7 +14,7 @@ public sealed record Sitting(CaseState Case, Meeting Step)
     );
 
     /// <summary>Returns the case as a sitting; null if its procedure has no such meeting.</summary>
-    public static Sitting? Of(CaseState @case, Definition definition) =>
+    public static Sitting? Find(CaseState @case, Definition definition) =>
         definition.Nodes.Values.OfType<Meeting>().FirstOrDefault(step => step.IsSitting || step.TakesVotes)
             is { } meeting
             ? new(@case, meeting)
@@ -55,9 +55,9 @@ public sealed record Sitting(CaseState Case, Meeting Step)
             : Case.Written.GetValueOrDefault(Step.Id)?.Data ?? AgendaForm;
 
     public DateOnly? Day =>
-        Value.At(Form, MeetingFields.NewDate).Day
-        ?? Value.At(Form, MeetingFields.MeetingDate).Day
-        ?? Value.At(Form, MeetingFields.PlannedOn).Day;
+        Value.GetValue(Form, MeetingFields.NewDate).Day
+        ?? Value.GetValue(Form, MeetingFields.MeetingDate).Day
+        ?? Value.GetValue(Form, MeetingFields.PlannedOn).Day;
 
     internal JsonElement AgendaForm => Case.Visits.GetValueOrDefault(Step.AgendaStep ?? "")?.Data ?? CaseJson.Empty;
 

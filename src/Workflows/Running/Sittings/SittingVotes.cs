@@ -88,7 +88,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     {
         var reason = Value.TextAt(entry, MeetingFields.Reason)?.Trim() ?? "";
         var day = TypedDay.Read(Value.TextAt(entry, MeetingFields.NewDate)) ?? default;
-        Run.SharedSheets.CheckPutOff(item, reason, day, Value.At(call.Form, MeetingFields.MeetingDate).Day);
+        Run.SharedSheets.CheckPutOff(item, reason, day, Value.GetValue(call.Form, MeetingFields.MeetingDate).Day);
         RequireReason(reason);
 
         Emit(new VotePutOff(item.Id, item.Step, call.Link, day, reason));
@@ -202,7 +202,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         {
             var change = new MeetingChange(follow.Before, follow.After, link.Item, WithoutObjection: false);
             var values = Run.CorrectionCheck.FollowingMeeting(sent, change, CaseJson.Empty);
-            var taken = FormFields.Of(values.EnumerateObject().Where(field => !without.Contains(field.Name)));
+            var taken = FormFields.Build(values.EnumerateObject().Where(field => !without.Contains(field.Name)));
             return taken.GetPropertyCount() == 0
                 || Run.Corrections.Follow(new(sent.Done.Step, taken, follow.Reason) { By = By, IsFollowUp = true })
                     is Accepted;
@@ -243,7 +243,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         )
             return;
         var shared = JsonSerializer.SerializeToElement(FactsForNewEntry(context, meeting.Form, link.Item, new([])));
-        foreach (var field in FormFields.Differing(shared, data).Where(id => !Value.At(shared, id).IsEmpty))
+        foreach (var field in FormFields.Differing(shared, data).Where(id => !Value.GetValue(shared, id).IsEmpty))
             errors.Add(field, BelongsToMeeting(link));
     }
 

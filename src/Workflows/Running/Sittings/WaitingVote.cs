@@ -42,9 +42,9 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
         };
 
     /// <summary>Returns the task as a waiting vote, or the facts that must be loaded first.</summary>
-    public static OfferResult Look(CaseState @case, Definition definition, Facts facts, int workItem, Instant now)
+    public static OfferResult Preview(CaseState @case, Definition definition, Facts facts, int workItem, Instant now)
     {
         var votes = new Run(@case, definition, facts, Actor.Clock, now).SittingVotes;
-        return Of(() => votes.AsWaitingVote(@case.WorkItems[workItem]), onRuleFault: _ => new WaitingVote(null, false));
+        return Compute(() => votes.AsWaitingVote(@case.WorkItems[workItem]), onRuleFault: _ => new WaitingVote(null, false));
     }
 }

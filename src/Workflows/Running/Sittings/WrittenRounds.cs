@@ -68,7 +68,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             round,
             new(
                 $"Xin ý kiến {round.Members.Length} đồng chí bằng văn bản, hạn {until.Print()}.",
-                $"Sent a written vote to {Plural.Of(round.Members.Length, "member")}, due by {until.Print()}."
+                $"Sent a written vote to {Plural.Format(round.Members.Length, "member")}, due by {until.Print()}."
             )
         );
         Run.Reminders.Schedule(until.AddDays(1), WrittenRound.Closing, item);
@@ -296,7 +296,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     /// <summary>Enters the answers as the asker in a trial run. It changes nothing in this run.</summary>
     private Accepted EnterAnswers(WorkItem item, WrittenRound round, DateOnly day)
     {
-        var done = CompleteWorkItem.Of(item.Id, null, round.SheetOn(day), round.AskedBy);
+        var done = CompleteWorkItem.Create(item.Id, null, round.SheetOn(day), round.AskedBy);
         var trial = new Run(State, Definition, Facts, round.AskedBy, Now);
         return trial.Completion.Enter(item, Definition.Step(item.Step), done, Holder.AsHolder);
     }

@@ -40,7 +40,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
             || AnswerDue(item) < Today
         )
             return Decision.Refuse(AnswerFromSystem.NotAwaited);
-        var done = CompleteWorkItem.Of(item.Id, AskSystemStep.Answered, answer.Data, By);
+        var done = CompleteWorkItem.Create(item.Id, AskSystemStep.Answered, answer.Data, By);
         return Run.Completion.Enter(item, step, done, AnswerFromSystem.How);
     }
 
@@ -48,7 +48,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
     {
         // the handler is not late when another system stays silent
         Run.Deadlines.EndFor(item, null, null);
-        var done = CompleteWorkItem.Of(item.Id, AskSystemStep.NoAnswer, CaseJson.Empty, By);
+        var done = CompleteWorkItem.Create(item.Id, AskSystemStep.NoAnswer, CaseJson.Empty, By);
         Run.Completion.Write(
             item,
             new StepContext(Run, step, item),
@@ -70,7 +70,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
     {
         var values = new JsonObject();
         foreach (var field in sending.Fields)
-            values[field.Id] = Values().At(field.Path).ToJson();
+            values[field.Id] = Values().GetValue(field.Path).ToJson();
         return new(number, step, sending.Connection, sending.Fields, Settled.Recorded(values));
     }
 

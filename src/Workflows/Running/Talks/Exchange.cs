@@ -19,7 +19,7 @@ public sealed record Exchange(QuestionAsked Asked, Instant AskedAt)
     public bool IsOpen => Answer is null && !IsWithdrawn;
 
     /// <summary>Returns the exchanges of these entries, the oldest question first.</summary>
-    public static ImmutableArray<Exchange> In(IEnumerable<CaseEntry> entries)
+    public static ImmutableArray<Exchange> List(IEnumerable<CaseEntry> entries)
     {
         var exchanges = new OrderedDictionary<string, Exchange>();
         foreach (var entry in entries)

@@ -16,7 +16,7 @@ internal sealed class Talk(Run run) : RunPart(run)
 
         var question = new CaseQuestion(ask.Id, asker, By.Name, ask.Colleague, ask.ColleagueName, ask.Step);
         var asked = new QuestionAsked(question, text, State.IsClosed) { Request = ask.Request };
-        var isRepeated = Exchange.In(Facts.History()).Any(earlier => Repeats(asked, earlier));
+        var isRepeated = Exchange.List(Facts.History()).Any(earlier => Repeats(asked, earlier));
         return isRepeated ? Accept(Nothing) : Run.AcceptOnly(asked);
     }
 
@@ -54,9 +54,9 @@ internal sealed class Talk(Run run) : RunPart(run)
     }
 
     private Exchange Find(string id, Func<CaseQuestion, bool> isOwn) =>
-        Exchange.In(Facts.History()).FirstOrDefault(exchange => exchange.Question.Id == id && isOwn(exchange.Question))
+        Exchange.List(Facts.History()).FirstOrDefault(exchange => exchange.Question.Id == id && isOwn(exchange.Question))
         ?? throw new RefusedException(TalkRefusals.NoSuchQuestion);
 
     private static string Required(string text, Text missing) =>
-        text.TrimOrNull() ?? throw new RefusedException(Refusal.At("text", "invalid", missing));
+        text.TrimOrNull() ?? throw new RefusedException(Refusal.ForField("text", "invalid", missing));
 }

@@ -4,7 +4,7 @@ namespace Procedures.Running;
 public static class TalkRefusals
 {
     /// <summary>The words are the same for every cause, so that they reveal nothing about the person.</summary>
-    public static readonly Refusal CannotBeAsked = Refusal.At(
+    public static readonly Refusal CannotBeAsked = Refusal.ForField(
         "to",
         "cannot-be-asked",
         new("Đề nghị chọn một người trong danh sách để hỏi.", "Choose who to ask from the list.")

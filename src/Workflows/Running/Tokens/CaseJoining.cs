@@ -29,7 +29,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
     /// <summary>Returns the open case whose number is in a field; null if the actor may not choose that case.</summary>
     internal CaseId? JoinedAt(HumanStep step, string field, JsonElement data)
     {
-        var number = Value.At(data, field).Print();
+        var number = Value.GetValue(data, field).Print();
         var others = IsAlike(step, field)
             ? WaitingAtSameStep(step.Id).Select(other => (other.Id, other.Number))
             : OpenAboutSameSubject().Select(other => (other.Id, other.Number));
@@ -48,7 +48,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             Emit(
                 new PapersHandedOver(
                     other,
-                    Value.At(data, field).Print(),
+                    Value.GetValue(data, field).Print(),
                     IsAlike(step, field)
                         ? $"{Facts.Organisations.NameOf(State.Organisation)}: {State.Name}"
                         : EntriesInWords()
@@ -79,7 +79,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
                     Type: not (FieldType.Repeat or FieldType.File or FieldType.Scores)
                 }
             && step.Outcomes.All(outcome => outcome.Joins != field.Id)
-        let words = Run.Names.WordsOf(field, Value.At(data, field.Id))
+        let words = Run.Names.WordsOf(field, Value.GetValue(data, field.Id))
         where words.Length > 0
         select $"{field.Label.Vi}: {words}";
 
@@ -128,7 +128,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             && Run.Deadlines.OverdueStatutoryDeadline(item, step) is not null
         )
             data[reasonField] = $"Trả lời cùng hồ sơ {alike.With}.";
-        var completion = CompleteWorkItem.Of(item.Id, alike.Outcome, JsonSerializer.SerializeToElement(data), By);
+        var completion = CompleteWorkItem.Create(item.Id, alike.Outcome, JsonSerializer.SerializeToElement(data), By);
         return Run.Completion.Complete(completion with { Comment = alike.Comment });
     }
 }

@@ -88,7 +88,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
             Facts.Organisations.Find(move.Organisation) is { } place
                 && OrganisationTypes.IsCell(Facts.Organisations.TypeAt(place.Id, Today))
                 && place.Id != State.Organisation,
-            Refusal.At(
+            Refusal.ForField(
                 "organisation",
                 "not-a-cell",
                 new("Đề nghị chọn chi bộ khác để chuyển hồ sơ đến.", "Choose another cell to move the case to.")

@@ -78,7 +78,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
             : Run.PendingRegister.Member(person);
         if (record is null)
             return subject;
-        var current = subject with { Name = record.Name, Facts = SubjectFacts.Of(record) };
+        var current = subject with { Name = record.Name, Facts = SubjectFacts.From(record) };
         // an applicant's case has no dates of membership until it has written into the register
         if (State.IsClosed || subject.Facts.State is null)
             return subject.NamedAs(current);
@@ -94,7 +94,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
     {
         if (TitleFieldOf(step) is not [.., var field] path)
             return;
-        var value = Values().At(Definition.Title!);
+        var value = Values().GetValue(Definition.Title!);
         var isColumn = path.Length > 1;
         Name(isColumn ? WordsOfRows(field, value.Items) : WordsOf(field, value));
     }
@@ -111,8 +111,8 @@ internal sealed class CaseNames(Run run) : RunPart(run)
                 continue;
             if (TitleFieldOf(Definition.Step(item.Step)) is not [var list, { Type: FieldType.Member } column])
                 continue;
-            var rows = Value.At(form, list.Id).Items.OfType<ObjectValue>().Take(MaxRowsInTitle);
-            var members = rows.Select(row => Value.At(row.Json, column.Id));
+            var rows = Value.GetValue(form, list.Id).Items.OfType<ObjectValue>().Take(MaxRowsInTitle);
+            var members = rows.Select(row => Value.GetValue(row.Json, column.Id));
             // nobody has checked this form yet, so it must not reveal the name of somebody from elsewhere
             Name(WordsOfRows(column, members.Where(BelongsHere)));
         }
@@ -154,7 +154,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
     internal void LookUpSubject()
     {
         if (Facts.Member(State.Subject.Person!.Value, Today) is { } record)
-            Emit(new SubjectLookedUp(record.Name, SubjectFacts.Of(record)));
+            Emit(new SubjectLookedUp(record.Name, SubjectFacts.From(record)));
     }
 
     internal string NameOf(PersonId? person) =>

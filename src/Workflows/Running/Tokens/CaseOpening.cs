@@ -26,7 +26,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
                     Definition.SubjectKind == Subject.OrganisationKind
                     || OrganisationTypes.IsCell(Facts.Organisations.TypeAt(place.Id, Today))
                 ),
-            Refusal.At(
+            Refusal.ForField(
                 "organisation",
                 "not-a-cell",
                 new("Đề nghị chọn chi bộ mở hồ sơ.", "Choose the cell that is opening the case.")
@@ -36,7 +36,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             subject is { Kind: Subject.Applicant, Facts.BirthDate: { } born }
             && Run.BirthDates.BirthDateError(born) is { } error
         )
-            throw new RefusedException(Refusal.At("subject.birthDate", "invalid", error));
+            throw new RefusedException(Refusal.ForField("subject.birthDate", "invalid", error));
         Emit(
             new CaseOpened(
                 open.Id,
@@ -97,7 +97,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             ) is
             { } elsewhere
         )
-            throw new RefusedException(Refusal.At("subject", "kept-elsewhere", elsewhere));
+            throw new RefusedException(Refusal.ForField("subject", "kept-elsewhere", elsewhere));
         RefuseUnless(Definition.Start.Daily is not { } daily || daily.Members.Holds(Values()), PersonNotEligible);
         // a campaign has asked on its own counting day
         if (open.Parent is null)
@@ -107,7 +107,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
     /// <summary>Returns a new case number, or the number of the asking case followed by a serial number.</summary>
     private string NumberOf(OpenCase open) =>
         open.Parent is { Given: { } given } parent && given.TryGetValue(AnswerWorkflow.Number, out var parentNumber)
-            ? $"{parentNumber.GetString()}-{Campaigns.ScopeKey.Of(parent.Row).Id}"
+            ? $"{parentNumber.GetString()}-{Campaigns.ScopeKey.From(parent.Row).Id}"
             : $"{Definition.Prefix} {Today.Year}/{Facts.NextCaseNumber(Definition.Prefix, Today.Year):0000}";
 
     private bool MayStart()
@@ -130,7 +130,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         {
             if (open.Occasion is not null || Definition.Start.Every is not { } every)
                 return open.Occasion;
-            var named = check.In(every, open.Period);
+            var named = check.FindOccasion(every, open.Period);
             RefuseUnless(
                 named is not null,
                 Refusal.Invalid("period", $"Không có kỳ “{open.Period}”.", $"There is no period “{open.Period}”.")
@@ -165,7 +165,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         && Definition.Nodes.ContainsKey(step)
         && (Run.WorkItems.FirstForm ?? State.WorkItems.Values.FirstOrDefault(item => item.Step == step)?.Prefill)
             is { } form
-            ? Value.At(form, field)
+            ? Value.GetValue(form, field)
             : Value.Empty;
 
     /// <summary>If the field that names the place of the matter is empty, fills it with the committee for which the opener works.</summary>
@@ -173,7 +173,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
     {
         if (
             Definition.MatterAt?.Split('.') is not [_, var field]
-            || !Value.At(given, field).IsEmpty
+            || !Value.GetValue(given, field).IsEmpty
             || By.Organisation is not { } office
         )
             return given;
@@ -194,20 +194,20 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             var record = Facts.Member(person, Today);
             RefuseUnless(
                 record is not null,
-                Refusal.At(
+                Refusal.ForField(
                     "subject.id",
                     "unknown-member",
                     new("Không tìm thấy đảng viên này trong danh sách.", "This member is not in the register.")
                 )
             );
-            return subject with { Name = record!.Name, Facts = SubjectFacts.Of(record) };
+            return subject with { Name = record!.Name, Facts = SubjectFacts.From(record) };
         }
         if (subject.Kind != Subject.OrganisationKind)
             return subject;
         var organisation = subject.Organisation ?? at;
         RefuseUnless(
             Facts.Organisations.Find(organisation) is not null,
-            Refusal.At(
+            Refusal.ForField(
                 "subject.id",
                 "unknown-organisation",
                 new("Không tìm thấy tổ chức này trong danh sách.", "This organisation is not in the register.")

@@ -51,7 +51,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             Run.Suspensions.Halt(
                 raise.Reason,
                 raise.On,
-                until.Of(new CaseValues(Run, interrupt.Id, data, raise.On, [])).Day,
+                until.Evaluate(new CaseValues(Run, interrupt.Id, data, raise.On, [])).Day,
                 byWorkflow: true
             );
         return Accept(Nothing);
@@ -118,7 +118,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             Today,
             new RunDirectory(Run, command.On)
         );
-        var errors = Errors.Of(read);
+        var errors = Errors.From(read);
         var data = DataOf(read.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
         if (errors.IsEmpty)
             FormChecks.Apply(interrupt.Checks, new CaseValues(Run, interrupt.Id, data, command.On, []), errors);

@@ -19,7 +19,7 @@ public sealed record TakeOverPapers(string From, string Words, ImmutableSortedDi
 
     /// <summary>Builds the command that the other case's event causes in this case.</summary>
     /// <param name="from">the other case after the event; if it continues, it keeps its papers</param>
-    public static TakeOverPapers Of(CaseState from, PapersHandedOver handed, Actor by) =>
+    public static TakeOverPapers Create(CaseState from, PapersHandedOver handed, Actor by) =>
         new(
             from.Number,
             handed.Words,

@@ -13,11 +13,11 @@ internal sealed class Notices(Run run) : RunPart(run)
         if (who is { Every: true, Role: { } role })
             return who.When?.Holds(Values()) == false
                 ? []
-                : OrganisationsOf(who).SelectMany(place => Run.Routing.Holders(role, place)).Select(Recipient.Of);
+                : OrganisationsOf(who).SelectMany(place => Run.Routing.Holders(role, place)).Select(Recipient.From);
         // notifies everybody whom the rows name, not only the first
         if (
             (who.Person ?? (who.Of is { } where && Places.IsPath(where) ? where : null)) is { } path
-            && (row ?? Values()).At(path).Items is var named
+            && (row ?? Values()).GetValue(path).Items is var named
             && (row is not null || named.Length > 1)
         )
             return who.When?.Holds(row ?? Values()) == false
@@ -32,7 +32,7 @@ internal sealed class Notices(Run run) : RunPart(run)
                             : PersonOrElse(new PersonId(id), who, acting, row)
                     );
         if (who.Members is not { } of)
-            return Run.Routing.Addressees(who, acting).Select(Recipient.Of);
+            return Run.Routing.Addressees(who, acting).Select(Recipient.From);
         return who.When?.Holds(Values()) == false || Run.Routing.PlaceOf(of, acting) is not { } place
             ? []
             : Run
@@ -42,7 +42,7 @@ internal sealed class Notices(Run run) : RunPart(run)
     }
 
     private IEnumerable<Recipient> HoldersAt(OrganisationId place, Who who) =>
-        Facts.Organisations.Find(place) is null ? [] : Run.Routing.Holders(who.Role!, place).Select(Recipient.Of);
+        Facts.Organisations.Find(place) is null ? [] : Run.Routing.Holders(who.Role!, place).Select(Recipient.From);
 
     private IEnumerable<Recipient> PersonOrElse(PersonId person, Who who, OrganisationId? acting, IValues? row)
     {
@@ -73,7 +73,7 @@ internal sealed class Notices(Run run) : RunPart(run)
     internal void Notify(Token token, NoticeStep notice)
     {
         if (notice.Each is { } rows)
-            foreach (var row in Values().At(rows).Items)
+            foreach (var row in Values().GetValue(rows).Items)
                 Send(token, notice, Values().InRow(Condition.Row(row)));
         else
             Send(token, notice, row: null);

@@ -223,7 +223,7 @@ internal sealed class OpeningCheck(
                 .Index()
                 .SelectMany(indexed =>
                     Near(indexed.Item.Every)
-                        .Where(period => IsOpen(indexed.Item, Of(indexed.Item, period)))
+                        .Where(period => IsOpen(indexed.Item, CreateOccasion(indexed.Item, period)))
                         .Select(period => $"{indexed.Index}/{period?.Id}")
                 )
         );
@@ -258,7 +258,7 @@ internal sealed class OpeningCheck(
                 ? null
                 :
                 [
-                    .. near.Where(opening => IsOpen(opening.Opening, Of(opening.Opening, opening.Period)))
+                    .. near.Where(opening => IsOpen(opening.Opening, CreateOccasion(opening.Opening, opening.Period)))
                         .Select(opening => opening.Period.Id)
                         .Distinct(),
                 ]
@@ -292,7 +292,7 @@ internal sealed class OpeningCheck(
             // a suggestion's days are the same for every subject, so they are checked before the register is read
             if (opening.Suggest is not null && !IsOpen(opening, DaysOf(opening, period)) || !IsInScope(opening, period))
                 continue;
-            var occasion = Of(opening, period);
+            var occasion = CreateOccasion(opening, period);
             if (IsOpen(opening, occasion))
                 yield return (opening, occasion);
         }
@@ -304,10 +304,10 @@ internal sealed class OpeningCheck(
             : TrialRun(null)
                 .RegisterValues.OccasionsOfRecords(kind)
                 .Where(occasion => opening.Scope.Holds(Values(Today, occasion)))
-                .Select(occasion => occasion with { Closes = opening.Closes?.Of(Values(Today, occasion)).Day });
+                .Select(occasion => occasion with { Closes = opening.Closes?.Evaluate(Values(Today, occasion)).Day });
 
     private bool IsOpen(Opening opening, Occasion occasion) =>
-        opening.On.Of(Values(Today, occasion)).Day is { } day
+        opening.On.Evaluate(Values(Today, occasion)).Day is { } day
         && day <= Today
         && Today <= (occasion.Closes ?? occasion.Period?.End ?? Today);
 
@@ -321,15 +321,15 @@ internal sealed class OpeningCheck(
             return ofRecord;
         foreach (var opening in OpeningsForSubject.Where(opening => opening.Records is null))
         {
-            var named = opening.Every is { } every ? In(every, period)?.Period : null;
+            var named = opening.Every is { } every ? FindOccasion(every, period)?.Period : null;
             if ((opening.Every is null || named is not null) && IsInScope(opening, named))
-                return Of(opening, named);
+                return CreateOccasion(opening, named);
         }
         return null;
     }
 
     /// <summary>The running period, or the one that is named; null: there is none of that name.</summary>
-    public Occasion? In(Recurrence every, string? period) =>
+    public Occasion? FindOccasion(Recurrence every, string? period) =>
         (period is null ? every.On(Today, Values(Today)) : every.Named(period, Values(Today))) is { } found
             ? new Occasion(found)
             : null;
@@ -370,29 +370,29 @@ internal sealed class OpeningCheck(
         {
             if (subject.Person is not { } person || facts.Member(person, day) is not { } record)
                 return false;
-            subjectThen = subject with { Facts = SubjectFacts.Of(record) };
+            subjectThen = subject with { Facts = SubjectFacts.From(record) };
         }
         return opening.Scope.Holds(
             new OpeningCheck(definition, facts, subjectThen, organisation, now).Values(day, occasion)
         );
     }
 
-    private Occasion Of(Opening opening, Period? period)
+    private Occasion CreateOccasion(Opening opening, Period? period)
     {
         var occasion = DaysOf(opening, period);
         if (opening.Once.IsEmpty)
             return occasion;
         // like the term for the last day itself, these terms cannot read the last day
         var values = Values(Today, occasion with { Closes = null });
-        return occasion with { Once = [.. opening.Once.Select(term => term.Of(values).Print())] };
+        return occasion with { Once = [.. opening.Once.Select(term => term.Evaluate(values).Print())] };
     }
 
     /// <summary>The occasion without <see cref="Occasion.Once"/>, which may read every member below an organisation.</summary>
     public Occasion DaysOf(Opening opening, Period? period)
     {
         var occasion = new Occasion(period);
-        occasion = occasion with { Planned = opening.Planned?.Of(Values(Today, occasion)).Day };
-        return occasion with { Closes = opening.Closes?.Of(Values(Today, occasion)).Day };
+        occasion = occasion with { Planned = opening.Planned?.Evaluate(Values(Today, occasion)).Day };
+        return occasion with { Closes = opening.Closes?.Evaluate(Values(Today, occasion)).Day };
     }
 
     /// <summary>Returns the periods around today. A case may be entered after its period ends, or open before its period begins.</summary>

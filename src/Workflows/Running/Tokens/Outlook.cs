@@ -113,7 +113,7 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
     public ExpectedDays DaysOf(Opening opening, Period period)
     {
         var occasion = check.DaysOf(opening, period);
-        return new(opening.On.Of(check.Values(now.Day, occasion)).Day, occasion.Planned, occasion.Closes);
+        return new(opening.On.Evaluate(check.Values(now.Day, occasion)).Day, occasion.Planned, occasion.Closes);
     }
 
     /// <summary>Returns the members with whom the first form of the period's case would begin.</summary>
@@ -128,7 +128,7 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
         return
         [
             .. from row in RowsOf(members, period, within)
-            let values = asked.Select(column => (column.Label, Value.At(row.Json, column.Id).Print()))
+            let values = asked.Select(column => (column.Label, Value.GetValue(row.Json, column.Id).Print()))
             select new ExpectedMember(row.Member.Id, row.Member.Name, [.. values]),
         ];
     }
@@ -136,13 +136,13 @@ public sealed class Outlook(Definition definition, Facts facts, OrganisationId o
     private (MemberRecord Member, JsonElement Json)[] RowsOf(MembersTerm members, Period period, OrganisationId within)
     {
         var place = new LiteralTerm(JsonSerializer.SerializeToElement(within.Value));
-        var rows = (members with { Place = place }).Of(check.Values(now.Day, new Occasion(period))).Items;
+        var rows = (members with { Place = place }).Evaluate(check.Values(now.Day, new Occasion(period))).Items;
         var records = check.TrialRun(null).RegisterValues.MembersIn([within], now.Day);
         var byPerson = records.ToDictionary(record => record.Id.Value);
         return
         [
             .. rows.OfType<ObjectValue>()
-                .Select(row => (byPerson[Value.At(row.Json, MembersTerm.Member).Whole!.Value], row.Json)),
+                .Select(row => (byPerson[Value.GetValue(row.Json, MembersTerm.Member).Whole!.Value], row.Json)),
         ];
     }
 

@@ -16,7 +16,7 @@ internal sealed class Repairs(Run run) : RunPart(run)
         );
         RefuseUnless(
             repair.Act != RepairAct.Move || repair.To is { } to && Definition.Nodes.ContainsKey(to),
-            Refusal.At("to", "unknown-step", new("Đề nghị chọn bước trong quy trình.", "Choose a step."))
+            Refusal.ForField("to", "unknown-step", new("Đề nghị chọn bước trong quy trình.", "Choose a step."))
         );
         var port =
             repair.Act != RepairAct.Skip
@@ -26,7 +26,7 @@ internal sealed class Repairs(Run run) : RunPart(run)
                         .Ports.FirstOrDefault(candidate => !Definition.Map.From(token.Node, candidate).IsEmpty);
         RefuseUnless(
             repair.Act != RepairAct.Skip || port is not null && !Definition.Map.From(token!.Node, port).IsEmpty,
-            Refusal.At(
+            Refusal.ForField(
                 "to",
                 "unknown-outcome",
                 new("Đề nghị chọn một kết quả của bước này.", "Choose an outcome for this step.")

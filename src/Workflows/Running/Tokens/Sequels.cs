@@ -11,7 +11,7 @@ internal sealed class Sequels(Run run) : RunPart(run)
         foreach (var sequel in sequels)
         foreach (
             var row in sequel.Each is { } path
-                ? values.At(path).Items.Select(item => values.InRow(Condition.Row(item)))
+                ? values.GetValue(path).Items.Select(item => values.InRow(Condition.Row(item)))
                 : [values]
         )
             if (sequel.When?.Holds(row) != false && SubjectOf(sequel, row) is (var subject, var at))
@@ -22,7 +22,7 @@ internal sealed class Sequels(Run run) : RunPart(run)
     {
         if (sequel.Of is not { } of)
             return (State.Subject, State.Organisation);
-        if (of.Of(values).Whole is not { } id)
+        if (of.Evaluate(values).Whole is not { } id)
             return null;
         if (Run.Effects.IsOrganisation(of, sequel.Each))
         {
@@ -32,7 +32,7 @@ internal sealed class Sequels(Run run) : RunPart(run)
         }
         return Facts.Member(new PersonId(id), Today) is { } record
             ? (
-                new Subject(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) },
+                new Subject(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.From(record) },
                 record.Cell
             )
             : null;

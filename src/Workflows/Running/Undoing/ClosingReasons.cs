@@ -19,7 +19,7 @@ public static class ClosingReasons
 
     /// <summary>The refusal of a reason that is missing or unknown.</summary>
     public static Refusal Unknown { get; } =
-        Refusal.At("reason", Refusal.ReasonMissing.Code, new("Đề nghị chọn một lý do.", "Choose a reason."));
+        Refusal.ForField("reason", Refusal.ReasonMissing.Code, new("Đề nghị chọn một lý do.", "Choose a reason."));
 
     /// <summary>Returns null if the outcome is no reason for closing.</summary>
     public static Text? NameOf(string? outcome) =>
@@ -32,6 +32,6 @@ public static class ClosingReasons
         };
 
     /// <summary>Returns the reason with which the case is closed in bulk; null if it is open or has ended in another way.</summary>
-    public static string? Of(CaseState @case) =>
+    public static string? Find(CaseState @case) =>
         @case is { Status: CaseStatus.Withdrawn, Outcome: { } outcome } && All.Contains(outcome) ? outcome : null;
 }

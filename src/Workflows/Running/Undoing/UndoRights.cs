@@ -52,7 +52,7 @@ public sealed class UndoRights(
     internal bool MayClose => person != @case.Subject.Person && Oversees(since: 1, fromAbove: false);
 
     internal CaseEntry? ClosingEntry =>
-        ClosingReasons.Of(@case) is null
+        ClosingReasons.Find(@case) is null
             ? null
             : history.LastOrDefault(entry => entry.Events.Only<ClosedInBulk>().Any());
 
@@ -78,7 +78,7 @@ public sealed class UndoRights(
             );
         if (
             @case.Outcome is CaseEnds.Discarded or CaseEnds.SubjectDied or PeriodEnds.OutOfScope
-            || ClosingReasons.Of(@case) is not null
+            || ClosingReasons.Find(@case) is not null
             || @case.Parent?.AnswersClosed is not null
         )
             return Refusal.CaseClosed;

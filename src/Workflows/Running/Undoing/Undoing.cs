@@ -179,7 +179,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
         )
         {
             var history = Facts.RowsOf(person);
-            var (added, obstacle) = MemberUndo.Of(history, causes, Facts.Organisations, Now, "");
+            var (added, obstacle) = MemberUndo.BuildRows(history, causes, Facts.Organisations, Now, "");
             if ((obstacle ?? Run.PendingRegister.FaultOfRows(history, added)?.Sentence) is { } fault)
                 throw new RefusedException(new Refusal("register-refuses", fault.Vi, fault.En));
         }

@@ -80,7 +80,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
         RefuseUnless(By.Administrator || hasWork || isLeader, Refusal.NotAllowed);
         RefuseUnless(
             hasWork || reassign.To != By.Person,
-            Refusal.At("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
+            Refusal.ForField("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
         );
         RequireReason(reassign.Reason);
         Emit(Assigned(item.Id, "reassigned", [Colleague(item, reassign.To)], null, null, reassign.Reason));
@@ -107,15 +107,15 @@ internal sealed class Assignment(Run run) : RunPart(run)
     internal Assignee Colleague(WorkItem item, PersonId to)
     {
         if (State.Circle is not null && Run.Involvement.Excluded.Contains(to))
-            throw new RefusedException(Refusal.At("to", "involved", Refusal.Involved(Run.Names.NameOf(to)).Sentence));
+            throw new RefusedException(Refusal.ForField("to", "involved", Refusal.Involved(Run.Names.NameOf(to)).Sentence));
         RefuseUnless(to != Concerned, Refusal.PersonConcerned);
         RefuseUnless(
             to != item.Pending?.EnteredBy,
-            Refusal.At("to", Confirmations.OwnCount.Code, Confirmations.OwnCount.Sentence)
+            Refusal.ForField("to", Confirmations.OwnCount.Code, Confirmations.OwnCount.Sentence)
         );
         RefuseUnless(
             Facts.HasAccount(to),
-            Refusal.At(
+            Refusal.ForField(
                 "to",
                 "no-account",
                 new(

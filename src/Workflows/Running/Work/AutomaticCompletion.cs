@@ -13,12 +13,12 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
     {
         var step = Definition.Step(item.Step);
         var initialValues = HumanStep.InitialValues(new StepContext(Run, step, item));
-        var outcome = step.Outcomes.FirstOrDefault(candidate => candidate.ByItself?.Of(initialValues).Day <= Today)?.Id;
+        var outcome = step.Outcomes.FirstOrDefault(candidate => candidate.ByItself?.Evaluate(initialValues).Day <= Today)?.Id;
         var prefill = Run.Offers.Offer(item, null).Prefill;
-        var data = FormFields.Of(prefill.EnumerateObject().Where(value => !IsSuggestion(value)));
+        var data = FormFields.Build(prefill.EnumerateObject().Where(value => !IsSuggestion(value)));
         try
         {
-            Run.Completion.Enter(item, step, CompleteWorkItem.Of(item.Id, outcome, data, By), Deadline.ByItself);
+            Run.Completion.Enter(item, step, CompleteWorkItem.Create(item.Id, outcome, data, By), Deadline.ByItself);
         }
         catch (RefusedException)
         {

@@ -25,7 +25,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
         if (Facts.Rules.TryAt(MinAgeRule, Today, out var minAge, Facts.Province) && months < minAge.Count)
             return new(
                 $"Ngày sinh {born.Print()}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {minAge.Short!.Vi}.",
-                $"A person born on {born.Print()} is only {Plural.Of(months / 12, "year")} old. The minimum "
+                $"A person born on {born.Print()} is only {Plural.Format(months / 12, "year")} old. The minimum "
                     + $"age for opening a case is {minAge.Short.En}."
             );
         if (Facts.Rules.TryAt(MaxAgeRule, Today, out var maxAge, Facts.Province) && months > maxAge.Count)
@@ -46,7 +46,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
                 field is { Type: FieldType.Date, ReadOnly: false, Prefill: PathTerm { Path: "subject.birthDate" } }
             )
         )
-            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && BirthDateError(born) is { } error)
+            if (!errors.Has(field.Id) && Value.GetValue(data, field.Id).Day is { } born && BirthDateError(born) is { } error)
                 errors.Add(field.Id, error);
     }
 }

@@ -54,7 +54,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         return Accept(
             new Answer(OutcomeOf(context, settled!).Id, settled!.Words)
             {
-                AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
+                AtSitting = done.Sitting is null ? null : ItemResult.From(settled),
             }
         );
     }
@@ -184,14 +184,14 @@ internal sealed class Completion(Run run) : RunPart(run)
             Run.Joining.HandOver(step, joined, data);
         if (token.Host is { } host)
             ActOnHost(host, outcome, values);
-        if (outcome.MovesTo is { } field && values.At(field).Number is { } moved)
+        if (outcome.MovesTo is { } field && values.GetValue(field).Number is { } moved)
             Run.Moves.Relocate(new OrganisationId((int)moved), on, new(outcome.Label.Vi, IsByHand: false));
         if (!LoopsBack(ending))
             Run.CloseSidePaths(item.Id, MainStepDone);
         if (outcome.SuspendsUntil is { } until)
         {
             Run.WorkItems.Open(State.Tokens[token.Id] with { From = step.Id }, Definition.Step(step.Id), null);
-            Run.Suspensions.Halt(comment ?? outcome.Label.Vi, on, until.Of(values).Day, byWorkflow: true);
+            Run.Suspensions.Halt(comment ?? outcome.Label.Vi, on, until.Evaluate(values).Day, byWorkflow: true);
         }
         else
             MoveToken(token.Id, step, outcome, target, comment);
@@ -245,7 +245,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (!State.WorkItems.TryGetValue(host, out var item))
             return;
         if (
-            outcome.ExtendsHost?.Of(values).Day is { } due
+            outcome.ExtendsHost?.Evaluate(values).Day is { } due
             && item.Deadline is { } id
             && State.Deadlines.TryGetValue(id, out var deadline)
         )

@@ -26,7 +26,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
 
     internal PersonId? CheckSecondPerson(JsonElement data, Errors errors)
     {
-        if (Value.At(data, SecondPerson).Whole is not { } id)
+        if (Value.GetValue(data, SecondPerson).Whole is not { } id)
             return null;
         var person = new PersonId(id);
         if (person == By.Person)
@@ -36,7 +36,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                 "The result must be confirmed by someone other than the person entering it."
             );
             // if this is the only error, it is refused with a specific code
-            RefuseUnless(!errors.IsEmpty, Refusal.At(SecondPerson, "second-person", notOneself));
+            RefuseUnless(!errors.IsEmpty, Refusal.ForField(SecondPerson, "second-person", notOneself));
             errors.Add(SecondPerson, notOneself);
         }
         return person;
@@ -111,7 +111,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         return Accept(
             new Answer(null, settled.Words, item.Id)
             {
-                AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
+                AtSitting = done.Sitting is null ? null : ItemResult.From(settled),
             }
         );
     }
@@ -159,7 +159,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
 
     internal Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)
     {
-        RefuseUnless(By.Person != pending.EnteredBy, Refusal.At(SecondPerson, OwnCount.Code, OwnCount.Sentence));
+        RefuseUnless(By.Person != pending.EnteredBy, Refusal.ForField(SecondPerson, OwnCount.Code, OwnCount.Sentence));
         switch (done.Outcome)
         {
             case "dispute":

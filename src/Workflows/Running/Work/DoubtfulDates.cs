@@ -9,7 +9,7 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
     private const string FarAheadRule = "date.far-ahead";
     private const int MaxWarnings = 5;
 
-    public IEnumerable<Text> In(HumanStep step, JsonElement form, IValues values)
+    public IEnumerable<Text> List(HumanStep step, JsonElement form, IValues values)
     {
         var ofForm = TypedDays(step.Fields, form).Select(typed => TooFarAhead(typed.Field, typed.Day));
         var ofRows = step.Fields.Where(field => !field.ReadOnly).SelectMany(list => InRows(list, form, values));
@@ -21,11 +21,11 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
         if (!list.Fields.Any(IsTypedDate))
             yield break;
         var isOfMembers = list.Fields.Any(column => column is { Id: MembersTerm.Member, Type: FieldType.Member });
-        foreach (var (index, row) in Value.At(form, list.Id).Items.Select(Condition.Row).Index())
+        foreach (var (index, row) in Value.GetValue(form, list.Id).Items.Select(Condition.Row).Index())
         foreach (var (column, day) in TypedDays(list.Fields, row.Json))
         {
             var warning = TooFarAhead(column, day);
-            if (isOfMembers && !Value.At(row.Json, MembersTerm.Member).IsEmpty)
+            if (isOfMembers && !Value.GetValue(row.Json, MembersTerm.Member).IsEmpty)
                 warning ??= BeforeBirth(column, day, values.InRow(row));
             if (warning is not null)
                 yield return new($"Dòng {index + 1} – {warning.Vi}", $"Row {index + 1} – {warning.En}");
@@ -61,9 +61,9 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
     {
         // every member was born before this day, so a later date needs no lookup in the register
         var youngestBirth = today.AddMonths(-MonthsOf(BirthDates.MinAgeRule) ?? 0);
-        if (day >= youngestBirth || row.At(MemberPaths.BirthDate).Day is not { } born || day >= born)
+        if (day >= youngestBirth || row.GetValue(MemberPaths.BirthDate).Day is not { } born || day >= born)
             return null;
-        var name = row.At(MemberPaths.Name).Print();
+        var name = row.GetValue(MemberPaths.Name).Print();
         return new(
             $"{column.Label.Vi}: {day.Print()} ở trước ngày sinh của đồng chí {name}. Đề nghị kiểm tra lại năm.",
             $"{column.Label.En}: {day.Print()} is before {name} was born. Check the year."

@@ -8,7 +8,7 @@ namespace Procedures.Running;
 internal sealed record EmptyBody(Seat Seat, Text Sentence)
 {
     /// <summary>Null if the step has no body with seats, or if that body has members.</summary>
-    internal static EmptyBody? At(StepContext context) => StepContext.Try(() => Find(context), out _);
+    internal static EmptyBody? FindForStep(StepContext context) => StepContext.Try(() => Find(context), out _);
 
     private static EmptyBody? Find(StepContext context)
     {

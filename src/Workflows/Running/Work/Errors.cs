@@ -8,7 +8,7 @@ internal sealed class Errors(IEnumerable<KeyValuePair<string, ImmutableArray<Tex
         pair => pair.Value
     );
 
-    public static Errors Of(Steps.FormResult form) =>
+    public static Errors From(Steps.FormResult form) =>
         new(
             form.Errors.GroupBy(error => error.Path, error => error.Sentence)
                 .Select(sentences => KeyValuePair.Create(sentences.Key, sentences.ToImmutableArray()))

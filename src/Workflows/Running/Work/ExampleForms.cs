@@ -31,7 +31,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         {
             var values = Values(currentStep, JsonSerializer.SerializeToElement(data), outcome);
             if (!ofKind.TryGetPropertyValue(field.Id, out var example) && NeedsExample(field, values))
-                example = FormExamples.Of(field, new(values, Today, directory));
+                example = FormExamples.Invent(field, new(values, Today, directory));
             if (example is not null)
                 data[field.Id] = example.DeepClone();
         }
@@ -44,7 +44,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         field.ShownWhen?.Holds(values) != false
         && (
             field is { Required: true } or { Example: not null } or { Type: FieldType.Text or FieldType.LongText }
-            || field.Prefill?.Of(values).IsEmpty == false
+            || field.Prefill?.Evaluate(values).IsEmpty == false
             || field.RequiredWhen?.Holds(values) == true
         );
 

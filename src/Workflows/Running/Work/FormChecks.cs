@@ -78,7 +78,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             Today,
             new RunDirectory(Run, on)
         );
-        errors = Errors.Of(read);
+        errors = Errors.From(read);
         Run.BirthDates.CheckBirths(step, read.Data, errors);
         return Run.Scores.Score(step, read.Data, FormReader.RequiresCompleteForm(outcome), errors);
     }
@@ -209,7 +209,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     internal Refusal? RefusalIfNotOffered(HumanStep step, Outcome outcome, JsonElement data) =>
         outcome.When is null || outcome.When.Holds(Values(step, data, outcome.Id))
             ? null
-            : Refusal.At(
+            : Refusal.ForField(
                 "outcome",
                 "outcome-not-offered",
                 outcome.Otherwise is { } sentence

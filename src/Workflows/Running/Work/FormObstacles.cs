@@ -12,7 +12,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         new("Lý do quá hạn", "Reason for the delay")
     );
 
-    internal ImmutableArray<Obstacle> Of(HumanStep step, JsonElement form)
+    internal ImmutableArray<Obstacle> List(HumanStep step, JsonElement form)
     {
         if (step.Outcomes is not [var mainOutcome, ..])
             return [];
@@ -35,7 +35,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
 
         // the step may have happened on another day: the one in its form, or in a late entry one that is still to be typed
         bool MayHoldOnOwnDay(Condition condition) =>
-            StepDay.In(form, step) is not null
+            StepDay.Find(form, step) is not null
                 ? condition.Holds(Values(step, form, mainOutcome.Id))
                 : FieldsReadBy(condition.References, step).Any() && Run.LateEntry.IsGoingOn;
     }
@@ -49,10 +49,10 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
             field is { Type: FieldType.Date, Required: true, Future: false } && field.ShownWhen?.Holds(values) != false
         from bound in field.NotBefore
         where !FieldsReadBy(bound.References, step).Any()
-        let first = bound.Of(values).Day
+        let first = bound.Evaluate(values).Day
         where first > Today
         orderby first descending
-        let name = DayNames.Of(bound, values, step.Fields)
+        let name = DayNames.Describe(bound, values, step.Fields)
         select new Obstacle(
             new(
                 $"Việc này ghi được từ {first.Print()} ({name.Vi}).",

@@ -41,7 +41,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                     (stored[Scores.Grade] ?? stored[Scores.Ceiling])?.GetValue<string>() is { } currentGrade
                     && currentGrade != before;
                 stored[Scores.Differs] = differs;
-                if (mustBeComplete && differs && scores.Reason is { } reason && Value.At(data, reason).IsEmpty)
+                if (mustBeComplete && differs && scores.Reason is { } reason && Value.GetValue(data, reason).IsEmpty)
                     errors.Add(
                         reason,
                         new(
@@ -79,7 +79,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             data = JsonSerializer.SerializeToElement(form);
             if (sheet.SumOf(CaseJson.Empty) is not { } sum)
                 continue;
-            var points = Numbers.Of(sum);
+            var points = Numbers.Format(sum);
             var band = sheet.Bands.FirstOrDefault(band => sum >= band.From)?.Name ?? new("");
             settled = settled with
             {
@@ -104,7 +104,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
 
     private Text ReasonForActor(Gate gate)
     {
-        var mayKnow = By.Person is { } actor && SanctionWords.AreToldTo(actor, State, Facts.Organisations, Today);
+        var mayKnow = By.Person is { } actor && SanctionWords.AreVisibleTo(actor, State, Facts.Organisations, Today);
         return mayKnow || Facts.AreSimulated ? gate.Words : ReasonForAnybody(gate);
     }
 
@@ -131,16 +131,16 @@ internal sealed class FormScores(Run run) : RunPart(run)
             errors.Add(
                 path,
                 new(
-                    $"Mục {line.Label.Vi} tối đa {Numbers.Of(line.Max).Vi} điểm, đồng chí đã nhập {Numbers.Of(points).Vi}.",
-                    $"The maximum score for “{line.Label.En}” is {Numbers.Of(line.Max).En}. You entered {Numbers.Of(points).En}."
+                    $"Mục {line.Label.Vi} tối đa {Numbers.Format(line.Max).Vi} điểm, đồng chí đã nhập {Numbers.Format(points).Vi}.",
+                    $"The maximum score for “{line.Label.En}” is {Numbers.Format(line.Max).En}. You entered {Numbers.Format(points).En}."
                 )
             );
         else if (line.Kind == "points" && !Scoring.Fits(points, line.Step))
             errors.Add(
                 path,
                 new(
-                    $"Điểm ghi đến {Numbers.Of(line.Step).Vi}, đồng chí sửa {Numbers.Of(points).Vi}.",
-                    $"Enter a multiple of {Numbers.Of(line.Step).En}. You entered {Numbers.Of(points).En}."
+                    $"Điểm ghi đến {Numbers.Format(line.Step).Vi}, đồng chí sửa {Numbers.Format(points).Vi}.",
+                    $"Enter a multiple of {Numbers.Format(line.Step).En}. You entered {Numbers.Format(points).En}."
                 )
             );
     }
@@ -151,7 +151,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
         var values = Values(step, data);
         foreach (var path in scores.Before.Reverse())
         {
-            var value = values.At(path);
+            var value = values.GetValue(path);
             var grade = value is ObjectValue column
                 ? Value.TextAt(column.Json, Scores.Grade) ?? Value.TextAt(column.Json, Scores.Ceiling)
                 : value.Print();
@@ -182,7 +182,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
         if (ScoresAt(gates) is not { } scores)
             return ScoreSheet.ByGates(Rule(gates, on).Gates, values, ReasonForActor);
         var sheet = new ScoreSheet(scores, id => Rule(id, on), values, ReasonForActor);
-        return sheet.Barred(values.At($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null);
+        return sheet.Barred(values.GetValue($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null);
     }
 
     /// <summary>Returns the current state of every scores field in a form, for the person who fills it in.</summary>
@@ -201,7 +201,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                 scores.By,
                 scores.ColumnName,
                 sheet.Lines,
-                [.. scores.Before.Select(path => Column(path, values.At(path))).OfType<OfferedColumn>()],
+                [.. scores.Before.Select(path => Column(path, values.GetValue(path))).OfType<OfferedColumn>()],
                 [
                     .. sheet.Bands.Select(band => new OfferedBand(
                         band.Id,
@@ -224,7 +224,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             value is ObjectValue column && ScoresAt(path) is { } before
                 ? new(
                     before.ColumnName,
-                    Value.At(column.Json, Scores.Sum).Number,
+                    Value.GetValue(column.Json, Scores.Sum).Number,
                     Value.TextAt(column.Json, Scores.Grade) ?? Value.TextAt(column.Json, Scores.Ceiling),
                     column.Json.TryGetProperty(Scores.Given, out var points) ? points : CaseJson.Empty
                 )
@@ -244,7 +244,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
         foreach (var field in step.Fields.Where(field => field.Scores?.Chosen is not null))
         {
             var given = Read(field, typed);
-            if (!Value.At(typed, field.Scores!.Chosen!).IsEmpty || !given.EnumerateObject().Any())
+            if (!Value.GetValue(typed, field.Scores!.Chosen!).IsEmpty || !given.EnumerateObject().Any())
                 continue;
             var sheet = Sheet(step, field.Scores, typed);
             if (sheet.SumOf(given) is not { } sum || sheet.Ceiling(sheet.Barred(sum)) is not { } best)

@@ -129,7 +129,7 @@ internal sealed class LateEntry(Run run) : RunPart(run)
         var invitation = new StepContext(Run, meeting, item).Finished.LastOrDefault(part =>
             part.Part == Meeting.Convene
         );
-        return invitation is null ? null : Value.At(invitation.Data, MeetingFields.PlannedOn).Day;
+        return invitation is null ? null : Value.GetValue(invitation.Data, MeetingFields.PlannedOn).Day;
     }
 
     private static Text OrderWarning(DateOnly day, Text relation, DatedVisit other)
@@ -163,7 +163,7 @@ internal sealed class LateEntry(Run run) : RunPart(run)
         foreach (var (id, visit) in State.Visits)
         {
             var step = Definition.Nodes.GetValueOrDefault(id) as HumanStep;
-            if (step is not null && StepDay.In(visit.Data, step) is not null)
+            if (step is not null && StepDay.Find(visit.Data, step) is not null)
                 yield return new(step, visit);
         }
     }

@@ -21,7 +21,7 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             .Select(field => field.Id);
         var notNeeded = Step.Dossier.Where(line => Definition.DossierLine(line.Code)?.When?.Holds(values) == false);
         var lastMeeting = JsonSerializer.SerializeToElement(StepContext.Try(AsLastMeeting, out _) ?? []);
-        var keepsSecondPerson = Value.At(context.Typed, SecondPerson).IsEmpty;
+        var keepsSecondPerson = Value.GetValue(context.Typed, SecondPerson).IsEmpty;
         var isOnPaper = keepsSecondPerson && Run.Confirmations.IsOnPaper(Step, lastMeeting);
         return offer with
         {
@@ -60,13 +60,13 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
     /// <summary>A birthday or the date of an old paper has no likely day.</summary>
     private bool IsNearToday(Field field) =>
         field is { Type: FieldType.Date, ReadOnly: false }
-        && Value.At(offer.Prefill, field.Id).IsEmpty
+        && Value.GetValue(offer.Prefill, field.Id).IsEmpty
         && (field.Id == Step.EventDate || field.Future || !field.NotBefore.IsEmpty);
 
     private ImmutableArray<DateOnly> DaysOf(Field field, IValues values)
     {
-        var first = field.NotBefore.Max(bound => bound.Of(values).Day) ?? DateOnly.MinValue;
-        var last = field.NotAfter.Min(bound => bound.Of(values).Day) ?? DateOnly.MaxValue;
+        var first = field.NotBefore.Max(bound => bound.Evaluate(values).Day) ?? DateOnly.MinValue;
+        var last = field.NotAfter.Min(bound => bound.Evaluate(values).Day) ?? DateOnly.MaxValue;
         return [.. Candidates(field, values).Where(day => day >= first && day <= last).Distinct()];
     }
 
@@ -76,7 +76,7 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             return [Today, Today.AddDays(-1), Next(DayOfWeek.Sunday, after: Today.AddDays(-2 - DaysInWeek))];
         if (field.Id is not (MeetingDate or MeetingFields.PlannedOn))
             return [Today.AddDays(DaysInWeek), Today.AddDays(2 * DaysInWeek), Today.AddMonths(1)];
-        var regularDay = values.At("organisation.meetingDay").Whole;
+        var regularDay = values.GetValue("organisation.meetingDay").Whole;
         var nextMonth = Enumerable.Range(1, 31).Select(Today.AddDays);
         var regular = nextMonth.Where(day => day.Day == regularDay).Take(1);
         var later = regular.Append(Next(DayOfWeek.Saturday, Today)).Append(Next(DayOfWeek.Sunday, Today)).Order();
@@ -100,8 +100,8 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             return answers;
         foreach (var id in (string[])[Place, Chair, MinutesTaker, SecondPerson])
         {
-            var before = Value.At(meeting.Sheet, id);
-            var isOpen = Step.Field(id) is { ReadOnly: false } && Value.At(offer.Prefill, id).IsEmpty;
+            var before = Value.GetValue(meeting.Sheet, id);
+            var isOpen = Step.Field(id) is { ReadOnly: false } && Value.GetValue(offer.Prefill, id).IsEmpty;
             if (isOpen && !before.IsEmpty && (id == Place || MayServe(id, before)))
                 answers[id] = before.ToJson();
         }

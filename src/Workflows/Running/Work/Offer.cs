@@ -125,14 +125,14 @@ public sealed record OfferedVote(
     bool Committee
 );
 
-/// <summary>What <see cref="OfferWork.Look"/> gives: the offer, or the facts it still needs.</summary>
+/// <summary>What <see cref="OfferWork.Preview"/> gives: the offer, or the facts it still needs.</summary>
 public abstract record OfferResult
 {
     private protected OfferResult() { }
 
     /// <summary>Returns the result, or the facts that it still needs.</summary>
     /// <param name="onRuleFault">gives the result when the rules cannot answer; null: the exception is not caught</param>
-    internal static OfferResult Of(Func<OfferResult> compute, Func<Text, OfferResult>? onRuleFault = null)
+    internal static OfferResult Compute(Func<OfferResult> compute, Func<Text, OfferResult>? onRuleFault = null)
     {
         try
         {
@@ -175,7 +175,7 @@ public static class OfferWork
     /// <param name="isLike">
     /// The item is one of many rows with the same form. Examples and the options of the shared fields are left to another row.
     /// </param>
-    public static OfferResult Look(
+    public static OfferResult Preview(
         CaseState @case,
         Definition definition,
         Facts facts,
@@ -187,7 +187,7 @@ public static class OfferWork
     )
     {
         var run = new Run(@case, definition, facts, by, now);
-        return OfferResult.Of(
+        return OfferResult.Compute(
             () => new Offered(run.Offers.Offer(@case.WorkItems[workItem], typed, isLike)),
             onRuleFault: error => new Offered(Nothing with { Trouble = error })
         );
@@ -204,7 +204,7 @@ public static class OfferWork
     {
         var run = new Run(@case, definition, facts, begun.By, now);
         var item = @case.WorkItems[begun.WorkItem];
-        return OfferResult.Of(
+        return OfferResult.Compute(
             () => new OfferedExample(run.Examples.FillByExample(item, begun.Data, begun.Outcome)),
             onRuleFault: _ => new OfferedExample(begun.Data)
         );
@@ -233,28 +233,28 @@ public static class OfferWork
     }
 
     /// <summary>Previews a withdrawal, a move or an event before it is raised. For a move, the fields refer to the target cell.</summary>
-    public static OfferResult LookAtInterrupt(
+    public static OfferResult PreviewInterrupt(
         CaseState @case,
         Definition definition,
         Facts facts,
         InterruptCommand command,
         Instant now
-    ) => OfferResult.Of(() => new Run(@case, definition, facts, command.By, now).Interrupts.Offer(command));
+    ) => OfferResult.Compute(() => new Run(@case, definition, facts, command.By, now).Interrupts.Offer(command));
 
     /// <summary>Returns the row of the competence table that applies to a paper of that day.</summary>
-    public static OfferResult LookAtCompetence(
+    public static OfferResult PreviewCompetence(
         CaseState @case,
         Definition definition,
         Facts facts,
         DateOnly on,
         Instant now
     ) =>
-        OfferResult.Of(() =>
-            new OfferedCompetence(new Run(@case, definition, facts, Actor.Clock, now).Competence.OfPaper(on))
+        OfferResult.Compute(() =>
+            new OfferedCompetence(new Run(@case, definition, facts, Actor.Clock, now).Competence.FindForPaper(on))
         );
 
     /// <summary>An example of the first form of a procedure, before there is a case.</summary>
-    public static OfferResult LookAtStart(
+    public static OfferResult PreviewStart(
         Definition definition,
         Facts facts,
         OrganisationId organisation,
@@ -273,7 +273,7 @@ public static class OfferWork
             now
         ) switch
         {
-            Accepted opened when opened.State.WorkItems.Values.FirstOrDefault() is { } item => Look(
+            Accepted opened when opened.State.WorkItems.Values.FirstOrDefault() is { } item => Preview(
                 opened.State,
                 definition,
                 facts,

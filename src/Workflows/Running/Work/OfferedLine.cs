@@ -23,7 +23,7 @@ public static class RowWork
 {
     /// <summary>Computes the <see cref="OfferedLine"/> of an open task.</summary>
     /// <param name="typed">the form's current values; null: its initial values</param>
-    public static OfferResult Look(
+    public static OfferResult Preview(
         CaseState @case,
         Definition definition,
         Facts facts,
@@ -34,7 +34,7 @@ public static class RowWork
     ) => Try(() => new Run(@case, definition, facts, by, now).Offers.OfferRow(@case.WorkItems[workItem], typed));
 
     /// <summary>Returns a row whose step is already done, with the grade that was decided there.</summary>
-    public static OfferResult LookAtDecided(
+    public static OfferResult PreviewDecided(
         CaseState @case,
         Definition definition,
         Facts facts,
@@ -44,5 +44,5 @@ public static class RowWork
     ) => Try(() => new Run(@case, definition, facts, by, now).Offers.OfferDecided(definition.Step(step)));
 
     private static OfferResult Try(Func<OfferedLine> offer) =>
-        OfferResult.Of(offer, onRuleFault: _ => new OfferedLine(CaseJson.Empty, []));
+        OfferResult.Compute(offer, onRuleFault: _ => new OfferedLine(CaseJson.Empty, []));
 }

@@ -34,7 +34,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var sheet = step.Offer(context);
         if (typed is not null && !isConfirmation)
             currentStep = Run.SameDayMeetings.WithQuestionIfNeeded(currentStep, context, sheet);
-        var emptyBody = isConfirmation ? null : EmptyBody.At(context);
+        var emptyBody = isConfirmation ? null : EmptyBody.FindForStep(context);
         var scores = StepContext.Try(() => Run.Scores.OfferScores(currentStep, context.Typed), out var scoresError);
         var outOfOrder = StepContext.Try(() => step.Issues?.OutOfOrder(context).FirstOrDefault(), out _);
         var (foreseen, previewError) =
@@ -54,7 +54,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         Text[] orderWarnings = isConfirmation ? [] : [.. Run.LateEntry.OrderWarnings(currentStep, item, context.Typed)];
         var offer = new Offer(outcomes, prefill, examples, options, late)
         {
-            Obstacles = isConfirmation || isLike ? [] : Run.Obstacles.Of(currentStep, context.Typed),
+            Obstacles = isConfirmation || isLike ? [] : Run.Obstacles.List(currentStep, context.Typed),
             RefusesOwnOrganisation = isLike ? [] : [.. Run.Obstacles.FieldsThatRefuseOwnOrganisation(currentStep)],
             MayBeDemanded =
             [
@@ -84,7 +84,7 @@ internal sealed class Offers(Run run) : RunPart(run)
                     .. outOfOrder is null ? [] : new[] { outOfOrder },
                     .. previewError is null ? [] : new[] { previewError },
                 ],
-            Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))],
+            Same = [.. (step.Together?.Same ?? []).Select(same => same.BuildAnswer(values))],
             Marks = Marks(step, values),
             NotAsked = [.. currentStep.Fields.Where(IsHidden).Select(field => field.Id)],
             Demanded =
@@ -100,7 +100,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             offered.Outcome.DidNotHappen
                 ? offered with
                 {
-                    KeptFields = OutcomeFields.Of(context with { Chosen = offered.Outcome }),
+                    KeptFields = OutcomeFields.List(context with { Chosen = offered.Outcome }),
                 }
                 : offered;
 
@@ -134,11 +134,11 @@ internal sealed class Offers(Run run) : RunPart(run)
         var ofChecks = step
             .Checks.Where(check => check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.Applied.Holds(values))
             .Select(check => Merge.Fill(check.Sentence, check.That.WhereItFails(values)));
-        return [.. ofChecks, .. new DoubtfulDates(Facts, Today).In(step, form, values)];
+        return [.. ofChecks, .. new DoubtfulDates(Facts, Today).List(step, form, values)];
 
         // a step that approves an earlier form can warn about a field of that form
         bool IsFilledIn(string path) =>
-            !(path.Contains('.', StringComparison.Ordinal) ? values.At(path) : Value.At(form, path)).IsEmpty;
+            !(path.Contains('.', StringComparison.Ordinal) ? values.GetValue(path) : Value.GetValue(form, path)).IsEmpty;
     }
 
     private ImmutableArray<OfferedOutcome> Outcomes(HumanStep step, JsonElement form) =>
@@ -165,7 +165,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var form = typed.ValueKind == JsonValueKind.Object ? JsonObject.Create(typed)! : [];
         foreach (var field in step.Fields.Where(IsComputed))
         {
-            if (field.Prefill!.Of(Values(step, JsonSerializer.SerializeToElement(form))) is { IsEmpty: false } computed)
+            if (field.Prefill!.Evaluate(Values(step, JsonSerializer.SerializeToElement(form))) is { IsEmpty: false } computed)
                 form[field.Id] = computed.ToJson();
             else
                 form.Remove(field.Id);
@@ -227,9 +227,9 @@ internal sealed class Offers(Run run) : RunPart(run)
             if (
                 !Run.LateEntry.WouldGuess(field)
                 && !VoteSheetFields.IsCounted(field, step)
-                && field.Prefill?.Of(values) is { IsEmpty: false } value
+                && field.Prefill?.Evaluate(values) is { IsEmpty: false } value
             )
-                data[field.Id] = FieldKind.Of(field.Type).Prefilled(value);
+                data[field.Id] = FieldKind.Get(field.Type).Prefilled(value);
         return data;
     }
 
@@ -301,7 +301,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             if (!step.ListsEverybody)
                 found = directory.WithoutConcerned(field, found);
             return field.Type == FieldType.Member
-                ? [.. found.OrderBy(option => NameOrder.Of(option.Label.Vi), StringComparer.Ordinal)]
+                ? [.. found.OrderBy(option => NameOrder.GetKey(option.Label.Vi), StringComparer.Ordinal)]
                 : found;
         }
     }
@@ -331,7 +331,7 @@ internal sealed class Offers(Run run) : RunPart(run)
 
     internal OfferedLine OfferDecided(HumanStep step)
     {
-        var grade = Values().At($"{step.Id}.{GradedFields.Grade}");
+        var grade = Values().GetValue($"{step.Id}.{GradedFields.Grade}");
         var form = JsonSerializer.SerializeToElement(
             new Dictionary<string, string> { [GradedFields.Listed] = grade.Print() }
         );

@@ -6,13 +6,13 @@ namespace Procedures.Running;
 public sealed record PartsDone(ImmutableArray<FinishedPart> Finished, string Next)
 {
     /// <summary>Returns a field's value from the finished parts. The last value typed wins.</summary>
-    internal Value At(string path) =>
+    internal Value GetValue(string path) =>
         Finished
             .Where(part => part.Voided is null)
             .Reverse()
             .Select(part =>
-                Value.At(part.Data, path) is { IsEmpty: false } typed ? typed
-                : part.Record is { } record ? Value.At(record, path)
+                Value.GetValue(part.Data, path) is { IsEmpty: false } typed ? typed
+                : part.Record is { } record ? Value.GetValue(record, path)
                 : Value.Empty
             )
             .FirstOrDefault(value => !value.IsEmpty)

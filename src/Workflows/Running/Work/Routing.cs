@@ -150,7 +150,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (who.Person is not { } path || who.When?.Holds(Values()) == false)
             return Assignees(who, acting);
         var mayKnow = !restricted && !State.Class.IsNeedToKnow();
-        if (mayKnow && Concerned is { } person && Values().At(path).Whole == person.Value && Facts.HasAccount(person))
+        if (mayKnow && Concerned is { } person && Values().GetValue(path).Whole == person.Value && Facts.HasAccount(person))
             return [new Assignee(person, State.Subject.Name, path.Split('.')[^1], State.Organisation, AsPerson)];
         return CasePerson(path, who.Own, restricted)
             ?? (who.OrElse is { } other ? Addressees(other, acting, restricted) : []);
@@ -225,7 +225,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// </summary>
     internal ImmutableArray<Assignee>? CasePerson(string path, bool own = false, bool restricted = false)
     {
-        if (Values().At(path).Number is not { } id)
+        if (Values().GetValue(path).Number is not { } id)
             return null;
         var person = new PersonId((int)id);
         if (
@@ -261,7 +261,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         of switch
         {
             Places.Handler => before ?? State.Organisation,
-            _ when Places.IsPath(of) => Values().At(of).Whole is { } named
+            _ when Places.IsPath(of) => Values().GetValue(of).Whole is { } named
             && Facts.Organisations.Find(new OrganisationId(named)) is { } organisation
                 ? organisation.Id
                 : null,
@@ -342,7 +342,7 @@ internal sealed class Routing(Run run) : RunPart(run)
                 : ((atOpening.Decider, atOpening.DeciderBody), ((OrganisationId?)table.Decider, table.DeciderBody));
         if (oldBody == newBody)
             return null;
-        var competent = table.InWords(on, Facts.Organisations);
+        var competent = table.Describe(on, Facts.Organisations);
         var reason = new Text(
             $"{competent.Vi} Kết quả vừa nhập không được ghi nhận; hồ sơ đã chuyển đến đúng cấp.",
             $"{competent.En} Your entries were not recorded, and the case has been sent to that body."

@@ -47,7 +47,7 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
 
     /// <summary>Returns the step with the question as an optional field, so that an answer is read with the form.</summary>
     internal static HumanStep WithAnswer(HumanStep step, JsonElement typed) =>
-        Value.At(typed, SameMeeting.Id).IsEmpty ? step : step with { Fields = step.Fields.Add(Question) };
+        Value.GetValue(typed, SameMeeting.Id).IsEmpty ? step : step with { Fields = step.Fields.Add(Question) };
 
     internal void RequireAnswer(StepContext context, Settled settled, Errors errors)
     {
@@ -89,7 +89,7 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
         )
             return;
         var isSameRoom =
-            SameMeeting.IsSameRoom(form, meeting) && Value.At(form, Present).Whole >= Value.At(meeting, Present).Whole;
+            SameMeeting.IsSameRoom(form, meeting) && Value.GetValue(form, Present).Whole >= Value.GetValue(meeting, Present).Whole;
         if (!isSameRoom || BaseByRoll(context, meeting) is not { } byRoll)
             return;
         var named = AttendanceIn(form).Came.Union(ExcludedIn(form).Select(row => row.Person));
@@ -126,13 +126,13 @@ internal sealed class SameDayMeetings(Run run) : RunPart(run)
         var differing = SameMeeting.Differences(own, other);
         if (differing.Length == 0)
             return null;
-        Text[] facts = [.. differing.Select(field => Describe(field, Value.At(other, field)))];
+        Text[] facts = [.. differing.Select(field => Describe(field, Value.GetValue(other, field)))];
         var day = context.On.Print();
         var words = new Text(
             $"Hồ sơ khác đã ghi về cuộc họp ngày {day}: {string.Join("; ", facts.Select(fact => fact.Vi))}.",
             $"Another case records this for the meeting on {day}: {string.Join("; ", facts.Select(fact => fact.En))}."
         );
-        return new(words, differing.Contains(Place) ? Value.At(other, Place).Print() : null);
+        return new(words, differing.Contains(Place) ? Value.GetValue(other, Place).Print() : null);
     }
 
     private static Seat[] SeatOf(StepContext context) => context.Step.Seat(context) is { } seat ? [seat] : [];

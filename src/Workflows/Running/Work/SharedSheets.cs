@@ -24,8 +24,8 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
             .FirstOrDefault(at => at is not null);
         return new SheetRow(sheet.Sheet, place ?? State.Organisation)
         {
-            Group = sheet.Group?.Of(values) is { IsEmpty: false } group ? group.Print() : null,
-            Order = sheet.Order is { } order ? SheetRow.OrderOf(order.Of(values)) : null,
+            Group = sheet.Group?.Evaluate(values) is { IsEmpty: false } group ? group.Print() : null,
+            Order = sheet.Order is { } order ? SheetRow.OrderOf(order.Evaluate(values)) : null,
             Campaign = CampaignAt(place ?? State.Organisation),
             PutOff = before?.PutOff,
         };

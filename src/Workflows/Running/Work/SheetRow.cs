@@ -37,7 +37,7 @@ public sealed record SheetRow(string Sheet, OrganisationId Organisation)
                 CultureInfo.InvariantCulture
             ),
             { YesNo: { } yes } => yes ? "1" : "0",
-            _ => NameOrder.Of(value.Print()),
+            _ => NameOrder.GetKey(value.Print()),
         };
 }
 

@@ -80,7 +80,7 @@ internal sealed class Submissions(Run run) : RunPart(run)
     internal static void RefuseIfWrong(Submission form)
     {
         // without members no chair can be chosen and no count is right, so the refusal begins with that cause
-        if (!form.Errors.IsEmpty && EmptyBody.At(form.Context) is { } empty)
+        if (!form.Errors.IsEmpty && EmptyBody.FindForStep(form.Context) is { } empty)
             throw new RefusedException(form.Errors.ToRefusal() with { Sentence = empty.Sentence });
         RefuseOn(form.Errors);
     }

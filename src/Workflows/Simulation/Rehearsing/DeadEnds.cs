@@ -17,7 +17,7 @@ internal sealed class DeadEnds(Walk walk)
         walk.State.Tokens.Count > 1
         || Definition.Interrupts.Any(interrupt => interrupt is { GoTo: not null, Command: not "withdraw" });
 
-    public RehearsalFinding OfParked(Token token)
+    public RehearsalFinding ReportParked(Token token)
     {
         var node = Definition[token.Node];
         var fault = walk.Case.Events.OfType<TokenFaulted>().Last(faulted => faulted.Token == token.Id);
@@ -39,7 +39,7 @@ internal sealed class DeadEnds(Walk walk)
         return DeadEnd(node, why, lacking);
     }
 
-    public RehearsalFinding OfRefused(HumanStep step, Text refusal)
+    public RehearsalFinding ReportRefused(HumanStep step, Text refusal)
     {
         var endsByTime =
             !Definition.Map.From(step.Id, HumanStep.Overdue).IsEmpty
@@ -68,7 +68,7 @@ internal sealed class DeadEnds(Walk walk)
     }
 
     /// <summary>Finds a loop whose branches only read fields that the case can no longer return to.</summary>
-    public RehearsalFinding? OfLoop()
+    public RehearsalFinding? ReportLoop()
     {
         if (HasOtherPath)
             return null;
@@ -91,7 +91,7 @@ internal sealed class DeadEnds(Walk walk)
         return DeadEnd(branches[0], why, causes);
     }
 
-    public RehearsalFinding OfGrowth()
+    public RehearsalFinding ReportGrowth()
     {
         var node = Definition[walk.State.Tokens.Values.CountBy(token => token.Node).MaxBy(count => count.Value).Key];
         Text why = new(
@@ -158,7 +158,7 @@ internal sealed class DeadEnds(Walk walk)
 
     private bool IsEmpty((HumanStep Step, Field Field)? found) =>
         found is var (step, field)
-        && walk.Province.Evaluate(walk.Case, run => run.Values().At($"{step.Id}.{field.Id}").IsEmpty);
+        && walk.Province.Evaluate(walk.Case, run => run.Values().GetValue($"{step.Id}.{field.Id}").IsEmpty);
 
     private static bool IsTyped((HumanStep Step, Field Field)? found) =>
         found?.Field is { Prefill: null, ReadOnly: false, IsFedByKind: false };

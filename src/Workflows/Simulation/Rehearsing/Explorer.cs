@@ -77,11 +77,11 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         if (walk.State.IsClosed)
             return null;
         if (walk.State.Faults.FirstOrDefault() is { } parked)
-            return StopAt(walk, new DeadEnds(walk).OfParked(parked));
+            return StopAt(walk, new DeadEnds(walk).ReportParked(parked));
         if (walk.State.Tokens.Values.CountBy(token => token.Node).Any(node => node.Value > MaxTokensAt(node.Key)))
-            return StopAt(walk, new DeadEnds(walk).OfGrowth());
+            return StopAt(walk, new DeadEnds(walk).ReportGrowth());
         if (!positions.Add(walk.Position))
-            return StopAt(walk, new DeadEnds(walk).OfLoop());
+            return StopAt(walk, new DeadEnds(walk).ReportLoop());
         if (walk.State.Suspension is { } suspension)
             return NullIfFailed(Play(walk, new() { Do = "resume", By = PossibleTurns.Person(suspension.By) }));
 
@@ -123,7 +123,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         var deadEnds = new DeadEnds(refused);
         StopAt(
             refused,
-            passed is null ? deadEnds.OfRefused(step, refused.Failure!) : deadEnds.Stop(step, refused.Failure!)
+            passed is null ? deadEnds.ReportRefused(step, refused.Failure!) : deadEnds.Stop(step, refused.Failure!)
         );
         return passed;
     }

@@ -10,17 +10,17 @@ namespace Procedures.Simulation;
 /// </summary>
 internal static class OtherCounts
 {
-    public static IEnumerable<JsonObject> At(HumanStep step, Offer offer)
+    public static IEnumerable<JsonObject> List(HumanStep step, Offer offer)
     {
         if (offer.Sheet?.Ballot is { } ballot)
-            return OfBallot(ballot);
+            return ListForBallot(ballot);
         if (offer.Vote is { } vote)
             return [new() { ["of"] = vote.Base.Size, ["for"] = 0 }, new() { ["of"] = 1, ["for"] = 1 }];
         if (step.Campaign is not null)
             return [new() { ["scope"] = 1, ["open"] = 1 }];
         if (step.IsMeeting)
             return [new() { [MeetingFields.Roll] = OnlyOfficers(offer.Examples) }];
-        var candidates = Value.At(offer.Examples, PollFields.Counts).Items;
+        var candidates = Value.GetValue(offer.Examples, PollFields.Counts).Items;
         if (candidates.IsEmpty)
             return [];
         var oneVote = new JsonArray([.. candidates.Select((_, at) => JsonValue.Create(at == 0 ? 1 : 0))]);
@@ -36,7 +36,7 @@ internal static class OtherCounts
         ];
     }
 
-    private static IEnumerable<JsonObject> OfBallot(OfferedBallot ballot)
+    private static IEnumerable<JsonObject> ListForBallot(OfferedBallot ballot)
     {
         var grades = ballot.Grades.Where(grade => grade.Barred is null).Select(grade => grade.Id).ToArray();
         foreach (var grade in grades)
@@ -56,9 +56,9 @@ internal static class OtherCounts
     private static JsonArray OnlyOfficers(JsonElement example)
     {
         string[] duties = [MeetingFields.Chair, MeetingFields.MinutesTaker, VoteSheetFields.SecondPerson];
-        var officers = duties.Select(duty => Value.At(example, duty).Whole).ToArray();
-        var rows = Value.At(example, MeetingFields.Roll).Items.OfType<ObjectValue>();
-        return [.. rows.Select(row => Value.At(row.Json, MeetingFields.Member).Whole).Select(RowOf)];
+        var officers = duties.Select(duty => Value.GetValue(example, duty).Whole).ToArray();
+        var rows = Value.GetValue(example, MeetingFields.Roll).Items.OfType<ObjectValue>();
+        return [.. rows.Select(row => Value.GetValue(row.Json, MeetingFields.Member).Whole).Select(RowOf)];
 
         JsonObject RowOf(int? member) =>
             new()

@@ -48,7 +48,7 @@ internal sealed class PossibleTurns(Definition definition)
     {
         var step = definition.Step(item.Step);
         var conditional = step.Outcomes.Where(outcome => outcome is { When: not null, Computed: false });
-        return from answer in answers.At(step, walk)
+        return from answer in answers.List(step, walk)
             from outcome in conditional.Select(outcome => outcome.Id).Prepend(null)
             select new Turn(
                 $"{item.Step}/{item.Part}:{outcome} {answer}",
@@ -80,7 +80,7 @@ internal sealed class PossibleTurns(Definition definition)
                 Step = item.Step,
             };
         return OtherCounts
-            .At(step, offer)
+            .List(step, offer)
             .Select(counts => JsonSerializer.SerializeToElement(counts))
             .Select(counts => new Turn($"{item.Step}/{item.Part} {counts}", completion with { Vote = counts })
             {

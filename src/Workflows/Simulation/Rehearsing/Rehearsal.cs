@@ -98,7 +98,7 @@ public sealed class Rehearsal
     /// <summary>Rehearses a new case. Returns null if nobody can open one in this place about this subject.</summary>
     /// <param name="definitions">all procedures, with the workflow in place of its version in force</param>
     /// <exception cref="MissingPeopleException">The place lacks a person whom the rehearsal needs.</exception>
-    public static Rehearsal? Of(
+    public static Rehearsal? Run(
         Definition drawing,
         ScenarioGiven given,
         ScenarioGround ground,
@@ -106,7 +106,7 @@ public sealed class Rehearsal
         CancellationToken cancel
     ) => Towards([], drawing, given, ground, definitions, cancel);
 
-    /// <summary>Like <see cref="Of"/>, but first chooses outcomes and values that lead to these nodes.</summary>
+    /// <summary>Like <see cref="Run"/>, but first chooses outcomes and values that lead to these nodes.</summary>
     public static Rehearsal? Towards(
         IEnumerable<string> targets,
         Definition drawing,
@@ -129,7 +129,7 @@ public sealed class Rehearsal
     {
         var variant = new ScenarioCase("", given, []);
         var scenario = new Scenario(0, "", drawing.Id, [variant]);
-        var empty = new Walk(ScenarioRun.Of(scenario, variant, ground, definitions, checksReplay: false, cancel), []);
+        var empty = new Walk(ScenarioRun.Run(scenario, variant, ground, definitions, checksReplay: false, cancel), []);
         return drawing
             .Start.Who.Where(who => who.Role is not null)
             .Select(who => $"{who.Role}@{who.Of}")

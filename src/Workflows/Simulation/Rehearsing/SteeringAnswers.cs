@@ -23,7 +23,7 @@ internal sealed class SteeringAnswers(Definition definition)
     ];
 
     /// <summary>Each answer sets the fields of this step that one condition reads.</summary>
-    public IEnumerable<JsonElement> At(HumanStep step, Walk walk) =>
+    public IEnumerable<JsonElement> List(HumanStep step, Walk walk) =>
         AsJson(conditions.SelectMany(entry => AnswersTo(entry.Condition, entry.At, step, walk)));
 
     /// <summary>Each answer sets the fields of this step that any of the conditions reads.</summary>
@@ -106,7 +106,7 @@ internal sealed class SteeringAnswers(Definition definition)
             return (comparison.Value as LiteralTerm)?.Value ?? Value.Empty;
         try
         {
-            return walk.Province.Evaluate(walk.Case, run => comparison.Value.Of(run.Values()));
+            return walk.Province.Evaluate(walk.Case, run => comparison.Value.Evaluate(run.Values()));
         }
         catch (RuleFaultException)
         {

@@ -55,7 +55,7 @@ internal sealed record Walk(ScenarioRun Run, ImmutableList<ScenarioStep> Steps)
     public Walk Then(ScenarioStep step)
     {
         var next = Run.After(step);
-        var failure = next.Refusal is { } refusal ? InWords(refusal) : next.Cause?.Explanation;
+        var failure = next.Refusal is { } refusal ? Describe(refusal) : next.Cause?.Explanation;
         if (Run.Case is { } before && next.Case?.Id != before.Id)
             failure ??= new("Trong lúc chờ, một hồ sơ khác đã tự mở.", "Another case opened during the wait.");
         return this with
@@ -82,7 +82,7 @@ internal sealed record Walk(ScenarioRun Run, ImmutableList<ScenarioStep> Steps)
             ? WaitUntil(wait.Due)
             : null;
 
-    private static Text InWords(Refusal refusal)
+    private static Text Describe(Refusal refusal)
     {
         var hasOwnSentence =
             refusal.Errors.IsEmpty || refusal.Sentence != new Errors(refusal.Errors).ToRefusal().Sentence;

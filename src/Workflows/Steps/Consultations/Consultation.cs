@@ -43,7 +43,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
     internal override HumanStep Within(ProcedureHead procedure)
     {
-        var definition = AnswerWorkflow.Read(Asked, procedure.Of(Id));
+        var definition = AnswerWorkflow.Read(Asked, procedure.Get(Id));
         return this with
         {
             Opened = Opened with
@@ -157,7 +157,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         var english = string.Concat(tally.Select(entry => $"; {entry.Label.En.ToLowerInvariant()} {entry.Of}"));
         return new(
             $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{vietnamese}; im lặng {silent}/{counts.Scope}",
-            $"{Numbers.Of(counts.Done).En} of {Numbers.Of(counts.Scope).En} responded, "
+            $"{Numbers.Format(counts.Done).En} of {Numbers.Format(counts.Scope).En} responded, "
                 + $"{new Share(counts.Done, counts.Scope).PercentIn(Language.English)}{english}; no response "
                 + $"{new Share(silent, counts.Scope).FractionIn(Language.English)}"
         );
@@ -184,7 +184,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         [
             .. ResultPaths.Where(path => path.Path != "areas"),
             .. OfAnswers,
-            .. Answers.Select(answer => OfResults.Of(answer.Id, answer.Label)),
+            .. Answers.Select(answer => OfResults.ForItem(answer.Id, answer.Label)),
             .. Form.Where(formField => formField is { Type: FieldType.Number, ReadOnly: false })
                 .Select(formField => new RecordPath($"sum.{formField.Id}", RecordPath.Number, formField.Label)),
             .. HasReceipts
@@ -283,7 +283,7 @@ internal static class ConsultationKind
     )
     {
         Icon = "message-square",
-        ToldAs = "counts",
+        ShortFormKey = "counts",
         IsHuman = true,
         Unattended = new(
             "Tự hỏi ngay khi hồ sơ đến bước này, không ai xem trước danh sách",

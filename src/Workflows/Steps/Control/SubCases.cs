@@ -112,7 +112,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>Returns the event that launches the campaign of this step now.</summary>
     internal virtual CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today) =>
-        Launch.Of(Id, Label, Opened, @case, facts, values, today);
+        Launch.Create(Id, Label, Opened, @case, facts, values, today);
 
     /// <summary>Returns the step's result for these counts of its cases; null: it keeps waiting.</summary>
     internal override Settled? End(StepContext context, CampaignCounts counts)
@@ -124,14 +124,14 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             Campaign.None => Opened.Until is null,
             var rule => counts.Done >= context.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope)),
         };
-        var isOver = Opened.Until?.Of(context.StoredValues).Day is { } until && until <= context.Today;
+        var isOver = Opened.Until?.Evaluate(context.StoredValues).Day is { } until && until <= context.Today;
         return !isEnough && !isOver
             ? null
             : new(
                 isEnough ? Complete : Incomplete,
                 new Text(
                     $"Hoàn thành {counts.Done}/{counts.Scope}, đạt {counts.Share}",
-                    $"{Numbers.Of(counts.Done).En} of {Numbers.Of(counts.Scope).En} completed, "
+                    $"{Numbers.Format(counts.Done).En} of {Numbers.Format(counts.Scope).En} completed, "
                         + $"{new Share(counts.Done, counts.Scope).PercentIn(Language.English)}"
                 )
             )
@@ -169,11 +169,11 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     private Settled? Adjust(StepContext context, JsonElement data, Errors errors)
     {
         var changes = ImmutableArray.CreateBuilder<ScopeChange>();
-        foreach (var (index, row) in Value.At(data, Rows).Items.OfType<ObjectValue>().Index())
+        foreach (var (index, row) in Value.GetValue(data, Rows).Items.OfType<ObjectValue>().Index())
         {
-            var isPerson = OfMembers && (!OfBoth || Value.At(row.Json, "member").Number is not null);
+            var isPerson = OfMembers && (!OfBoth || Value.GetValue(row.Json, "member").Number is not null);
             var field = isPerson ? "member" : "organisation";
-            if (Value.At(row.Json, field).Number is not { } number)
+            if (Value.GetValue(row.Json, field).Number is not { } number)
             {
                 if (OfBoth)
                     errors.Add(
@@ -193,7 +193,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 ),
                 (int)number
             ).Row;
-            var added = Value.At(row.Json, Change).Print() == Add;
+            var added = Value.GetValue(row.Json, Change).Print() == Add;
             if (added && IsBeyondUnit(organisation, context))
                 errors.Add($"{Rows}[{index}].{field}", CampaignRefusals.OutsideUnit);
             else if (ScopeError(context.Facts.InScope(context.Case.Id, Id, key), name, added) is { } sentence)
@@ -206,9 +206,9 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                         person,
                         name,
                         added,
-                        Value.At(row.Json, "ground").Print(),
-                        Value.At(row.Json, "on").Day ?? context.Today,
-                        Value.At(row.Json, "documentNo").Print() is { Length: > 0 } document ? document : null
+                        Value.GetValue(row.Json, "ground").Print(),
+                        Value.GetValue(row.Json, "on").Day ?? context.Today,
+                        Value.GetValue(row.Json, "documentNo").Print() is { Length: > 0 } document ? document : null
                     )
                 );
         }
@@ -292,7 +292,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     public override ImmutableArray<RecordPath> Paths =>
-        [.. ResultPaths, .. Opened.Results.Select(result => OfResults.Of(result.Id, result.Label))];
+        [.. ResultPaths, .. Opened.Results.Select(result => OfResults.ForItem(result.Id, result.Label))];
 
     /// <summary>
     /// Adds a path for each result to the campaign's figures. Its label names the subjects, because several procedures may have a result
@@ -302,7 +302,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         [
             .. ResultPaths,
             .. Opened.Results.Select(result =>
-                OfResults.Of(
+                OfResults.ForItem(
                     result.Id,
                     Opened.Opens.FirstOrDefault(opens => opens.Procedure == result.Of)?.For.Subjects is { } subjects
                         ? new($"Xếp “{result.Label.Vi}”, {subjects.Vi}", $"“{result.Label.En}”, {subjects.En}")
@@ -362,7 +362,7 @@ internal static class SubCasesKind
     )
     {
         Icon = "network",
-        ToldAs = "counts",
+        ShortFormKey = "counts",
         IsHuman = true,
         Parts = [SubCases.LaunchPart, SubCases.AdjustPart],
         Unattended = new(

@@ -88,7 +88,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     internal override DateOnly DayOfEvent(StepContext context) =>
-        context.Values.At($"{Meeting}.meetingDate").Day ?? context.On;
+        context.Values.GetValue($"{Meeting}.meetingDate").Day ?? context.On;
 
     internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
         Work(context).CurrentFields(context.Step.Fields);
@@ -157,7 +157,7 @@ internal static class ElectionKind
         IsHuman = true,
         Parts = [Election.ListPart, Election.BallotPart],
         Icon = "user-check",
-        ToldAs = "ballots",
+        ShortFormKey = "ballots",
         Paths =
         [
             new(ElectionFields.MeetingDate, RecordPath.Date, new("Ngày bầu", "Election date")),

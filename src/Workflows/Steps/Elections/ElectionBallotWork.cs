@@ -119,7 +119,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     }
 
     private ImmutableArray<PersonId> Board =>
-        ElectionForm.People(context.Values.At($"{step.Id}.{ElectionFields.Board}"));
+        ElectionForm.People(context.Values.GetValue($"{step.Id}.{ElectionFields.Board}"));
 
     public OfferedSheet Offer()
     {
@@ -152,9 +152,9 @@ internal sealed class ElectionBallotWork : IElectionWork
                         )),
                     ]
                 ),
-                new("notCounted", new("Không được tính", "Not counted"), [.. @base.Excluded.Select(OfferedRow.Of)]),
+                new("notCounted", new("Không được tính", "Not counted"), [.. @base.Excluded.Select(OfferedRow.From)]),
             ],
-            Result = after is null ? null : ElectionWords.Of(after, threshold),
+            Result = after is null ? null : ElectionWords.Describe(after, threshold),
             Trouble = day.QuorumError(),
         };
     }
@@ -181,7 +181,7 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     private bool IsRunOffByMostVotes => CurrentRound.Kind == RoundKind.Tie && MostVotesWin;
 
-    private Text RoundWords => ElectionWords.Of(CurrentRound.Kind);
+    private Text RoundWords => ElectionWords.Describe(CurrentRound.Kind);
 
     public Settled? Settle(Errors errors)
     {
@@ -197,7 +197,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             return SettleCounts(errors);
         if (!errors.IsEmpty)
             return null;
-        var reason = Value.At(context.Typed, ElectionFields.VoidReason).Print();
+        var reason = Value.GetValue(context.Typed, ElectionFields.VoidReason).Print();
         var voided = before.Course.Voided(Count([]), @base.Size, reason);
         return Settled.Then(
             Election.Ballot,
@@ -239,7 +239,7 @@ internal sealed class ElectionBallotWork : IElectionWork
 
         var course = Counted(context.Typed)!;
         if (course.Stage == ElectionStage.Asks)
-            switch (Value.At(context.Typed, ElectionFields.Next).Print())
+            switch (Value.GetValue(context.Typed, ElectionFields.Next).Print())
             {
                 case ElectionFields.Again:
                     course = course.Again(ElectionForm.Yes(context.Typed, ElectionFields.ReopenList));
@@ -252,13 +252,13 @@ internal sealed class ElectionBallotWork : IElectionWork
                         ElectionFields.Next,
                         new(
                             $"Còn {course.Open} người chưa bầu được; đồng chí chọn bầu tiếp hay dừng.",
-                            $"{Plural.Of(course.Open, "seat is", "seats are")} still unfilled. Choose whether "
+                            $"{Plural.Format(course.Open, "seat is", "seats are")} still unfilled. Choose whether "
                                 + "to vote again or stop."
                         )
                     );
                     return null;
             }
-        var words = ElectionWords.Of(course, threshold);
+        var words = ElectionWords.Describe(course, threshold);
         var settled = course.Stage switch
         {
             ElectionStage.Complete => new Settled(Election.Complete, words),
@@ -343,13 +343,13 @@ internal sealed class ElectionBallotWork : IElectionWork
                 [
                     .. course.Rounds.Select(round => new HeldRow(
                         round.Round.Number,
-                        ElectionWords.Of(round.Round.Kind).Vi,
-                        ElectionWords.Of(round)
+                        ElectionWords.Describe(round.Round.Kind).Vi,
+                        ElectionWords.Describe(round)
                     )),
                 ],
                 Decided = course.Stage switch
                 {
-                    _ when Value.At(context.Typed, ElectionFields.Next).IsEmpty => null,
+                    _ when Value.GetValue(context.Typed, ElectionFields.Next).IsEmpty => null,
                     ElectionStage.List => "bầu tiếp, lập lại danh sách",
                     ElectionStage.Ballot => "bầu tiếp",
                     _ => "dừng bầu",

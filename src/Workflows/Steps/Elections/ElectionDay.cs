@@ -32,9 +32,9 @@ internal sealed class ElectionDay
         Organisation = context.Case.Organisation;
         meeting = context.Definition.Nodes.GetValueOrDefault(step.Meeting) as Meeting;
         quorum = meeting?.Quorum;
-        var states = (visit is null ? Value.Empty : Value.At(visit.Data, "roll"))
+        var states = (visit is null ? Value.Empty : Value.GetValue(visit.Data, "roll"))
             .Items.OfType<ObjectValue>()
-            .Select(row => (Who: ElectionForm.Person(row.Json, "member"), State: Value.At(row.Json, "state").Print()))
+            .Select(row => (Who: ElectionForm.Person(row.Json, "member"), State: Value.GetValue(row.Json, "state").Print()))
             .Where(row => row.Who is not null)
             .GroupBy(row => row.Who!.Value)
             .ToDictionary(rows => rows.Key, rows => rows.Last().State);
@@ -46,7 +46,7 @@ internal sealed class ElectionDay
                 .. MeetingForm
                     .Members(meeting!, context)
                     .Select(member =>
-                        context.Facts.Member(member.Person, On) is { } record ? RollMember.Of(record) : member
+                        context.Facts.Member(member.Person, On) is { } record ? RollMember.From(record) : member
                     ),
             ];
         roll = new([
@@ -118,7 +118,7 @@ internal sealed class ElectionDay
     public ImmutableArray<FieldOption> Choices =>
         [
             .. Everybody
-                .OrderBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)
+                .OrderBy(member => NameOrder.GetKey(member.Name), StringComparer.Ordinal)
                 .Select(member => new FieldOption($"{member.Person}", new Text(member.Name))),
         ];
 
@@ -141,7 +141,7 @@ internal sealed class ElectionDay
                         context.Facts.Organisations.Find(record.Cell) is not null
                         && context.Facts.Organisations.IsWithin(record.Cell, Organisation, On)
                     )
-                    .Select(RollMember.Of),
+                    .Select(RollMember.From),
             ];
 
     /// <summary>Returns the base of the vote. Whoever came at any time, even to an earlier session, does not count as absent from the whole meeting.</summary>
@@ -156,7 +156,7 @@ internal sealed class ElectionDay
         var by = threshold.Threshold.Base;
         var who = by == WhoCounts.MembersOfBody ? WhoCounts.Everybody : WhoCounts.By(context.Rule(by));
         attendance = attendance with { IsOfDelegates = meeting?.IsOfDelegates(context) == true };
-        return VoteBase.OfCell(who, Members, On, attendance, context.Concerned);
+        return VoteBase.ForCell(who, Members, On, attendance, context.Concerned);
     }
 
     /// <summary>Returns the votes needed for each size of the base, from the quorum up to everybody.</summary>
@@ -165,7 +165,7 @@ internal sealed class ElectionDay
         var all = new Attendance([.. Members.Select(member => member.Person)], []);
         var most = Base(threshold, all).Size;
         var summoned = quorum is null ? 0 : Base(Rule(quorum), all).Size;
-        return NeededRow.Of(
+        return NeededRow.List(
             threshold.Threshold.Threshold,
             summoned == 0 ? 1 : Rule(quorum!).Threshold.Threshold.VotesNeeded(summoned),
             most
@@ -197,7 +197,7 @@ internal sealed class ElectionDay
             ? null
             : new(
                 $"Lúc bỏ phiếu còn {present} người, cần {needed}; đồng chí dừng và hẹn ngày khác.",
-                $"Only {Plural.Of(present, "voter is", "voters are")} still present, and the quorum is "
+                $"Only {Plural.Format(present, "voter is", "voters are")} still present, and the quorum is "
                     + $"{needed}. Stop and set another date."
             );
     }
@@ -236,13 +236,13 @@ internal sealed class ElectionDay
 internal static class ElectionForm
 {
     public static PersonId? Person(JsonElement row, string field) =>
-        Value.At(row, field).Number is { } id ? new PersonId((int)id) : null;
+        Value.GetValue(row, field).Number is { } id ? new PersonId((int)id) : null;
 
     public static int? Count(JsonElement data, string field) =>
-        Value.At(data, field).Number is { } number ? (int)number : null;
+        Value.GetValue(data, field).Number is { } number ? (int)number : null;
 
     public static bool Yes(JsonElement data, string field) =>
-        Value.At(data, field) is var value && (value.YesNo ?? value.Print() == "true");
+        Value.GetValue(data, field) is var value && (value.YesNo ?? value.Print() == "true");
 
     /// <summary>Returns the people in a value: one person, several, or rows that each name one.</summary>
     public static ImmutableArray<PersonId> People(Value value) =>
@@ -260,7 +260,7 @@ internal static class ElectionForm
     public static ImmutableArray<RollChange> Changes(JsonElement data) =>
         [
             .. data.ItemsOf(ElectionFields.RollChanges)
-                .Select(row => (Who: Person(row, "member"), Now: Value.At(row, "now").Print()))
+                .Select(row => (Who: Person(row, "member"), Now: Value.GetValue(row, "now").Print()))
                 .Where(row => row.Who is not null && row.Now.Length > 0)
                 .Select(row => new RollChange(row.Who!.Value, row.Now == ElectionFields.Came)),
         ];

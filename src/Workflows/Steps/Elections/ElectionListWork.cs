@@ -25,7 +25,7 @@ internal sealed class ElectionListWork : IElectionWork
         day = new(step, context, before.Changes);
         var threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
-        var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.At(step.Among));
+        var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.GetValue(step.Among));
         // those among whom the meeting elects need not belong to it, and may stand before anybody has nominated them
         var nominees = Proposed.AddRange(Floor(context.Typed).Select(nomination => nomination.Member)).AddRange(among);
         var electable = day.Electable(nominees);
@@ -150,7 +150,7 @@ internal sealed class ElectionListWork : IElectionWork
     public JsonObject Prefill()
     {
         var data = new JsonObject();
-        if (AsksSeats && step.Seats?.Of(context.Values).Number is { } seats)
+        if (AsksSeats && step.Seats?.Evaluate(context.Values).Number is { } seats)
             data[ElectionFields.Seats] = seats;
         // start with the counting board of the previous list, without those who are candidates or absent
         var earlier = day.EarlierElections.Reverse().Select(other => other.Step.Id);
@@ -164,7 +164,7 @@ internal sealed class ElectionListWork : IElectionWork
 
     private ObjectValue[] AvailableTellers(string election)
     {
-        var board = context.Values.At($"{election}.{ElectionFields.Board}").Items.OfType<ObjectValue>();
+        var board = context.Values.GetValue($"{election}.{ElectionFields.Board}").Items.OfType<ObjectValue>();
         return [.. board.Where(row => ElectionForm.Person(row.Json, "member") is { } teller && IsAvailable(teller))];
 
         bool IsAvailable(PersonId teller) => !Proposed.Contains(teller) && day.AbsenceError(teller) is null;
@@ -325,7 +325,7 @@ internal sealed class ElectionListWork : IElectionWork
         var rejectionsEn = string.Concat(list.Away.Select(refused => " " + refused.En));
         return new(
             $"Danh sách {list.Names.Length} người, cần bầu {list.Seats}{vi}.{rejectionsVi}",
-            $"{Plural.Of(list.Names.Length, "candidate")} for {Plural.Of(list.Seats, "seat")}{en}.{rejectionsEn}"
+            $"{Plural.Format(list.Names.Length, "candidate")} for {Plural.Format(list.Seats, "seat")}{en}.{rejectionsEn}"
         );
     }
 
@@ -336,7 +336,7 @@ internal sealed class ElectionListWork : IElectionWork
         if (!AsksSeats)
             return 1;
         var typedSeats = ElectionForm.Count(data, ElectionFields.Seats);
-        return typedSeats ?? (int)(step.Seats?.Of(context.Values).Number ?? rules.SeatsMin ?? 1);
+        return typedSeats ?? (int)(step.Seats?.Evaluate(context.Values).Number ?? rules.SeatsMin ?? 1);
     }
 
     private CandidateList ReadList(JsonElement data)
@@ -349,24 +349,24 @@ internal sealed class ElectionListWork : IElectionWork
         {
             Floor = [.. Floor(data)],
             Withdrawn = [.. withdrawals],
-            Keep = ElectionForm.People(Value.At(data, ElectionFields.Keep)),
+            Keep = ElectionForm.People(Value.GetValue(data, ElectionFields.Keep)),
             For = ElectionForm.Count(data, ElectionFields.ListFor) ?? 0,
             Against = ElectionForm.Count(data, ElectionFields.ListAgainst) ?? 0,
             Board = [.. tellers],
         };
-        return CandidateList.Of(sheet, rules, electorate);
+        return CandidateList.From(sheet, rules, electorate);
     }
 
     private ImmutableArray<PersonId> Proposed =>
         IsReopened
             ? [.. before.Course.NotElected.Select(candidate => candidate.Member)]
-            : ElectionForm.People(step.Proposed is null ? Value.Empty : context.Values.At(step.Proposed));
+            : ElectionForm.People(step.Proposed is null ? Value.Empty : context.Values.GetValue(step.Proposed));
 
     private static IEnumerable<FloorName> Floor(JsonElement data)
     {
         foreach (var (nominee, row) in MemberRows(data, ElectionFields.Floor))
         {
-            var isSelfNominated = Value.At(row, "how").Print() == ElectionFields.Self;
+            var isSelfNominated = Value.GetValue(row, "how").Print() == ElectionFields.Self;
             var nominator = isSelfNominated ? nominee : ElectionForm.Person(row, "by");
             yield return new(
                 nominee,

@@ -30,14 +30,14 @@ internal static class CarriedRows
         foreach (var property in data.ValueKind == JsonValueKind.Object ? data.EnumerateObject() : [])
             form[property.Name] = property.Value;
         foreach (var list in lists)
-            form[list.Id] = Rows(list, Value.At(data, list.Id), values, errors);
+            form[list.Id] = Rows(list, Value.GetValue(data, list.Id), values, errors);
         return JsonSerializer.SerializeToElement(form);
     }
 
     private static JsonElement Rows(Field list, Value typed, IValues values, ImmutableArray<FieldError>.Builder? errors)
     {
         var key = KeyOf(list)!;
-        var given = list.Prefill!.Of(values).Items.Select(Condition.Row).ToArray();
+        var given = list.Prefill!.Evaluate(values).Items.Select(Condition.Row).ToArray();
         var known = given.Select(KeyIn).ToHashSet();
         var answers = new Dictionary<string, ObjectValue>();
         foreach (var (index, row) in typed.Items.Select(Condition.Row).Index())
@@ -57,7 +57,7 @@ internal static class CarriedRows
             given.Select(row => Row(list, row, answers.GetValueOrDefault(KeyIn(row), row)))
         );
 
-        string KeyIn(ObjectValue row) => RowKeys.Of(Value.At(row.Json, key.Id).ToJson()?.ToString());
+        string KeyIn(ObjectValue row) => RowKeys.Create(Value.GetValue(row.Json, key.Id).ToJson()?.ToString());
     }
 
     private static Dictionary<string, JsonElement> Row(Field list, ObjectValue given, ObjectValue typed)

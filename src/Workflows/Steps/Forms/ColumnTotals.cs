@@ -12,8 +12,8 @@ public static class ColumnTotals
         columns.FirstOrDefault(column => column.HasTotal && column.Id + Suffix == name);
 
     /// <summary>Returns the total as it is stored, to be printed like a value of the column.</summary>
-    public static JsonElement Of(Field column, JsonElement rows) =>
-        JsonSerializer.SerializeToElement(Value.At(rows, column.Id + Suffix).Number ?? 0);
+    public static JsonElement Sum(Field column, JsonElement rows) =>
+        JsonSerializer.SerializeToElement(Value.GetValue(rows, column.Id + Suffix).Number ?? 0);
 
     /// <summary>Returns the label of a column's total, which names its table.</summary>
     public static Text LabelOf(Field table, Field column) =>

@@ -9,7 +9,7 @@ internal static class DayNames
     private static readonly Text Calculated = new("mốc tính từ", "the date calculated from");
 
     /// <param name="beside">the sibling fields of the field that is checked</param>
-    public static Text Of(Term term, IValues values, ImmutableArray<Field> beside) =>
+    public static Text Describe(Term term, IValues values, ImmutableArray<Field> beside) =>
         term switch
         {
             PathTerm { Path: "today" } => new("hôm nay", "today"),
@@ -18,17 +18,17 @@ internal static class DayNames
                 : values.NameOf(path) ?? SomeDay,
             LatestTerm { Paths: var paths } => paths
                 .Select(path => new PathTerm(path))
-                .FirstOrDefault(path => path.Of(values).Day == term.Of(values).Day)
+                .FirstOrDefault(path => path.Evaluate(values).Day == term.Evaluate(values).Day)
                 is { } found
-                ? Of(found, values, beside)
+                ? Describe(found, values, beside)
                 : SomeDay,
             Least or Greatest => ((ComputedTerm)term).Parts.FirstOrDefault(part =>
-                part.Of(values).Day == term.Of(values).Day
+                part.Evaluate(values).Day == term.Evaluate(values).Day
             )
                 is { } part
-                ? Of(part, values, beside)
+                ? Describe(part, values, beside)
                 : SomeDay,
-            ComputedTerm { Parts: [var from, ..] } => CalculatedFrom(Of(from, values, beside)),
+            ComputedTerm { Parts: [var from, ..] } => CalculatedFrom(Describe(from, values, beside)),
             _ => SomeDay,
         };
 

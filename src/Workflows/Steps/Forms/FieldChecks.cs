@@ -33,11 +33,11 @@ internal sealed class FieldChecks(
             if (field is { ReadOnly: true, Prefill: { } prefill })
             {
                 data.Remove(field.Id);
-                var given = JsonSerializer.SerializeToElement(prefill.Of(values).ToJson());
+                var given = JsonSerializer.SerializeToElement(prefill.Evaluate(values).ToJson());
                 if (FieldConversion.Convert(field, given, path, errors) is { } filled)
                     data[field.Id] = filled;
             }
-            var kind = FieldKind.Of(field.Type);
+            var kind = FieldKind.Get(field.Type);
             if (data[field.Id] is { } value)
                 kind.Check(value, new CheckedField(field, path, values, fields, this));
             else if (
@@ -78,12 +78,12 @@ internal sealed class FieldChecks(
     {
         private IValues Current => form.InRow(new ObjectValue(JsonSerializer.SerializeToElement(row)));
 
-        public Value At(string path) =>
-            row[path] is { } cell ? Value.From(JsonSerializer.SerializeToElement(cell)) : Current.At(path);
+        public Value GetValue(string path) =>
+            row[path] is { } cell ? Value.From(JsonSerializer.SerializeToElement(cell)) : Current.GetValue(path);
 
         public Text? NameOf(string path) => form.NameOf(path);
 
-        public Text InWords(string path, Value value) => form.InWords(path, value);
+        public Text Describe(string path, Value value) => form.Describe(path, value);
 
         public Value Rule(string id) => form.Rule(id);
 
@@ -123,7 +123,7 @@ internal readonly record struct CheckedField(
     /// <summary>Names a limit of the field for an error.</summary>
     public Text NameOf(Term limit)
     {
-        var name = DayNames.Of(limit, Values, Siblings);
+        var name = DayNames.Describe(limit, Values, Siblings);
         var isNamedField = limit is PathTerm && name != DayNames.SomeDay;
         return Field.Type == FieldType.Date || isNamedField ? name : new("mức cho phép", "the limit");
     }
@@ -146,8 +146,8 @@ internal readonly record struct CheckedField(
     public void CheckCount(int count, Text item)
     {
         if (Form.RequiresCompleteForm && Field.MinItems is { } min && count < min)
-            Refuse($"cần ít nhất {min} {item.Vi}.", $"add at least {Plural.Of(min, item.En)}.");
+            Refuse($"cần ít nhất {min} {item.Vi}.", $"add at least {Plural.Format(min, item.En)}.");
         if (Field.MaxItems is { } max && count > max)
-            Refuse($"nhiều nhất {max} {item.Vi}.", $"the maximum is {Plural.Of(max, item.En)}.");
+            Refuse($"nhiều nhất {max} {item.Vi}.", $"the maximum is {Plural.Format(max, item.En)}.");
     }
 }

@@ -5,14 +5,14 @@ namespace Procedures.Steps;
 /// <summary>Example values of fields, for demos and automated tests.</summary>
 internal static class FormExamples
 {
-    public static JsonNode? Of(Field field, ExampleSources sources)
+    public static JsonNode? Invent(Field field, ExampleSources sources)
     {
-        var kind = FieldKind.Of(field.Type);
+        var kind = FieldKind.Get(field.Type);
         if (field is { Type: FieldType.Repeat, Example: LiteralTerm { Value.Number: { } rows } })
             return Rows(field, sources, (int)rows);
-        if (field.Example?.Of(sources.Values) is { IsEmpty: false } given)
+        if (field.Example?.Evaluate(sources.Values) is { IsEmpty: false } given)
             return kind.Fit(given, sources.Directory);
-        if (field.Prefill?.Of(sources.Values) is not { IsEmpty: false } prefill)
+        if (field.Prefill?.Evaluate(sources.Values) is not { IsEmpty: false } prefill)
             return kind.Invent(field, sources);
         return field.Type == FieldType.Repeat
             ? CompleteRows(field, prefill, sources)
@@ -33,7 +33,7 @@ internal static class FormExamples
     {
         foreach (var table in fields)
         foreach (var column in table.Fields)
-            if (form.Data[table.Id] is JsonArray rows && column.TotalEquals?.Of(form).Number is { } total)
+            if (form.Data[table.Id] is JsonArray rows && column.TotalEquals?.Evaluate(form).Number is { } total)
                 SetTotal(rows, column, total);
     }
 
@@ -69,7 +69,7 @@ internal static class FormExamples
             if (!field.Required && field.RequiredWhen?.Holds(inRow) != true && field.Example is null)
                 continue;
             if (
-                (Nth(field, index, inRow, sources.Directory) ?? Of(field, sources with { Values = inRow })) is
+                (Nth(field, index, inRow, sources.Directory) ?? Invent(field, sources with { Values = inRow })) is
                 { } example
             )
                 row[field.Id] = example;
@@ -78,7 +78,7 @@ internal static class FormExamples
     }
 
     private static bool Belongs(Value member, FieldOption cell, IValues values) =>
-        values.MembersOf(Value.Of(cell.Id)).Any(other => other.At("subject.person").IsSameAs(member));
+        values.MembersOf(Value.Of(cell.Id)).Any(other => other.GetValue("subject.person").IsSameAs(member));
 
     /// <summary>Returns the n-th member, cell or list item for the n-th row, so that two sponsors are two different people.</summary>
     private static JsonValue? Nth(Field field, int index, IValues values, IFormDirectory directory)
@@ -96,7 +96,7 @@ internal static class FormExamples
             ? directory.Options("members")
             : FormReader.Options(field, values, directory);
         // a row that sends a member to a cell must not name the member's own cell
-        if (field.OptionsFrom == FormReader.Cells && values.At(MembersTerm.Member) is { IsEmpty: false } member)
+        if (field.OptionsFrom == FormReader.Cells && values.GetValue(MembersTerm.Member) is { IsEmpty: false } member)
             options = [.. options.Where(cell => !Belongs(member, cell, values)).Take(index + 1)];
         if (index >= options.Length)
             return null;

@@ -65,7 +65,7 @@ public static class FormReader
             || from.StartsWith(Records, StringComparison.Ordinal)
         )
             return directory.Options(from);
-        return [.. values.At(from).Items.Select((item, i) => RowOption(item, i))];
+        return [.. values.GetValue(from).Items.Select((item, i) => RowOption(item, i))];
     }
 
     /// <summary>The prefix of a kind of record. The options are the subject's records of that kind in the register.</summary>
@@ -110,7 +110,7 @@ public static class FormReader
         foreach (var field in step.Fields)
             if (
                 (field.ShownWhen is not { } shown || shown.Holds(form) || shown.Holds(chosen))
-                && FormExamples.Of(field, new(form, today, directory)) is { } example
+                && FormExamples.Invent(field, new(form, today, directory)) is { } example
             )
                 form.Data[field.Id] = example;
         FormExamples.MatchTotals(step.Fields, form);
@@ -123,7 +123,7 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
 {
     public JsonObject Data { get; set; } = [];
 
-    public Value At(string path)
+    public Value GetValue(string path)
     {
         if (row is not null && Find(row.Json, path) is { } inRow)
             return inRow;
@@ -135,11 +135,11 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
             if (Data[head] is not { } node)
                 return Value.Empty;
             var value = JsonSerializer.SerializeToElement(node);
-            return dot < 0 ? Value.From(value) : Value.At(value, localPath[(dot + 1)..]);
+            return dot < 0 ? Value.From(value) : Value.GetValue(value, localPath[(dot + 1)..]);
         }
         if (path == "outcome" && outcome is not null)
             return Value.Of(outcome);
-        return @case.At(path);
+        return @case.GetValue(path);
     }
 
     private string WithoutStepId(string path) =>
@@ -148,7 +148,7 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
     public Value Latest(ImmutableArray<string> paths) =>
         paths
             .Where(path => step.Field(WithoutStepId(path).Split('.')[0]) is not null)
-            .Select(At)
+            .Select(GetValue)
             .FirstOrDefault(value => !value.IsEmpty)
         ?? @case.Latest(paths);
 
@@ -158,8 +158,8 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
     public Text? NameOf(string path) =>
         step.Field(WithoutStepId(path)) is { } field ? DayNames.InSentence(field.Label) : @case.NameOf(path);
 
-    public Text InWords(string path, Value value) =>
-        @case.InWords(step.Field(path.Split('.')[0]) is null ? path : $"{step.Id}.{path}", value);
+    public Text Describe(string path, Value value) =>
+        @case.Describe(step.Field(path.Split('.')[0]) is null ? path : $"{step.Id}.{path}", value);
 
     public Value Rule(string id) => @case.Rule(id);
 

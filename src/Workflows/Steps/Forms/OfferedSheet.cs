@@ -79,20 +79,20 @@ public sealed record OfferedGrade(
 public sealed record OfferedRows(string Id, Text Label, ImmutableArray<OfferedRow> Rows)
 {
     /// <summary>Who counts, and who does not.</summary>
-    internal static ImmutableArray<OfferedRows> Of(VoteBase @base) =>
+    internal static ImmutableArray<OfferedRows> List(VoteBase @base) =>
         [
             new(
                 "counted",
                 new("Được tính", "Counted"),
                 [.. @base.Counted.Select(member => new OfferedRow(member.Name, member.Reason, member.Member))]
             ),
-            new("excluded", new("Không tính", "Not counted"), [.. @base.Excluded.Select(OfferedRow.Of)]),
+            new("excluded", new("Không tính", "Not counted"), [.. @base.Excluded.Select(OfferedRow.From)]),
         ];
 }
 
 /// <param name="Note">for example, why the person does not count, or how many votes the person has</param>
 public sealed record OfferedRow(string Name, Text? Note = null, PersonId? Person = null)
 {
-    internal static OfferedRow Of(ExcludedMember member) =>
+    internal static OfferedRow From(ExcludedMember member) =>
         new(member.Name, new(ExclusionReasons.Vi(member.Reason), ExclusionReasons.En(member.Reason)), member.Member);
 }

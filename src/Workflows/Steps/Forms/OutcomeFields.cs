@@ -11,12 +11,12 @@ internal static class OutcomeFields
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
-        var own = Of(context);
-        return FormFields.Of(context.Typed.EnumerateObject().Where(typed => own.Contains(typed.Name)));
+        var own = List(context);
+        return FormFields.Build(context.Typed.EnumerateObject().Where(typed => own.Contains(typed.Name)));
     }
 
     /// <summary>Returns the fields that are asked because of the chosen outcome, directly or through each other.</summary>
-    public static IReadOnlySet<string> Of(StepContext context)
+    public static IReadOnlySet<string> List(StepContext context)
     {
         var values = context.Values;
         HashSet<string> own = ["outcome", FormObstacles.LateReason.Id];

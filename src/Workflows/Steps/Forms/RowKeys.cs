@@ -4,7 +4,7 @@ namespace Procedures.Steps;
 public static class RowKeys
 {
     /// <summary>The same for values that differ only in capitals, spaces, or the leading zeros that a spreadsheet drops.</summary>
-    public static string Of(string? value)
+    public static string Create(string? value)
     {
         var key = string.Concat((value ?? "").Where(letter => !char.IsWhiteSpace(letter))).ToUpperInvariant();
         return key.Length > 0 && key.All(char.IsAsciiDigit) ? key.TrimStart('0').PadLeft(1, '0') : key;

@@ -13,7 +13,7 @@ public static class RuleChoices
     public static string? RuleOf(string? optionsFrom) =>
         optionsFrom?.StartsWith(Prefix, StringComparison.Ordinal) == true ? optionsFrom[Prefix.Length..] : null;
 
-    public static ImmutableArray<FieldOption> Of(RuleValue? rule) =>
+    public static ImmutableArray<FieldOption> List(RuleValue? rule) =>
         rule?.Content switch
         {
             GradesRule grades =>

@@ -96,9 +96,9 @@ public sealed record SameForAll(Text Label, ImmutableSortedDictionary<string, Te
     }
 
     /// <summary>Returns the answer for one row. Empty values are left out.</summary>
-    internal JsonElement Of(IValues values) =>
+    internal JsonElement BuildAnswer(IValues values) =>
         JsonSerializer.SerializeToElement(
-            Set.Select(pair => (pair.Key, Value: pair.Value.Of(values)))
+            Set.Select(pair => (pair.Key, Value: pair.Value.Evaluate(values)))
                 .Where(entry => !entry.Value.IsEmpty)
                 .ToDictionary(entry => entry.Key, entry => entry.Value.ToJson())
         );

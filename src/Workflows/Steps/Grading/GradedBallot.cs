@@ -43,7 +43,7 @@ internal sealed class GradedBallot
 
     public VoteBase Base => @base;
 
-    private int TypedCount(string field) => Value.At(context.Typed, field).Whole ?? 0;
+    private int TypedCount(string field) => Value.GetValue(context.Typed, field).Whole ?? 0;
 
     private int Present => TypedCount(VoteSheetFields.Present);
     private string Name => context.Case.Subject.Name;
@@ -92,7 +92,7 @@ internal sealed class GradedBallot
                 new("needed", new("Số phiếu cần đạt", "Votes needed"), Needed),
                 new("presentNeeded", new("Cần có mặt", "Quorum"), PresentNeeded),
             ],
-            Rows = OfferedRows.Of(@base),
+            Rows = OfferedRows.List(@base),
             Ballot = new(
                 [
                     .. ListedGrades
@@ -243,7 +243,7 @@ internal sealed class GradedBallot
             result.Result,
             result.How,
             result.Sum,
-            GradedWords.Of(result, Needed, BaseSize, grades.Called, grades.One),
+            GradedWords.Describe(result, Needed, BaseSize, grades.Called, grades.One),
             errors
         );
     }
@@ -283,7 +283,7 @@ internal sealed class GradedBallot
     {
         if (
             result is not null
-            && Value.At(context.Typed, GradedFields.Down).YesNo == true
+            && Value.GetValue(context.Typed, GradedFields.Down).YesNo == true
             && result.Grade.Id == step.Quota?.Grade
             && OpenGrades.SkipWhile(option => option.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower
         )
@@ -301,7 +301,7 @@ internal sealed class GradedBallot
             return new(outcome, words) { Record = Record(result, how, sum, words) };
         return Refuse(
             errors,
-            Value.At(context.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed,
+            Value.GetValue(context.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed,
             OnlyProposes(result.Grade)
         );
     }
@@ -340,11 +340,11 @@ internal sealed class GradedBallot
 
     /// <summary>False once it is known that no ballot was held: too few came, or the question put first was answered with no.</summary>
     public bool IsHeld =>
-        Value.At(context.Typed, VoteSheetFields.Present).IsEmpty
+        Value.GetValue(context.Typed, VoteSheetFields.Present).IsEmpty
         || QuorumError() is null
             && (
                 step.Asked is not { } question
-                || Value.At(context.Typed, VoteSheetFields.For).IsEmpty
+                || Value.GetValue(context.Typed, VoteSheetFields.For).IsEmpty
                 || CountQuestion(question).IsAdopted
             );
 
@@ -365,7 +365,7 @@ internal sealed class GradedBallot
         if (step.Minimum is { } rule && context.Rule(rule).Count is var minimum && @base.Size < minimum)
             return new(
                 $"Có {@base.Size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
-                $"No quorum: {Plural.Of(@base.Size, "eligible voter")}, at least {minimum} needed."
+                $"No quorum: {Plural.Format(@base.Size, "eligible voter")}, at least {minimum} needed."
             );
         return Present >= PresentNeeded
             ? null
@@ -401,7 +401,7 @@ internal sealed class GradedBallot
             ["threshold"] = appliedRule.Cited.Vi,
             ["words"] = words.Vi,
         };
-        if (Value.At(context.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
+        if (Value.GetValue(context.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
             record["added"] = new JsonArray([
                 .. sums.Select(running => new JsonObject { ["name"] = running.Grade.Vi, ["sum"] = running.Sum }),
             ]);

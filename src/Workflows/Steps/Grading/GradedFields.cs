@@ -18,7 +18,7 @@ public static class GradedFields
         Down = "down",
         TieFor = "tieFor";
 
-    internal static ImmutableArray<Field> Of(GradedVote step) =>
+    internal static ImmutableArray<Field> Build(GradedVote step) =>
         [
             new(MeetingDate, FieldType.Date, new("Ngày họp", "Meeting date")) { Required = true },
             new(Place, FieldType.Text, new("Nơi họp", "Venue")),
@@ -117,9 +117,9 @@ public static class GradedFields
     internal static ImmutableArray<(string Grade, int Count, int Row)> VotesIn(JsonElement data) =>
         [
             .. Value
-                .At(data, Votes)
+                .GetValue(data, Votes)
                 .Items.OfType<ObjectValue>()
-                .Select((row, at) => (Value.At(row.Json, Grade).Print(), Value.At(row.Json, Count).Whole ?? 0, at))
+                .Select((row, at) => (Value.GetValue(row.Json, Grade).Print(), Value.GetValue(row.Json, Count).Whole ?? 0, at))
                 .Where(row => row.Item1.Length > 0),
         ];
 
@@ -127,5 +127,5 @@ public static class GradedFields
         new([.. votes.Select(vote => new JsonObject { [Grade] = vote.Key, [Count] = vote.Value })]);
 
     internal static PersonId? PersonIn(JsonElement data, string field) =>
-        Value.At(data, field).Whole is { } id ? new PersonId(id) : null;
+        Value.GetValue(data, field).Whole is { } id ? new PersonId(id) : null;
 }

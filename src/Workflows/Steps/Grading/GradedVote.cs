@@ -50,7 +50,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>One count may apply to many cases.</summary>
     public bool IsList { get; init; }
 
-    internal override ImmutableArray<Field> OwnFields => GradedFields.Of(this);
+    internal override ImmutableArray<Field> OwnFields => GradedFields.Build(this);
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override bool NeedsFacts => true;
@@ -84,7 +84,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         outcome == Decided
         && StepContext.Try(() => new GradedBallot(this, context with { Typed = Fill(context) }), out _) is { } ballot
         && ballot.Count()?.Result is { Decides: false } found
-            ? Refusal.At("outcome", "not-competent", ballot.OnlyProposes(found.Grade))
+            ? Refusal.ForField("outcome", "not-competent", ballot.OnlyProposes(found.Grade))
             : null;
 
     internal override bool ListsEverybody => Together is not null;
@@ -206,7 +206,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         var fitsPaper = counted.All(grade => onPaper.Contains(grade) && VotesFor(grade).Whole >= 0);
         return new JsonArray([.. (fitsPaper ? onPaper : counted).Select(RowOf)]);
 
-        Value VotesFor(string grade) => Value.At(context.Typed, $"{GradedFields.Votes}.{grade}");
+        Value VotesFor(string grade) => Value.GetValue(context.Typed, $"{GradedFields.Votes}.{grade}");
 
         JsonObject RowOf(string grade) =>
             new()
@@ -224,7 +224,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         if (
             IsList
             && Proposed is { } path
-            && context.Values.At(path).Print() is { Length: > 0 } proposed
+            && context.Values.GetValue(path).Print() is { Length: > 0 } proposed
             && ballot.OpenGrades.Any(option => option.Grade.Id == proposed)
         )
             prefill[GradedFields.Listed] = proposed;
@@ -233,7 +233,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>Prefills the proposed grade of a list row. Whether that grade is still open is checked when the list is decided.</summary>
     internal override JsonObject PrefillOfRow(StepContext context) =>
-        IsList && Proposed is { } path && context.Values.At(path).Print() is { Length: > 0 } proposed
+        IsList && Proposed is { } path && context.Values.GetValue(path).Print() is { Length: > 0 } proposed
             ? new() { [GradedFields.Listed] = proposed }
             : Prefill(context);
 
@@ -254,7 +254,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             VoteSheetFields.FillImpliedBallots(typed);
         if (typed[GradedFields.Votes] is JsonObject byGrade)
             typed[GradedFields.Votes] = RowsOf(byGrade, context);
-        if (Value.At(context.Typed, GradedFields.Votes).IsEmpty)
+        if (Value.GetValue(context.Typed, GradedFields.Votes).IsEmpty)
             typed[GradedFields.Votes] = ballot?.NoVotes;
         Recusal.Replace(typed, context);
         return JsonSerializer.SerializeToElement(typed);
@@ -267,9 +267,9 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             return new() { Trouble = error };
         var isCounted =
             GradedFields.VotesIn(context.Typed).Any(vote => vote.Count > 0)
-            || !Value.At(context.Typed, GradedFields.ListFor).IsEmpty
-            || !Value.At(context.Typed, VoteSheetFields.For).IsEmpty;
-        var proposed = Proposed is { } path ? context.Values.At(path).Print() : null;
+            || !Value.GetValue(context.Typed, GradedFields.ListFor).IsEmpty
+            || !Value.GetValue(context.Typed, VoteSheetFields.For).IsEmpty;
+        var proposed = Proposed is { } path ? context.Values.GetValue(path).Print() : null;
         var settled = isCounted ? StepContext.Try(() => Settle(context, context.Typed, new Errors([])), out _) : null;
         return offered with
         {
@@ -356,7 +356,7 @@ internal static class GradedVoteKind
     {
         IsHuman = true,
         Icon = "list-checks",
-        ToldAs = "grades",
+        ShortFormKey = "grades",
         Paths = [VoteSheetFields.DatePath, .. GradedVote.ResultPaths],
         Outcomes =
         [

@@ -59,17 +59,17 @@ public sealed record Quota(string Rule, string Grade, Term Group)
     internal OfferedQuota Offer(StepContext context, string? grade, bool refuses)
     {
         var values = context.Values;
-        var group = Group.Of(values).Print();
+        var group = Group.Evaluate(values).Print();
         var row = new QuotaRow(
             "",
             group,
             grade ?? "",
-            Points is null ? null : values.At($"{Points}.{Scores.Sum}").Number,
-            Votes is null ? 0 : values.At($"{Votes}.votes.{grade}").Whole ?? 0,
-            Votes is null ? 0 : values.At($"{Votes}.base").Whole ?? 0
+            Points is null ? null : values.GetValue($"{Points}.{Scores.Sum}").Number,
+            Votes is null ? 0 : values.GetValue($"{Votes}.votes.{grade}").Whole ?? 0,
+            Votes is null ? 0 : values.GetValue($"{Votes}.base").Whole ?? 0
         )
         {
-            TieFor = Value.At(context.Typed, GradedFields.TieFor).Whole,
+            TieFor = Value.GetValue(context.Typed, GradedFields.TieFor).Whole,
             Ballot = $"{context.Definition.Id}.{context.Step.Id}.{context.Case.Occasion?.Period?.Id}",
             IsOrganisation = context.Concerned is null,
         };

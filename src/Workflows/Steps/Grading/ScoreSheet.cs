@@ -70,13 +70,13 @@ internal sealed class ScoreSheet(
         new(id, null, label, of.Sum(criterion => criterion.Max), of.Min(criterion => criterion.Step), "points");
 
     private decimal? Computed(Criterion criterion) =>
-        criterion.By == CriterionKind.Computed ? Scoring.Computed(criterion, values.At(criterion.Of!)) : null;
+        criterion.By == CriterionKind.Computed ? Scoring.Computed(criterion, values.GetValue(criterion.Of!)) : null;
 
     /// <summary>What was given for a line; null: nothing yet.</summary>
     public static decimal? PointsOf(ScoreLine line, JsonElement given) =>
         line.Kind == "computed"
             ? line.Points
-            : Value.At(given, line.Id) switch
+            : Value.GetValue(given, line.Id) switch
             {
                 { YesNo: { } met } => met ? line.Max : 0,
                 var typed => typed.Number,
@@ -107,7 +107,7 @@ internal sealed class ScoreSheet(
             return barred;
         var tooFewPoints = new Text(
             $"tổng điểm là {Value.Of(points).Print()}",
-            $"the total score is {Numbers.Of(points).En}"
+            $"the total score is {Numbers.Format(points).En}"
         );
         return barred.SetItems(
             Bands

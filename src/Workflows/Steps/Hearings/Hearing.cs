@@ -107,7 +107,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         if (
             context.Visit(Id) is { } before
             && !IsFinal(before.Outcome)
-            && Value.At(before.Data, HearingFields.Invitations) is { IsEmpty: false } invited
+            && Value.GetValue(before.Data, HearingFields.Invitations) is { IsEmpty: false } invited
         )
             prefill[HearingFields.Invitations] = invited.ToJson();
         if (
@@ -239,7 +239,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             );
         var body = BodyOf(context);
         if (
-            Value.At(data, HearingFields.HeardBy).Whole is { } hearer
+            Value.GetValue(data, HearingFields.HeardBy).Whole is { } hearer
             && !body.Members.IsEmpty
             && body.Members.All(row => row.Person?.Value != hearer)
         )
@@ -260,7 +260,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 new(
                     $"Mới có {missed}/{needed} lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.",
                     $"There is proof of delivery for only {missed} of "
-                        + $"{Plural.Of(needed, "required invitation")}, so an absence cannot be recorded yet."
+                        + $"{Plural.Format(needed, "required invitation")}, so an absence cannot be recorded yet."
                 )
             );
         var late = invited.Where(invitation =>
@@ -275,7 +275,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             outcome == Absent
                 ? new(
                     $"Đã mời {missed} lần có giấy tờ chứng minh, cần {needed}",
-                    $"{Plural.Of(missed, "invitation")} with proof of delivery, {needed} required"
+                    $"{Plural.Format(missed, "invitation")} with proof of delivery, {needed} required"
                 )
                 : null;
         return new Settled(outcome, words)
@@ -314,16 +314,16 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     private ImmutableArray<Invitation> InvitationsIn(StepContext context, JsonElement data) =>
         [
-            .. from entry in Value.At(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
+            .. from entry in Value.GetValue(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
             let row = entry.Item.Json
-            let day = Value.At(row, HearingFields.ForDate).Day
+            let day = Value.GetValue(row, HearingFields.ForDate).Day
             where day is not null
             select new Invitation(
                 entry.Index,
                 day.Value,
-                Value.At(row, HearingFields.ReceivedOn).Day is { } received ? context.After(received, Notice) : null,
-                Value.At(row, HearingFields.Answer).Print() == HearingFields.AsksDelay
-                    && !Value.At(row, HearingFields.Reason).IsEmpty
+                Value.GetValue(row, HearingFields.ReceivedOn).Day is { } received ? context.After(received, Notice) : null,
+                Value.GetValue(row, HearingFields.Answer).Print() == HearingFields.AsksDelay
+                    && !Value.GetValue(row, HearingFields.Reason).IsEmpty
             ),
         ];
 
@@ -382,7 +382,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (Person is not { } path)
             return context.Concerned is { } concerned ? [concerned] : [];
-        var ids = context.StoredValues.At(path).Items.Select(item => item.Whole).OfType<int>();
+        var ids = context.StoredValues.GetValue(path).Items.Select(item => item.Whole).OfType<int>();
         return [.. ids.Select(id => new PersonId(id))];
     }
 

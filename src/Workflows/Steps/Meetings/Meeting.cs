@@ -88,7 +88,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>The people named in a repeat are delegates if the workflow's term <c>ofDelegates</c> holds.</summary>
     internal bool IsOfDelegates(StepContext context) =>
-        Rows is not null && context.StoredValues.At("terms.ofDelegates").YesNo == true;
+        Rows is not null && context.StoredValues.GetValue("terms.ofDelegates").YesNo == true;
 
     public override bool IsConfirmed => Confirmed || TakesVotes;
     public override bool StandsAlone => true;
@@ -105,7 +105,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                         {
                             Fields = IsSitting
                                 ? SittingFields.Adapt(MeetingFields.OfConvening)
-                                : MeetingFields.OfInviting(this),
+                                : MeetingFields.ListForInviting(this),
                             Due = Convening.Due,
                             Act = new("Triệu tập", "Convene"),
                         },
@@ -113,8 +113,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             HoldPart with
             {
                 Fields = IsSitting
-                    ? [.. SittingFields.Adapt(MeetingFields.OfHolding(this)), .. SittingFields.Added]
-                    : MeetingFields.OfHolding(this),
+                    ? [.. SittingFields.Adapt(MeetingFields.ListForHolding(this)), .. SittingFields.Added]
+                    : MeetingFields.ListForHolding(this),
                 EventDate = MeetingFields.MeetingDate,
             },
         ];
@@ -197,14 +197,14 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>A meeting without a quorum has put nothing to the vote.</summary>
     internal override JsonElement Recorded(JsonElement data, Settled settled) =>
         settled.Outcome == NoMeeting
-            ? FormFields.Of(
+            ? FormFields.Build(
                 data.EnumerateObject()
                     .Where(typed => typed.Name is not (MeetingFields.Motions or MeetingFields.AllInFavour))
             )
             : data;
 
     internal override OfferedSheet? Offer(StepContext context) =>
-        IsConvened(context) ? MeetingOffer.Of(this, context) : null;
+        IsConvened(context) ? MeetingOffer.GetOrBuild(this, context) : null;
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
@@ -214,7 +214,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                 throw new RefusedException(HasVoted(voted));
             var calledOff = CallOff(context, data, chosen, errors);
             return calledOff is not null && IsSitting && chosen.Id == Postpone
-                ? SittingForm.WithTitle(calledOff, this, context, Value.At(data, MeetingFields.NewDate))
+                ? SittingForm.WithTitle(calledOff, this, context, Value.GetValue(data, MeetingFields.NewDate))
                 : calledOff;
         }
         var settled = IsConvened(context) ? Count(context, data, errors) : Invite(context, data, errors);
@@ -266,15 +266,15 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     internal DateOnly? PlannedDate(StepContext context)
     {
         if (context.Finished.LastOrDefault(part => part.Part == Convene) is { } invited)
-            return Value.At(invited.Data, MeetingFields.PlannedOn).Day;
+            return Value.GetValue(invited.Data, MeetingFields.PlannedOn).Day;
         if (context.Case.Visits.GetValueOrDefault(Id) is { Outcome: Postpone } postponement)
-            return Value.At(postponement.Data, MeetingFields.NewDate).Day;
-        return Convening?.Planned.Of(context.Values).Day;
+            return Value.GetValue(postponement.Data, MeetingFields.NewDate).Day;
+        return Convening?.Planned.Evaluate(context.Values).Day;
     }
 
     private Settled? Invite(StepContext context, JsonElement data, Errors errors)
     {
-        if (Value.At(data, MeetingFields.PlannedOn).Day is not { } day)
+        if (Value.GetValue(data, MeetingFields.PlannedOn).Day is not { } day)
         {
             errors.Add(MeetingFields.PlannedOn, new("Đồng chí ghi ngày họp.", "Enter the meeting date."));
             return null;
@@ -318,7 +318,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         }
         return Settled.Then(Hold, new($"Họp ngày {day.Print()}", $"Meeting on {day.Print()}")) with
         {
-            Record = MeetingPack.Of(this, context, day),
+            Record = MeetingPack.Build(this, context, day),
             Brings = IsInvitedElsewhere(data)
                 ? []
                 :
@@ -355,14 +355,14 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             };
 
     private static bool IsPast(StepContext context, JsonElement data) =>
-        Value.At(data, MeetingFields.NewDate).Day < context.Today;
+        Value.GetValue(data, MeetingFields.NewDate).Day < context.Today;
 
     /// <summary>A postponement may be entered after its new date. That date then follows the planned one.</summary>
     private bool IsBroughtIntoPast(StepContext context, JsonElement data, Errors errors)
     {
         if (!IsPast(context, data) || PlannedDate(context) is not { } planned)
             return false;
-        if (Value.At(data, MeetingFields.NewDate).Day > planned)
+        if (Value.GetValue(data, MeetingFields.NewDate).Day > planned)
             return false;
         errors.Add(
             MeetingFields.NewDate,
@@ -378,7 +378,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Refuses a day outside the case's period before anybody is invited, because the result would be refused for that day.</summary>
     private static bool IsOutOfPeriod(StepContext context, JsonElement data, string field, Text name, Errors errors)
     {
-        if (Value.At(data, field).Day is not { } day || context.Case.Occasion?.DateError(name, day) is not { } refusal)
+        if (Value.GetValue(data, field).Day is not { } day || context.Case.Occasion?.DateError(name, day) is not { } refusal)
             return false;
         errors.Add(field, refusal);
         return true;
@@ -386,7 +386,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>Checks whether the invitation went out by other means. Changes then go the same way, so that nobody is notified twice.</summary>
     private static bool IsInvitedElsewhere(JsonElement invitation) =>
-        Value.At(invitation, MeetingFields.InvitedElsewhere).YesNo == true;
+        Value.GetValue(invitation, MeetingFields.InvitedElsewhere).YesNo == true;
 
     /// <summary>Returns the day that was last announced to the invited people, and the data of the invitation.</summary>
     private (DateOnly Day, JsonElement Data)? LastInvitation(StepContext context)
@@ -394,11 +394,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var invited = context.Finished.LastOrDefault(part => part.Part == Convene)
             ?? context.Voided.LastOrDefault(part => part.Part == Convene);
         if (invited is not null)
-            return Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day ? (day, invited.Data) : null;
+            return Value.GetValue(invited.Data, MeetingFields.PlannedOn).Day is { } day ? (day, invited.Data) : null;
         return
             context.Visit(Id) is { Outcome: Postpone, Data: var postponement }
-            && !Value.At(postponement, MeetingFields.PlannedOn).IsEmpty
-            && Value.At(postponement, MeetingFields.NewDate).Day is { } moved
+            && !Value.GetValue(postponement, MeetingFields.PlannedOn).IsEmpty
+            && Value.GetValue(postponement, MeetingFields.NewDate).Day is { } moved
             ? (moved, postponement)
             : null;
     }
@@ -423,8 +423,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Adds a note to the attendance sentence when the meeting was too short.</summary>
     private Text WithLengthNote(StepContext context, JsonElement data, Text words)
     {
-        var typed = Value.At(data, MeetingFields.Length).Print();
-        var isCombined = Value.At(data, MeetingFields.Combined).YesNo == true;
+        var typed = Value.GetValue(data, MeetingFields.Length).Print();
+        var isCombined = Value.GetValue(data, MeetingFields.Combined).YesNo == true;
         var rule = isCombined ? MinutesCombined ?? Minutes : Minutes;
         if (rule is null || !int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var lasted))
             return words;
@@ -433,7 +433,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return words;
         return new(
             $"{words.Vi} Họp {lasted} phút, dưới {least} phút.",
-            $"{words.En} The meeting lasted {Plural.Of(lasted, "minute")}, below the minimum of {least}."
+            $"{words.En} The meeting lasted {Plural.Format(lasted, "minute")}, below the minimum of {least}."
         );
     }
 
@@ -456,9 +456,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         if (!errors.IsEmpty)
             return null;
         var sessions = Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record);
-        var record = MeetingRecord.Of(roll, count, motions, sessions);
+        var record = MeetingRecord.Build(roll, count, motions, sessions);
         if (MayBeUninvited)
-            record = MeetingRecord.WithAnnouncement(record, context, Value.At(data, MeetingFields.MeetingDate).Day);
+            record = MeetingRecord.WithAnnouncement(record, context, Value.GetValue(data, MeetingFields.MeetingDate).Day);
         return new Settled(
             count.IsValid ? Held : NoMeeting,
             count.IsValid ? WithNotes(context, data, roll, count) : count.Words

@@ -11,13 +11,13 @@ public static class MeetingDays
     {
         if (definition.HumanSteps.OfType<Meeting>().FirstOrDefault() is not { } meeting)
             return null;
-        return Value.At(InvitationOf(@case, meeting.Id), MeetingFields.PlannedOn).Day
+        return Value.GetValue(InvitationOf(@case, meeting.Id), MeetingFields.PlannedOn).Day
             ?? DayIn(meeting.Id, MeetingFields.NewDate)
             ?? DayIn(meeting.AgendaStep, MeetingFields.PlannedOn);
 
         DateOnly? DayIn(string? step, string field) =>
             step is not null && @case.Visits.GetValueOrDefault(step) is { } visit
-                ? Value.At(visit.Data, field).Day
+                ? Value.GetValue(visit.Data, field).Day
                 : null;
     }
 

@@ -20,7 +20,7 @@ internal static class MeetingDuties
     {
         foreach (var duty in Recusal.Duties)
         {
-            var holder = Value.At(data, duty).Whole;
+            var holder = Value.GetValue(data, duty).Whole;
             var row = roll.Rows.FirstOrDefault(row => row.Member.Person.Value == holder);
             if (row is { State: not RollStates.Present })
                 errors.Add(duty, Absent(row.Member.Name));
@@ -32,17 +32,17 @@ internal static class MeetingDuties
     {
         var form = JsonSerializer.SerializeToElement(example);
         var absent = Value
-            .At(form, MeetingFields.Roll)
+            .GetValue(form, MeetingFields.Roll)
             .Items.OfType<ObjectValue>()
             .Where(row => Value.TextAt(row.Json, MeetingFields.State) is not (null or RollStates.Present))
-            .Select(row => Value.At(row.Json, MeetingFields.Member).Whole)
+            .Select(row => Value.GetValue(row.Json, MeetingFields.Member).Whole)
             .ToHashSet();
         int? present = members
             .Where(member => !absent.Contains(member))
             .Select(member => (int?)member)
             .FirstOrDefault();
         foreach (var duty in Recusal.Duties.Where(duty => !shortForm.ContainsKey(duty)))
-            if (present is not null && Value.At(form, duty).Whole is { } holder && absent.Contains(holder))
+            if (present is not null && Value.GetValue(form, duty).Whole is { } holder && absent.Contains(holder))
                 example[duty] = present;
     }
 
@@ -50,9 +50,9 @@ internal static class MeetingDuties
     public static int[] MembersOn(JsonObject form) =>
         [
             .. Value
-                .At(JsonSerializer.SerializeToElement(form), MeetingFields.Roll)
+                .GetValue(JsonSerializer.SerializeToElement(form), MeetingFields.Roll)
                 .Items.OfType<ObjectValue>()
-                .Select(row => Value.At(row.Json, MeetingFields.Member).Whole)
+                .Select(row => Value.GetValue(row.Json, MeetingFields.Member).Whole)
                 .OfType<int>(),
         ];
 }

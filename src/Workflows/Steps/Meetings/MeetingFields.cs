@@ -83,7 +83,7 @@ public static class MeetingFields
         },
     ];
 
-    internal static ImmutableArray<Field> OfInviting(Meeting meeting)
+    internal static ImmutableArray<Field> ListForInviting(Meeting meeting)
     {
         if (!meeting.MayBeUninvited)
             return OfConvening;
@@ -94,7 +94,7 @@ public static class MeetingFields
         return OfConvening.SetItem(0, OfConvening[0] with { NotBefore = [], Help = help });
     }
 
-    internal static ImmutableArray<Field> OfHolding(Meeting meeting)
+    internal static ImmutableArray<Field> ListForHolding(Meeting meeting)
     {
         var cell = meeting.IsOfCell;
         var (entitled, members) =
@@ -121,7 +121,7 @@ public static class MeetingFields
                     // not required here: the members without a state are listed in one error above the roll
                     new(State, FieldType.Choice, new("Có mặt hay vắng", "Present or absent"))
                     {
-                        Options = [.. RollStates.All.Select(state => new FieldOption(state, RollStates.Of(state)))],
+                        Options = [.. RollStates.All.Select(state => new FieldOption(state, RollStates.Describe(state)))],
                     },
                     new(Reason, FieldType.Choice, new("Lý do vắng", "Reason"))
                     {
@@ -133,7 +133,7 @@ public static class MeetingFields
             },
             new(Rest, FieldType.Choice, new("Những người còn lại", "Everybody else"))
             {
-                Options = [new(RollStates.Present, RollStates.Of(RollStates.Present))],
+                Options = [new(RollStates.Present, RollStates.Describe(RollStates.Present))],
                 Help = new(
                     "Chọn “Có mặt” thì chỉ cần điểm danh người vắng",
                     "Choose “Present” to list only the absentees"
@@ -241,7 +241,7 @@ public static class MeetingFields
             .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
             .. meeting.MayBeUninvited ? (RecordPath[])[MeetingRecord.Announced] : [],
             .. meeting.IsOfCommittee ? [] : (RecordPath[])[ResumedMeeting.Path],
-            .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))),
+            .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.ForItem(motion.Id, motion.Label))),
             .. MeetingPack.PathsOf(meeting),
             .. meeting.IsSitting || meeting.TakesVotes ? (RecordPath[])[SittingFields.Agenda] : [],
         ];

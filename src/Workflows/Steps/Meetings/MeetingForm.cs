@@ -17,11 +17,11 @@ internal static class MeetingForm
         var before = EarlierInvitation(meeting, context);
         var prefill = new JsonObject();
         foreach (var field in MeetingFields.OfConvening.Where(field => field.Id != MeetingFields.PlannedOn))
-            if (Value.At(before, field.Id) is { IsEmpty: false } value)
+            if (Value.GetValue(before, field.Id) is { IsEmpty: false } value)
                 prefill[field.Id] = value.ToJson();
             else if (
                 field.Id is MeetingFields.Time or MeetingFields.Place or MeetingFields.InvitedElsewhere
-                && context.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
+                && context.Values.GetValue($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
             )
                 prefill[field.Id] = usual.ToJson();
         if (meeting.PlannedDate(context) is { } day && (day >= context.Today || context.By.Person is null))
@@ -68,11 +68,11 @@ internal static class MeetingForm
             prefill[MeetingFields.Place] = usualPlace.ToJson();
         if (context.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { } invited)
         {
-            if (Value.At(invited.Data, MeetingFields.Place) is { IsEmpty: false } place)
+            if (Value.GetValue(invited.Data, MeetingFields.Place) is { IsEmpty: false } place)
                 prefill[MeetingFields.Place] = place.ToJson();
             // the announced items count as discussed, unless the user unticks them
             var announced = Value
-                .At(invited.Data, MeetingFields.Agenda)
+                .GetValue(invited.Data, MeetingFields.Agenda)
                 .Print()
                 .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
             if (announced.Length > 0)
@@ -106,11 +106,11 @@ internal static class MeetingForm
                 var field in (string[])
                     [MeetingFields.Chair, MeetingFields.MinutesTaker, MeetingFields.Place, MeetingFields.MinutesKeptAt]
             )
-                if (Value.At(earlier, field) is { IsEmpty: false } value)
+                if (Value.GetValue(earlier, field) is { IsEmpty: false } value)
                     prefill[field] = value.ToJson();
         return prefill;
 
-        Value FromPreviousCase(string field) => context.Values.At($"previous.{meeting.Id}.{field}");
+        Value FromPreviousCase(string field) => context.Values.GetValue($"previous.{meeting.Id}.{field}");
     }
 
     /// <summary>Returns the leader of the body, then the deputies. It includes only those who belong to the body and are not away.</summary>
@@ -159,12 +159,12 @@ internal static class MeetingForm
             return;
         var states = absentees
             .EnumerateArray()
-            .DistinctBy(row => Value.At(row, MeetingFields.Member).Whole)
-            .ToDictionary(row => Value.At(row, MeetingFields.Member).Whole ?? 0);
+            .DistinctBy(row => Value.GetValue(row, MeetingFields.Member).Whole)
+            .ToDictionary(row => Value.GetValue(row, MeetingFields.Member).Whole ?? 0);
         prefill[MeetingFields.Roll] = new JsonArray([
             .. roll.OfType<JsonObject>()
                 .Select(row =>
-                    Value.At(JsonSerializer.SerializeToElement(row), MeetingFields.Member).Whole is { } member
+                    Value.GetValue(JsonSerializer.SerializeToElement(row), MeetingFields.Member).Whole is { } member
                     && states.TryGetValue(member, out var absence)
                         ? JsonNode.Parse(absence.GetRawText())
                         : new JsonObject
@@ -257,15 +257,15 @@ internal static class MeetingForm
     {
         var found = meeting.Rows is { } rows
             ? context
-                .Values.At($"{rows}.{MeetingFields.Member}")
+                .Values.GetValue($"{rows}.{MeetingFields.Member}")
                 .Items.Select(item => item.Number)
                 .OfType<decimal>()
                 .Distinct()
                 .Select(id => context.Facts.Member(new((int)id), context.On))
                 .OfType<MemberRecord>()
-                .Select(RollMember.Of)
+                .Select(RollMember.From)
             : context.Members(meeting.Body);
-        return [.. found.OrderBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)];
+        return [.. found.OrderBy(member => NameOrder.GetKey(member.Name), StringComparer.Ordinal)];
     }
 
     /// <summary>Reads the typed roll, checks it against the register of that day, and adds its errors.</summary>
@@ -293,7 +293,7 @@ internal static class MeetingForm
                 );
                 continue;
             }
-            var typedState = Value.At(row, MeetingFields.State);
+            var typedState = Value.GetValue(row, MeetingFields.State);
             var state = typedState.IsEmpty ? RollStates.KnownOf(member) : typedState.Print();
             if (state is null)
                 continue;
@@ -301,11 +301,11 @@ internal static class MeetingForm
                 Refuse(
                     $"{path}.{MeetingFields.State}",
                     new(
-                        $"Theo danh sách đảng viên, đồng chí {member.Name} không ghi được “{RollStates.Of(state).Vi}”.",
-                        $"According to the register, {member.Name} cannot be marked “{RollStates.Of(state).En}”."
+                        $"Theo danh sách đảng viên, đồng chí {member.Name} không ghi được “{RollStates.Describe(state).Vi}”.",
+                        $"According to the register, {member.Name} cannot be marked “{RollStates.Describe(state).En}”."
                     )
                 );
-            if (state == RollStates.Excused && Value.At(row, MeetingFields.Reason).IsEmpty)
+            if (state == RollStates.Excused && Value.GetValue(row, MeetingFields.Reason).IsEmpty)
                 Refuse(
                     $"{path}.{MeetingFields.Reason}",
                     new(
@@ -357,7 +357,7 @@ internal static class MeetingForm
             IsOfDelegates = meeting.IsOfDelegates(context),
             CameEarlier = ResumedMeeting.CameSoFar(meeting, context),
         };
-        return VoteBase.OfCell(who, members, context.On, attendance, context.Concerned);
+        return VoteBase.ForCell(who, members, context.On, attendance, context.Concerned);
     }
 
     /// <summary>Returns the smallest base that may meet.</summary>
@@ -438,7 +438,7 @@ internal static class MeetingForm
                 Number(MeetingFields.NoOpinion)
             );
 
-        int? Number(string field) => typed is { } row && Value.At(row, field).Number is { } number ? (int)number : null;
+        int? Number(string field) => typed is { } row && Value.GetValue(row, field).Number is { } number ? (int)number : null;
     }
 
     /// <summary>Returns the rows of a repeat that have a key, each with its index.</summary>
@@ -448,7 +448,7 @@ internal static class MeetingForm
         string key
     ) =>
         data.ItemsOf(repeat)
-            .Select((row, number) => (Key: KeyOf(Value.At(row, key)), row, number))
+            .Select((row, number) => (Key: KeyOf(Value.GetValue(row, key)), row, number))
             .Where(row => row.Key.Length > 0);
 
     // Print() would put thousands separators into a number
@@ -482,8 +482,8 @@ internal static class MeetingForm
     private static Dictionary<PersonId, int> MissedBefore(Meeting meeting, StepContext context)
     {
         var record = context.Visit(meeting.Id)?.Record is { } here
-            ? Value.At(here, MeetingRecord.Missed)
-            : context.Values.At($"previous.{meeting.Id}.{MeetingRecord.Missed}");
+            ? Value.GetValue(here, MeetingRecord.Missed)
+            : context.Values.GetValue($"previous.{meeting.Id}.{MeetingRecord.Missed}");
         return record is ObjectValue missed
             ? missed
                 .Json.EnumerateObject()

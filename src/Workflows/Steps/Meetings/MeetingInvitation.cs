@@ -19,9 +19,9 @@ internal static class MeetingInvitation
     public static MeetingCalled Convened(Meeting meeting, StepContext context, JsonElement data)
     {
         var before = MeetingForm.EarlierInvitation(meeting, context);
-        return Of(meeting, context, MeetingNews.Convened, Value.At(data, MeetingFields.PlannedOn).Day!.Value, data) with
+        return Build(meeting, context, MeetingNews.Convened, Value.GetValue(data, MeetingFields.PlannedOn).Day!.Value, data) with
         {
-            Changed = Value.At(before, MeetingFields.PlannedOn).IsEmpty ? null : Changes(before, data),
+            Changed = Value.GetValue(before, MeetingFields.PlannedOn).IsEmpty ? null : Changes(before, data),
             Reason = context.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Voided,
         };
     }
@@ -29,13 +29,13 @@ internal static class MeetingInvitation
     /// <summary>Returns the day on which the meeting was convened; null unless that was before the day that it named.</summary>
     public static DateOnly? SentAheadOn(StepContext context) =>
         context.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { At.Day: var sentOn } invited
-        && sentOn < Value.At(invited.Data, MeetingFields.PlannedOn).Day
+        && sentOn < Value.GetValue(invited.Data, MeetingFields.PlannedOn).Day
             ? sentOn
             : null;
 
     public static MeetingCalled? InForce(Meeting meeting, CaseState @case) =>
         @case.PartsOf(meeting.Id).LastOrDefault(part => part.Part == Meeting.Convene) is { } invited
-        && Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day
+        && Value.GetValue(invited.Data, MeetingFields.PlannedOn).Day is { } day
             ? WithDetails(new(meeting.Id, MeetingNews.Convened, day, To: []), invited.Data)
             : null;
 
@@ -47,12 +47,12 @@ internal static class MeetingInvitation
         DateOnly invitedFor,
         JsonElement invitation
     ) =>
-        Value.At(data, MeetingFields.NewDate).Day is { } day
-            ? Of(meeting, context, MeetingNews.Postponed, day, invitation) with
+        Value.GetValue(data, MeetingFields.NewDate).Day is { } day
+            ? Build(meeting, context, MeetingNews.Postponed, day, invitation) with
             {
                 Changed = DateChange(invitedFor, day),
             }
-            : Of(meeting, context, MeetingNews.CalledOff, invitedFor, invitation);
+            : Build(meeting, context, MeetingNews.CalledOff, invitedFor, invitation);
 
     /// <summary>Cancels the invitation of everybody who no longer belongs to the body.</summary>
     public static ImmutableArray<CaseEvent> CancelledForLeavers(Meeting meeting, StepContext context) =>
@@ -110,7 +110,7 @@ internal static class MeetingInvitation
         meeting.Convening is not null
         && (!context.Case.PartsOf(meeting.Id).IsEmpty || context.Visit(meeting.Id) is not null);
 
-    private static MeetingCalled Of(
+    private static MeetingCalled Build(
         Meeting meeting,
         StepContext context,
         MeetingNews news,
@@ -153,12 +153,12 @@ internal static class MeetingInvitation
     {
         var changed = MeetingFields
             .OfConvening.Where(field =>
-                Announced.Contains(field.Id) && Value.At(before, field.Id).Print() != Value.At(now, field.Id).Print()
+                Announced.Contains(field.Id) && Value.GetValue(before, field.Id).Print() != Value.GetValue(now, field.Id).Print()
             )
             .Select(field =>
                 field.Id == MeetingFields.Agenda
                     ? new("nội dung", "the agenda")
-                    : Change(field.Label, Value.At(before, field.Id), Value.At(now, field.Id))
+                    : Change(field.Label, Value.GetValue(before, field.Id), Value.GetValue(now, field.Id))
             )
             .ToArray();
         return changed.Length == 0
@@ -179,5 +179,5 @@ internal static class MeetingInvitation
             : new($"{name.Vi} {before.Print()} → {now.Print()}", $"{name.En} {before.Print()} → {now.Print()}");
 
     private static string? TextOf(JsonElement invitation, string field) =>
-        Value.At(invitation, field) is { IsEmpty: false } text ? text.Print() : null;
+        Value.GetValue(invitation, field) is { IsEmpty: false } text ? text.Print() : null;
 }

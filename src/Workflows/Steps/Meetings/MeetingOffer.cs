@@ -8,7 +8,7 @@ namespace Procedures.Steps;
 internal static class MeetingOffer
 {
     /// <summary>Returns who is on the roll and how each person counts, how many must be present, and the result so far.</summary>
-    public static OfferedSheet Of(Meeting meeting, StepContext context) =>
+    public static OfferedSheet GetOrBuild(Meeting meeting, StepContext context) =>
         StepContext.Try(() => Build(meeting, context), out var error) ?? new OfferedSheet { Trouble = error };
 
     private static OfferedSheet Build(Meeting meeting, StepContext context)
@@ -44,7 +44,7 @@ internal static class MeetingOffer
                             $"neededWith{more}",
                             new(
                                 $"Cần có mặt khi {more} đồng chí được miễn đến dự",
-                                $"Quorum if {Plural.Of(more, "exempt member attends", "exempt members attend")}"
+                                $"Quorum if {Plural.Format(more, "exempt member attends", "exempt members attend")}"
                             ),
                             Needed(baseIfAbsent.Size + more)
                         )),
@@ -58,7 +58,7 @@ internal static class MeetingOffer
                 ),
                 .. RollStates.Known.Select(state => new OfferedRows(
                     state,
-                    RollStates.Of(state),
+                    RollStates.Describe(state),
                     RowsOf(member => RollStates.KnownOf(member) == state)
                 )),
                 new(
@@ -110,6 +110,6 @@ internal static class MeetingOffer
         {
             { TemporaryHere: true } => new("sinh hoạt tạm thời", "temporary member"),
             { State: MemberStates.Probationary } => new("dự bị", "probationary"),
-            _ => RollStates.KnownOf(member) is { } state ? DayNames.InSentence(RollStates.Of(state)) : null,
+            _ => RollStates.KnownOf(member) is { } state ? DayNames.InSentence(RollStates.Describe(state)) : null,
         };
 }

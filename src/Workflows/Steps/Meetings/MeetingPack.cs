@@ -34,7 +34,7 @@ internal static class MeetingPack
 
     /// <summary>Returns the data to print; null if the meeting has no required motion.</summary>
     /// <param name="day">the planned day. The minutes count the members of that day, so the attendance list names them too</param>
-    public static JsonElement? Of(Meeting meeting, StepContext context, DateOnly day)
+    public static JsonElement? Build(Meeting meeting, StepContext context, DateOnly day)
     {
         if (!MustVote(meeting))
             return null;
@@ -57,7 +57,7 @@ internal static class MeetingPack
                             note = NoteOf(member),
                         }
                 ),
-                shares = NeededRow.Of(
+                shares = NeededRow.List(
                     context.Rule(meeting.Motions.First(motion => motion.Required).Threshold).Threshold.Threshold,
                     least,
                     most
@@ -73,6 +73,6 @@ internal static class MeetingPack
         {
             { TemporaryHere: true } => "sinh hoạt tạm thời, không bầu",
             { State: MemberStates.Probationary } => "dự bị, không bầu",
-            _ => RollStates.KnownOf(member) is { } state ? DayNames.InSentence(RollStates.Of(state)).Vi : null,
+            _ => RollStates.KnownOf(member) is { } state ? DayNames.InSentence(RollStates.Describe(state)).Vi : null,
         };
 }

@@ -50,9 +50,9 @@ internal static class MeetingRecord
     {
         var known = before is { } record
             ? Value
-                .At(record, Sessions)
+                .GetValue(record, Sessions)
                 .Items.OfType<ObjectValue>()
-                .ToDictionary(row => Value.At(row.Json, MeetingFields.Member).Whole ?? 0)
+                .ToDictionary(row => Value.GetValue(row.Json, MeetingFields.Member).Whole ?? 0)
             : [];
         return new([
             .. roll.Rows.Select(row => new JsonObject
@@ -65,18 +65,18 @@ internal static class MeetingRecord
 
         int Times(RollRow row, string column) =>
             known.TryGetValue(row.Member.Person.Value, out var previous)
-                ? Value.At(previous.Json, column).Whole ?? 0
+                ? Value.GetValue(previous.Json, column).Whole ?? 0
                 : 0;
     }
 
     /// <summary>Returns the part of the record that is kept when the next meeting does not take place.</summary>
     public static JsonElement? SessionsOnly(JsonElement? before) =>
-        before is { } record && Value.At(record, Sessions) is { IsEmpty: false } sessions
+        before is { } record && Value.GetValue(record, Sessions) is { IsEmpty: false } sessions
             ? JsonSerializer.SerializeToElement(new JsonObject { [Sessions] = sessions.ToJson() })
             : null;
 
     /// <param name="sessions">null for the meeting of a body, whose members' sessions are not counted</param>
-    public static JsonElement Of(
+    public static JsonElement Build(
         MeetingRoll roll,
         MeetingCount count,
         IEnumerable<(string Motion, MotionCount Count)> motions,

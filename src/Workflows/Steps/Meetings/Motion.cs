@@ -42,7 +42,7 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
                     $"{Label.En}: people came or left during the meeting, so enter the votes in favour."
                 )
             );
-        if (IsUnanimous(form) || !Value.At(RowIn(form)!.Value, MeetingFields.For).IsEmpty)
+        if (IsUnanimous(form) || !Value.GetValue(RowIn(form)!.Value, MeetingFields.For).IsEmpty)
             return null;
         return (PathIn(form), new($"{Label.Vi}: đề nghị ghi số tán thành.", $"{Label.En}: enter the votes in favour."));
     }
@@ -58,15 +58,15 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
     }
 
     private bool HasOwnCount(JsonElement form) =>
-        RowIn(form) is { } row && Counts.Any(count => !Value.At(row, count).IsEmpty);
+        RowIn(form) is { } row && Counts.Any(count => !Value.GetValue(row, count).IsEmpty);
 
     private bool IsUnanimous(JsonElement form) =>
-        !IsOwn && !HasOwnCount(form) && Value.At(form, MeetingFields.AllInFavour).YesNo == true;
+        !IsOwn && !HasOwnCount(form) && Value.GetValue(form, MeetingFields.AllInFavour).YesNo == true;
 
     /// <summary>Reads the motions that a meeting has worded itself. A row without words is no motion.</summary>
     internal static IEnumerable<Motion> OwnIn(JsonElement form, string threshold) =>
         from row in form.ItemsOf(MeetingFields.OwnMotions).Index()
-        let words = Value.At(row.Item, MeetingFields.Wording).Print().TrimEnd('.', ' ')
+        let words = Value.GetValue(row.Item, MeetingFields.Wording).Print().TrimEnd('.', ' ')
         where words.Length > 0
         select new Motion($"own-{row.Index + 1}", new(words), threshold, Required: false) { OwnRow = row.Index };
 
@@ -85,7 +85,7 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
     {
         if (OwnRow is { } own)
             return own;
-        var ids = form.ItemsOf(Repeat).Select(row => Value.At(row, MeetingFields.Motion).Print()).ToList();
+        var ids = form.ItemsOf(Repeat).Select(row => Value.GetValue(row, MeetingFields.Motion).Print()).ToList();
         return ids.Contains(Id) ? ids.IndexOf(Id) : null;
     }
 }

@@ -24,7 +24,7 @@ internal static class ResumedMeeting
 
     /// <summary>Returns who attended the sessions before a recorded one.</summary>
     public static ImmutableHashSet<PersonId> CameBefore(Visit? session) =>
-        session?.Record is { } record ? [.. ElectionForm.People(Value.At(record, CameEarlier))] : [];
+        session?.Record is { } record ? [.. ElectionForm.People(Value.GetValue(record, CameEarlier))] : [];
 
     /// <summary>Returns who attended the sessions before the one that is being entered; nobody if the meeting begins anew.</summary>
     public static ImmutableHashSet<PersonId> CameSoFar(Meeting meeting, StepContext context)
@@ -44,7 +44,7 @@ internal static class ResumedMeeting
             return [];
         var present = session
             .Data.ItemsOf(MeetingFields.Roll)
-            .Where(row => Value.At(row, MeetingFields.State).Print() == RollStates.Present)
+            .Where(row => Value.GetValue(row, MeetingFields.State).Print() == RollStates.Present)
             .Select(row => ElectionForm.Person(row, MeetingFields.Member))
             .OfType<PersonId>();
         var latecomers = elections

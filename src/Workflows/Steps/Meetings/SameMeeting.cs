@@ -24,7 +24,7 @@ public static class SameMeeting
 
     /// <summary>Nobody meets for a written vote, or for a meeting that was called off.</summary>
     internal static bool CameTogether(JsonElement form) =>
-        !Value.At(form, Chair).IsEmpty && Value.TextAt(form, Form) != WrittenOpinion;
+        !Value.GetValue(form, Chair).IsEmpty && Value.TextAt(form, Form) != WrittenOpinion;
 
     /// <summary>Returns the facts that both forms state, but differently.</summary>
     internal static string[] Differences(JsonElement first, JsonElement second)
@@ -33,8 +33,8 @@ public static class SameMeeting
 
         bool Differs(string field)
         {
-            var own = Comparable(Value.At(first, field));
-            var other = Comparable(Value.At(second, field));
+            var own = Comparable(Value.GetValue(first, field));
+            var other = Comparable(Value.GetValue(second, field));
             return own.Length > 0 && other.Length > 0 && !own.Equals(other, StringComparison.OrdinalIgnoreCase);
         }
     }

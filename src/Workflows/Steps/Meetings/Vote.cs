@@ -50,7 +50,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             }
             : field;
 
-    internal override ImmutableArray<Field> OwnFields => VoteSheetFields.Of(Body);
+    internal override ImmutableArray<Field> OwnFields => VoteSheetFields.Build(Body);
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override bool NeedsFacts => true;
@@ -115,7 +115,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         if (StepContext.Try(() => RequirementsOf(context), out _) is not { } vote)
             return [];
         var present =
-            Value.At(context.Typed, VoteSheetFields.Present).Number is { } known
+            Value.GetValue(context.Typed, VoteSheetFields.Present).Number is { } known
             && known >= Math.Max(vote.Needed, vote.QuorumNeeded)
             && known <= vote.Base.Size
                 ? (int)known
@@ -160,8 +160,8 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
                 new("needed", ResultPaths[1].Label, vote.Needed),
                 new("presentNeeded", ResultPaths[2].Label, vote.QuorumNeeded),
             ],
-            Rows = OfferedRows.Of(vote.Base),
-            Result = Value.At(context.Typed, VoteSheetFields.For).IsEmpty
+            Rows = OfferedRows.List(vote.Base),
+            Result = Value.GetValue(context.Typed, VoteSheetFields.For).IsEmpty
                 ? null
                 : StepContext.Try(() => Settle(context, Fill(context), new Errors([]))?.Words, out _),
         };
@@ -222,7 +222,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         var words = tooFew
             ? new Text(
                 $"Chi bộ có {@base.Size} đảng viên chính thức, cần ít nhất {minimum}: không đủ điều kiện họp.",
-                $"The cell has {Plural.Of(@base.Size, "full member")} and needs at least {minimum} to hold a meeting."
+                $"The cell has {Plural.Format(@base.Size, "full member")} and needs at least {minimum} to hold a meeting."
             )
             : new Text(result.Vi, result.En);
         var (organisation, body) = context.Seat(Body);
@@ -277,7 +277,7 @@ internal static class VoteKind
     )
     {
         Icon = "vote",
-        ToldAs = "vote",
+        ShortFormKey = "vote",
         Paths = [VoteSheetFields.DatePath, .. Vote.ResultPaths],
         IsHuman = true,
         Outcomes =

@@ -33,7 +33,7 @@ public static partial class VoteSheetFields
         for (var index = 1; index < chain.Length; index++)
         {
             var before = counts[index - 1];
-            if (Value.At(typed, chain[index]).IsEmpty && !counts.Skip(index).Any(later => later < before))
+            if (Value.GetValue(typed, chain[index]).IsEmpty && !counts.Skip(index).Any(later => later < before))
                 sheet[chain[index]] = counts[index] = before;
         }
     }
@@ -43,7 +43,7 @@ public static partial class VoteSheetFields
     {
         var typed = JsonSerializer.SerializeToElement(sheet);
         if (
-            Value.At(typed, Against).IsEmpty
+            Value.GetValue(typed, Against).IsEmpty
             && Number(typed, For) is { } inFavour
             && inFavour == Number(typed, Present)
         )
@@ -75,20 +75,20 @@ public static partial class VoteSheetFields
             _ => VoteForm.SecretBallot,
         };
 
-    private static int? Number(JsonElement data, string field) => Value.At(data, field).Whole;
+    private static int? Number(JsonElement data, string field) => Value.GetValue(data, field).Whole;
 
     /// <summary>Whom the chair takes out of the base, and why.</summary>
     internal static IEnumerable<(PersonId Person, string Reason)> ExcludedIn(JsonElement data) =>
         Value
-            .At(data, Excluded)
+            .GetValue(data, Excluded)
             .Items.OfType<ObjectValue>()
-            .Select(row => (Member: Value.At(row.Json, "member").Whole, Reason: Value.At(row.Json, "reason").Print()))
+            .Select(row => (Member: Value.GetValue(row.Json, "member").Whole, Reason: Value.GetValue(row.Json, "reason").Print()))
             .Where(row => row.Member is not null)
             .Select(row => (new PersonId(row.Member!.Value), row.Reason));
 
     /// <summary>What a sheet without a roll says of who came: it names only those who would not count otherwise.</summary>
     internal static Attendance AttendanceIn(JsonElement data) =>
-        Attendance.Of(
+        Attendance.From(
             data.ItemsOf(AlsoPresent).Select(row => GradedFields.PersonIn(row, MeetingFields.Member)).OfType<PersonId>()
         );
 
@@ -104,7 +104,7 @@ public static partial class VoteSheetFields
             return null;
         var absent = absentees.EnumerateArray().Select(row => GradedFields.PersonIn(row, MeetingFields.Member));
         var came = certain.Excluded.Select(member => member.Member).Except(absent.OfType<PersonId>());
-        return vote.Step.BaseOfOwnBallot(vote, Attendance.Of(came));
+        return vote.Step.BaseOfOwnBallot(vote, Attendance.From(came));
     }
 
     /// <summary>The rows of <see cref="AlsoPresent"/> that give this base; null: there are none.</summary>

@@ -75,20 +75,20 @@ public static partial class VoteSheetFields
             .Select(field =>
                 (
                     Field: field,
-                    Value: Value.At(sheet, field) is { IsEmpty: false } typed ? typed
-                    : found is { } record ? Value.At(record, field)
+                    Value: Value.GetValue(sheet, field) is { IsEmpty: false } typed ? typed
+                    : found is { } record ? Value.GetValue(record, field)
                     : Value.Empty
                 )
             )
             .Where(entry => !entry.Value.IsEmpty)
             .ToDictionary(entry => entry.Field, entry => entry.Value.ToJson());
-        if (Value.At(sheet, $"{Score}.sum") is { IsEmpty: false } points)
+        if (Value.GetValue(sheet, $"{Score}.sum") is { IsEmpty: false } points)
             meeting[Score] = points.ToJson();
-        if (Value.At(sheet, MeetingFields.Roll) is { IsEmpty: false } roll)
+        if (Value.GetValue(sheet, MeetingFields.Roll) is { IsEmpty: false } roll)
             meeting[MeetingFields.Roll] = new JsonArray([
                 .. roll
                     .Items.OfType<ObjectValue>()
-                    .Where(row => Value.At(row.Json, MeetingFields.State).Print() != RollStates.Present)
+                    .Where(row => Value.GetValue(row.Json, MeetingFields.State).Print() != RollStates.Present)
                     .Select(row => row.ToJson()),
             ]);
         return JsonSerializer.SerializeToElement(meeting, CaseJson.Options);
@@ -101,7 +101,7 @@ public static partial class VoteSheetFields
         "Nobody is eligible to vote on that date. Check the register and the meeting date."
     );
 
-    public static ImmutableArray<Field> Of(VotingBody body)
+    public static ImmutableArray<Field> Build(VotingBody body)
     {
         var entitled = body.IsCell ? "cell-officials" : "committee-members";
         var members = body.IsCell ? "cell-members" : null;

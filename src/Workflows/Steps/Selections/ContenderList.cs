@@ -72,14 +72,14 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
             ?
             [
                 .. context
-                    .StoredValues.At(rows)
+                    .StoredValues.GetValue(rows)
                     .Items.OfType<ObjectValue>()
-                    .Select(row => Value.At(row.Json, path[(rows.Length + 1)..])),
+                    .Select(row => Value.GetValue(row.Json, path[(rows.Length + 1)..])),
             ]
-            : context.StoredValues.At(path).Items;
+            : context.StoredValues.GetValue(path).Items;
 
     /// <summary>Returns a contender for each row that has a name.</summary>
-    public ImmutableArray<Contender> In(StepContext context)
+    public ImmutableArray<Contender> List(StepContext context)
     {
         var groups = GroupsIn(context);
         var named = Cells(context, Names).Index().Where(cell => !cell.Item.IsEmpty);
@@ -100,7 +100,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         var places =
             Places is PathTerm { Path: var path } && RowsOf(path) is not null && RowOf(context, group) is { } row
                 ? Cells(context, path).ElementAtOrDefault(row)
-                : Places.Of(context.StoredValues.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
+                : Places.Evaluate(context.StoredValues.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
         return Math.Max(0, places?.Whole ?? 0);
     }
 

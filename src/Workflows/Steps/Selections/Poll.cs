@@ -88,7 +88,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     {
         const int Ballots = 9;
         var first = Candidates
-            .In(context)
+            .List(context)
             .DistinctBy(contender => contender.Group.Id)
             .Select(contender => contender.Row)
             .ToHashSet();
@@ -133,8 +133,8 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
         if (
-            Value.At(data, PollFields.Summoned).Whole is not (> 0 and var summoned)
-            || Value.At(data, VoteSheetFields.Present).Whole is not { } present
+            Value.GetValue(data, PollFields.Summoned).Whole is not (> 0 and var summoned)
+            || Value.GetValue(data, VoteSheetFields.Present).Whole is not { } present
         )
             return null;
         if (!HasQuorum(context, data))
@@ -180,10 +180,10 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     private void CheckCounts(StepContext context, JsonElement data, Errors errors)
     {
         var members = MembersIn(context).Where(member => member is not null).ToArray();
-        var counted = Value.At(data, $"{PollFields.Counts}.{PollFields.Member}").Items.Select(cell => cell.Whole);
+        var counted = Value.GetValue(data, $"{PollFields.Counts}.{PollFields.Member}").Items.Select(cell => cell.Whole);
         if (
             !counted.SequenceEqual(members)
-            || Value.At(data, $"{PollFields.Counts}.{PollFields.Votes}").Items.Length != members.Length
+            || Value.GetValue(data, $"{PollFields.Counts}.{PollFields.Votes}").Items.Length != members.Length
         )
             errors.Add(
                 PollFields.Counts,
@@ -192,12 +192,12 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                     "Enter the votes for every candidate, in list order."
                 )
             );
-        if (members.Contains(Value.At(data, VoteSheetFields.SecondPerson).Whole))
+        if (members.Contains(Value.GetValue(data, VoteSheetFields.SecondPerson).Whole))
             errors.Add(
                 VoteSheetFields.SecondPerson,
                 new("Người có tên trên phiếu không xác nhận số phiếu.", "A candidate cannot confirm the count.")
             );
-        var valid = Value.At(data, VoteSheetFields.Valid).Whole;
+        var valid = Value.GetValue(data, VoteSheetFields.Valid).Whole;
         var sums = Counted(context, data).Select(group => group.Sum(contender => contender.Merit.First));
         foreach (var sum in sums.Where(sum => NamesOne && sum > valid))
             errors.Add(
@@ -205,14 +205,14 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 new(
                     $"Mỗi phiếu chỉ giới thiệu một người, nhưng cộng lại được {sum}, nhiều hơn {valid} phiếu hợp lệ.",
                     $"Each ballot names one person, but the votes add up to {sum}, more than the "
-                        + $"{Plural.Of(valid!.Value, "valid ballot")}."
+                        + $"{Plural.Format(valid!.Value, "valid ballot")}."
                 )
             );
     }
 
     private bool HasQuorum(StepContext context, JsonElement data) =>
-        Value.At(data, PollFields.Summoned).Whole is > 0 and var summoned
-        && Value.At(data, VoteSheetFields.Present).Whole
+        Value.GetValue(data, PollFields.Summoned).Whole is > 0 and var summoned
+        && Value.GetValue(data, VoteSheetFields.Present).Whole
             >= context.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
 
     private Shortlist[] Shortlists(StepContext context, JsonElement data) =>
@@ -227,8 +227,8 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         var reached = Reaching(Threshold);
         var halves = group.Where(contender => contender.Merit.First * 2 == BaseOf(context, data, Threshold)).ToArray();
         if (reached.Length == 0 && SettlesHalves && halves.Length == 2)
-            return Shortlist.Of(halves, Math.Min(1, places));
-        return Shortlist.Of(reached.Length == 0 && Fallback is not null ? Reaching(Fallback) : reached, places);
+            return Shortlist.Compute(halves, Math.Min(1, places));
+        return Shortlist.Compute(reached.Length == 0 && Fallback is not null ? Reaching(Fallback) : reached, places);
 
         Contender[] Reaching(string rule) =>
             [.. group.Where(contender => contender.Merit.First >= Needed(context, data, rule))];
@@ -237,18 +237,18 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     private IEnumerable<IGrouping<string, Contender>> Counted(StepContext context, JsonElement data)
     {
         var votes = Value
-            .At(data, PollFields.Counts)
+            .GetValue(data, PollFields.Counts)
             .Items.OfType<ObjectValue>()
-            .Select(row => Value.At(row.Json, PollFields.Votes).Whole ?? 0);
+            .Select(row => Value.GetValue(row.Json, PollFields.Votes).Whole ?? 0);
         return Candidates
-            .In(context)
+            .List(context)
             .Zip(votes, (contender, count) => contender with { Merit = (count, 0, 0) })
             .GroupBy(contender => contender.Group.Id);
     }
 
     private static int BaseOf(StepContext context, JsonElement data, string rule) =>
         Value
-            .At(
+            .GetValue(
                 data,
                 context.Rule(rule).Threshold.Base == WhoCounts.Present ? VoteSheetFields.Present : PollFields.Summoned
             )
@@ -288,7 +288,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         return
         [
             .. Candidates
-                .In(context)
+                .List(context)
                 .Select(contender => new JsonObject
                 {
                     [PollFields.Member] = members[contender.Row],

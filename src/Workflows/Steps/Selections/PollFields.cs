@@ -14,7 +14,7 @@ public static class PollFields
     /// <summary>Each is at most the one before it.</summary>
     internal static readonly ImmutableArray<string> Totals = [Summoned, Present, Issued, Collected, Valid];
 
-    private static readonly ImmutableArray<Field> OfVote = Of(new VotingBody(VotingBody.FullCommittee, null));
+    private static readonly ImmutableArray<Field> OfVote = Build(new VotingBody(VotingBody.FullCommittee, null));
 
     internal static readonly ImmutableArray<Field> All =
     [

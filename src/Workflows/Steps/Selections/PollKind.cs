@@ -36,7 +36,7 @@ internal static class PollKind
     {
         Icon = "user-check",
         IsHuman = true,
-        ToldAs = "poll",
+        ShortFormKey = "poll",
         Paths = [VoteSheetFields.DatePath, .. ResultPaths],
         Outcomes =
         [

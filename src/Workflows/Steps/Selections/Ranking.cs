@@ -97,11 +97,11 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         var winners = TieChoice.Winners(Shortlists(context, qualified), data, errors);
         if (!errors.IsEmpty)
             return null;
-        var candidates = Candidates.In(context).Length;
+        var candidates = Candidates.List(context).Length;
         // the sentence goes into lists and emails, so it names nobody
         var words = new Text(
             $"Xét {candidates} người: {qualified.Length} đủ điểm, {winners.Count} được chọn",
-            $"{Plural.Of(candidates, "candidate")}: {qualified.Length} qualified, {winners.Count} selected"
+            $"{Plural.Format(candidates, "candidate")}: {qualified.Length} qualified, {winners.Count} selected"
         );
         return new(winners.Count > 0 ? Poll.Passed : Poll.Nobody, words)
         {
@@ -163,7 +163,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     {
         var codes = Codes is null ? [] : ContenderList.Cells(context, Codes);
         return Candidates
-            .In(context)
+            .List(context)
             .Select(contender =>
                 codes.ElementAtOrDefault(contender.Row) is { IsEmpty: false } code
                     ? contender with
@@ -180,12 +180,12 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             :
             [
                 .. FromLastVisit(context, "droppedOut")
-                    .Union(Without.Of(context.StoredValues).Items.Select(code => code.Print())),
+                    .Union(Without.Evaluate(context.StoredValues).Items.Select(code => code.Print())),
             ];
 
     private IEnumerable<string> FromLastVisit(StepContext context, string path) =>
         context.Visit(Id) is { Lapsed: false, Record: { } record }
-            ? Value.At(record, path).Items.Select(code => code.Print())
+            ? Value.GetValue(record, path).Items.Select(code => code.Print())
             : [];
 
     /// <summary>When somebody has dropped out, the others keep their places: a settled tie is not opened again.</summary>
@@ -198,7 +198,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         {
             var places = Candidates.PlacesOf(context, group.Key);
             var keeping = group.Where(contender => placed.Contains(contender.Code)).Take(places).ToArray();
-            var others = Shortlist.Of(group.Except(keeping), places - keeping.Length);
+            var others = Shortlist.Compute(group.Except(keeping), places - keeping.Length);
             return others with { Certain = [.. keeping, .. others.Certain] };
         }
     }

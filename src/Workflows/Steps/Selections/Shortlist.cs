@@ -18,7 +18,7 @@ internal sealed record Contender(int Row, string Name, FieldOption Group)
 /// <param name="Tied">the tied contenders, when there are more of them than places left</param>
 internal sealed record Shortlist(ImmutableArray<Contender> Certain, ImmutableArray<Contender> Tied, int PlacesLeft)
 {
-    public static Shortlist Of(IEnumerable<Contender> qualified, int places)
+    public static Shortlist Compute(IEnumerable<Contender> qualified, int places)
     {
         ImmutableArray<Contender> best = [.. qualified.OrderByDescending(contender => contender.Merit)];
         if (best.Length <= places)

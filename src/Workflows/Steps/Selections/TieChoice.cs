@@ -56,7 +56,7 @@ internal static class TieChoice
     /// <summary>Who gets a place, the best of each group first.</summary>
     public static List<Contender> Winners(IEnumerable<Shortlist> lists, JsonElement data, Errors errors)
     {
-        var ticked = Value.At(data, Chosen).Items.Select(item => item.Print()).ToHashSet();
+        var ticked = Value.GetValue(data, Chosen).Items.Select(item => item.Print()).ToHashSet();
         var winners = new List<Contender>();
         foreach (var list in lists)
         {

@@ -19,16 +19,16 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
         foreach (var field in SittingFields.OfAllItems)
             form.Remove(field);
         foreach (var field in (string[])[MeetingDate, Place, MinutesKeptAt, GradedFields.Tellers])
-            form[field] = Value.At(context.Typed, field).ToJson();
+            form[field] = Value.GetValue(context.Typed, field).ToJson();
 
         var inRoom = roll.PresentAt(number, isBefore);
         foreach (var duty in Recusal.Duties)
             form[duty] = HolderOf(duty, inRoom, errors)?.Value;
         // nothing was said about a stand-in's signature
         if (HolderOf(SecondPerson, inRoom, new([])) == GradedFields.PersonIn(context.Typed, SecondPerson))
-            form[PaperConfirmation.Id] = Value.At(context.Typed, PaperConfirmation.Id).ToJson();
+            form[PaperConfirmation.Id] = Value.GetValue(context.Typed, PaperConfirmation.Id).ToJson();
 
-        var @base = context.Step.BaseOfOwnBallot(context, Attendance.Of(inRoom));
+        var @base = context.Step.BaseOfOwnBallot(context, Attendance.From(inRoom));
         if (AlsoPresentRows(@base) is { } alsoPresent)
             form[AlsoPresent] = alsoPresent;
         form[Present] = @base.Counted.Count(member => inRoom.Contains(member.Member));

@@ -14,7 +14,7 @@ internal static class SittingForm
         var agenda = new Sitting(context.Case, meeting).AgendaForm;
         var invitation = context.Finished.LastOrDefault()?.Data ?? MeetingForm.EarlierInvitation(meeting, context);
         foreach (var field in (string[])[MeetingFields.Time, MeetingFields.Place, MeetingFields.Agenda])
-            if (Value.At(invitation, field).IsEmpty && Value.At(agenda, field) is { IsEmpty: false } planned)
+            if (Value.GetValue(invitation, field).IsEmpty && Value.GetValue(agenda, field) is { IsEmpty: false } planned)
                 ofMeeting[field] = planned.ToJson();
 
         if (ofMeeting.ContainsKey(MeetingFields.Roll))
@@ -26,14 +26,14 @@ internal static class SittingForm
     private static int? LikelyMinutesTaker(JsonObject ofMeeting, PersonId? entering)
     {
         var form = JsonSerializer.SerializeToElement(ofMeeting);
-        var chair = Value.At(form, MeetingFields.Chair).Whole;
+        var chair = Value.GetValue(form, MeetingFields.Chair).Whole;
         if (entering?.Value != chair || entering is null)
             return entering?.Value;
         return Value
-            .At(form, MeetingFields.Roll)
+            .GetValue(form, MeetingFields.Roll)
             .Items.OfType<ObjectValue>()
             .Where(row => Value.TextAt(row.Json, MeetingFields.State) is null)
-            .Select(row => Value.At(row.Json, MeetingFields.Member).Whole)
+            .Select(row => Value.GetValue(row.Json, MeetingFields.Member).Whole)
             .FirstOrDefault(member => member != chair, chair);
     }
 
@@ -92,7 +92,7 @@ internal static class SittingForm
             Record = record,
             Words =
                 sitting.Step.IsSitting && visit.Outcome == Meeting.Held
-                    ? Summary(Value.At(record, "present").Whole, Value.At(record, "summoned").Whole, results)
+                    ? Summary(Value.GetValue(record, "present").Whole, Value.GetValue(record, "summoned").Whole, results)
                     : visit.Words,
             Items = corrected,
             IsFollowUp = true,
@@ -102,7 +102,7 @@ internal static class SittingForm
     /// <summary>Adds the items to what the invitation or the result records, and names the case by body and day.</summary>
     public static Settled WithAgenda(Settled settled, Meeting meeting, StepContext context, JsonElement data)
     {
-        var day = Value.At(data, settled.Next is null ? MeetingFields.MeetingDate : MeetingFields.PlannedOn);
+        var day = Value.GetValue(data, settled.Next is null ? MeetingFields.MeetingDate : MeetingFields.PlannedOn);
         return WithItems(WithTitle(settled, meeting, context, day), context);
     }
 

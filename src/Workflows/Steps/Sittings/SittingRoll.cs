@@ -28,7 +28,7 @@ internal sealed class SittingRoll(JsonElement form)
                     new Change(
                         MemberIn(row),
                         Value.TextAt(row, SittingFields.Now) == SittingFields.Came,
-                        Value.At(row, SittingFields.Before).Whole ?? 0,
+                        Value.GetValue(row, SittingFields.Before).Whole ?? 0,
                         index
                     )
             )
@@ -86,7 +86,7 @@ internal sealed class SittingRoll(JsonElement form)
             if (change.Before > items + 1)
                 errors.Add(
                     $"{path}.{SittingFields.Before}",
-                    new($"Chương trình chỉ có {items} mục.", $"The agenda has only {Plural.Of(items!.Value, "item")}.")
+                    new($"Chương trình chỉ có {items} mục.", $"The agenda has only {Plural.Format(items!.Value, "item")}.")
                 );
             if (Apply(change, present))
                 continue;
@@ -111,7 +111,7 @@ internal sealed class SittingRoll(JsonElement form)
         change.Came ? present.Add(change.Member) : present.Remove(change.Member);
 
     private IEnumerable<JsonElement> Rows(string field) =>
-        Value.At(form, field).Items.OfType<ObjectValue>().Select(row => row.Json);
+        Value.GetValue(form, field).Items.OfType<ObjectValue>().Select(row => row.Json);
 
     private static PersonId MemberIn(JsonElement row) => GradedFields.PersonIn(row, MeetingFields.Member) ?? default;
 }

@@ -22,7 +22,7 @@ public sealed record CandidateList(
 
     public int? SurplusMost => Most - Seats;
 
-    public static CandidateList Of(ListSheet sheet, ListRules rules, Electorate electorate)
+    public static CandidateList From(ListSheet sheet, ListRules rules, Electorate electorate)
     {
         var rejected = ImmutableArray.CreateBuilder<TurnedAway>();
         var contenders = new List<(Candidate Who, int Supporters)>();
@@ -56,10 +56,10 @@ public sealed record CandidateList(
                     name => $"{name} was removed by the meeting because the list was too long."
                 )
             );
-        var all = InOrder(contenders.Select(contender => contender.Who));
+        var all = Sort(contenders.Select(contender => contender.Who));
         var list = new CandidateList(
             sheet.Seats,
-            names is { } kept ? InOrder(kept) : all,
+            names is { } kept ? Sort(kept) : all,
             rejected.ToImmutable(),
             most,
             all,
@@ -76,8 +76,8 @@ public sealed record CandidateList(
         };
     }
 
-    private static ImmutableArray<Candidate> InOrder(IEnumerable<Candidate> names) =>
-        [.. names.OrderBy(who => Organisations.NameOrder.Of(who.Name), StringComparer.Ordinal)];
+    private static ImmutableArray<Candidate> Sort(IEnumerable<Candidate> names) =>
+        [.. names.OrderBy(who => Organisations.NameOrder.GetKey(who.Name), StringComparer.Ordinal)];
 
     private static bool MayStand(PersonId person, Electorate electorate, ImmutableArray<TurnedAway>.Builder rejected)
     {
@@ -154,28 +154,28 @@ public sealed record CandidateList(
     private IEnumerable<VoteProblem> LengthProblems(ListRules rules)
     {
         if (Seats < Math.Max(1, rules.SeatsMin ?? 1) || Seats > rules.SeatsMax)
-            yield return VoteProblem.Of(
+            yield return VoteProblem.Create(
                 "seats",
                 $"Được bầu từ {rules.SeatsMin ?? 1} đến {rules.SeatsMax ?? Seats} người; đồng chí đang ghi {Seats}.",
                 $"The number of seats must be between {rules.SeatsMin ?? 1} and {rules.SeatsMax ?? Seats}. You entered {Seats}."
             );
         else if (Names.Length > Most)
-            yield return VoteProblem.Of(
+            yield return VoteProblem.Create(
                 "keep",
                 $"Danh sách có {Names.Length} người, nhiều nhất được {Most}; đồng chí chọn người giữ lại.",
                 $"There are {Names.Length} candidates, but the maximum is {Most}. Choose who to keep."
             );
         else if (rules.SurplusRequired && Surplus < 1)
-            yield return VoteProblem.Of(
+            yield return VoteProblem.Create(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; phải có số dư, đồng chí giới thiệu thêm.",
-                $"The list has {Plural.Of(Names.Length, "candidate")} for {Plural.Of(Seats, "seat")}. Add more, as there must be more candidates than seats."
+                $"The list has {Plural.Format(Names.Length, "candidate")} for {Plural.Format(Seats, "seat")}. Add more, as there must be more candidates than seats."
             );
         else if (Surplus < 0)
-            yield return VoteProblem.Of(
+            yield return VoteProblem.Create(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; đồng chí giới thiệu thêm.",
-                $"The list has {Plural.Of(Names.Length, "candidate")} for {Plural.Of(Seats, "seat")}. Add more candidates."
+                $"The list has {Plural.Format(Names.Length, "candidate")} for {Plural.Format(Seats, "seat")}. Add more candidates."
             );
     }
 
@@ -186,13 +186,13 @@ public sealed record CandidateList(
         var sum = (long)sheet.For + sheet.Against;
         var needed = rules.Motion.VotesNeeded(electorate.Base);
         if (sum > electorate.Present)
-            yield return VoteProblem.Of(
+            yield return VoteProblem.Create(
                 "listFor",
                 $"Đồng ý và không đồng ý danh sách cộng lại {sum}, nhưng chỉ có {electorate.Present} người có mặt được biểu quyết.",
-                $"The votes on the list add up to {sum}, but only {Plural.Of(electorate.Present, "eligible voter is", "eligible voters are")} present."
+                $"The votes on the list add up to {sum}, but only {Plural.Format(electorate.Present, "eligible voter is", "eligible voters are")} present."
             );
         else if (sheet.For < needed)
-            yield return VoteProblem.Of(
+            yield return VoteProblem.Create(
                 "listFor",
                 $"Danh sách được {sheet.For}/{electorate.Base} người đồng ý, cần {needed}; đồng chí trình lại danh sách khác.",
                 $"The list received {sheet.For} of {electorate.Base} votes, but needs {needed}. Put another list to the meeting."

@@ -6,7 +6,7 @@ namespace Procedures.Votes.Elections;
 public static class ElectionWords
 {
     /// <summary>"Trúng cử 3/3: Nguyễn Văn An 16, Rơ Châm Bình 14, Trần Thị Cúc 11 (cần 9/17 phiếu, trên 1/2 đảng viên được tính – 190-QĐ/TW ngày 10-10-2024, điều 30)".</summary>
-    public static Text Of(ElectionCourse election, RuleValue threshold)
+    public static Text Describe(ElectionCourse election, RuleValue threshold)
     {
         var elected = election.Elected;
         var head = $"{elected.Length}/{election.Seats}";
@@ -22,7 +22,7 @@ public static class ElectionWords
         );
     }
 
-    public static Text Of(RoundKind kind) =>
+    public static Text Describe(RoundKind kind) =>
         kind switch
         {
             RoundKind.First => new("Bầu lần đầu", "First ballot"),
@@ -32,7 +32,7 @@ public static class ElectionWords
 
     /// <summary>A round in the minutes of the meeting, which are in Vietnamese: "Nguyễn Văn An 16, Rơ Châm Bình 8; cần 9/17 phiếu; trúng cử: Nguyễn Văn An".</summary>
     /// <param name="nameOf">writes a candidate's name; null: as it is</param>
-    public static string Of(HeldRound held, Func<PersonId, string, string>? nameOf = null)
+    public static string Describe(HeldRound held, Func<PersonId, string, string>? nameOf = null)
     {
         if (held.Result is not { } result)
             return $"đã hủy ({held.Void})";
@@ -89,13 +89,13 @@ public static class ElectionWords
             if (election.Stage == ElectionStage.Asks)
                 return new(
                     $"{tiedNames} lại cùng {votes} phiếu: đại hội chọn bầu tiếp hay dừng",
-                    $"{tiedNames} are tied again on {Plural.Of(votes, "vote")}: the meeting must decide "
+                    $"{tiedNames} are tied again on {Plural.Format(votes, "vote")}: the meeting must decide "
                         + "whether to vote again or stop"
                 );
             return new(
                 $"{tiedNames} cùng {votes} phiếu: bầu lại riêng giữa những người này, lấy {tie.Seats} người",
-                $"{tiedNames} are tied on {Plural.Of(votes, "vote")}: a run-off is needed for "
-                    + $"{Plural.Of(tie.Seats, "seat")}"
+                $"{tiedNames} are tied on {Plural.Format(votes, "vote")}: a run-off is needed for "
+                    + $"{Plural.Format(tie.Seats, "seat")}"
             );
         }
         if (election.Open == 0 || election.Rounds.IsEmpty || election.Rounds[^1].Void is not null)
@@ -103,9 +103,9 @@ public static class ElectionWords
         return election.Stage == ElectionStage.Incomplete && election.Elected.IsEmpty
             ? new(
                 $"Đã bầu {election.Held} lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định",
-                $"Nobody has enough votes after {Plural.Of(election.Held, "round")}. Stop the election and "
+                $"Nobody has enough votes after {Plural.Format(election.Held, "round")}. Stop the election and "
                     + "ask the level above to make an appointment"
             )
-            : new($"Còn khuyết {election.Open}", $"{Plural.Of(election.Open, "seat")} unfilled");
+            : new($"Còn khuyết {election.Open}", $"{Plural.Format(election.Open, "seat")} unfilled");
     }
 }

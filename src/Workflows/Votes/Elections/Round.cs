@@ -51,26 +51,26 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
         var problems = ImmutableArray.CreateBuilder<VoteProblem>();
         if (count.Issued > count.Present)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "issued",
                     $"Phát ra {count.Issued} phiếu nhưng chỉ {count.Present} đồng chí có mặt được bầu. Đồng chí kiểm tra lại.",
-                    $"{Plural.Of(count.Issued, "ballot")} issued, but only {Plural.Of(count.Present, "eligible voter")} present. Check the numbers."
+                    $"{Plural.Format(count.Issued, "ballot")} issued, but only {Plural.Format(count.Present, "eligible voter")} present. Check the numbers."
                 )
             );
         if (count.Collected > count.Issued)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "collected",
                     $"Thu về {count.Collected} phiếu, phát ra {count.Issued}; đếm lại, vẫn thừa thì hủy lần bầu này.",
-                    $"{Plural.Of(count.Collected, "ballot")} collected, but only {count.Issued} issued. Count again, and void the round if there are still too many."
+                    $"{Plural.Format(count.Collected, "ballot")} collected, but only {count.Issued} issued. Count again, and void the round if there are still too many."
                 )
             );
         if (count.Valid > count.Collected)
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "valid",
                     $"Hợp lệ {count.Valid} phiếu, nhiều hơn {count.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
-                    $"{Plural.Of(count.Valid, "valid ballot")}, but only {count.Collected} collected. Count the valid ballots again."
+                    $"{Plural.Format(count.Valid, "valid ballot")}, but only {count.Collected} collected. Count the valid ballots again."
                 )
             );
         for (var i = 0; i < count.Names.Length; i++)
@@ -81,7 +81,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
         var most = (long)count.Valid * Seats;
         if (problems.Count == 0 && HasSurplus && (sum < count.Valid || sum > most))
             problems.Add(
-                VoteProblem.Of(
+                VoteProblem.Create(
                     "counts",
                     $"Cộng các tên được {sum}, phải từ {count.Valid} đến {most}.",
                     $"The votes add up to {sum}, but the total must be between {count.Valid} and {most}."
@@ -96,13 +96,13 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
         if (name.For < 0 || name.Against < 0)
             return VoteProblem.Negative(path + ".for");
         if (name.For > valid)
-            return VoteProblem.Of(
+            return VoteProblem.Create(
                 path + ".for",
                 $"{who} được {name.For} phiếu, nhiều nhất là {valid}.",
-                $"{who} has {Plural.Of(name.For, "vote")}, but the maximum is {valid}."
+                $"{who} has {Plural.Format(name.For, "vote")}, but the maximum is {valid}."
             );
         return !HasSurplus && name.For + (long)(name.Against ?? 0) > valid
-            ? VoteProblem.Of(
+            ? VoteProblem.Create(
                 path + ".against",
                 $"{who}: đồng ý {name.For} và không đồng ý {name.Against} là {name.For + name.Against}, nhiều nhất là {valid}.",
                 $"{who}: {name.For} for and {name.Against} against add up to {name.For + name.Against}, but the maximum is {valid}."

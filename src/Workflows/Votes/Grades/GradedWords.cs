@@ -5,7 +5,7 @@ public static class GradedWords
 {
     /// <param name="called">the word for a result: "xếp loại"; null: only the grade is named</param>
     /// <param name="one">the word for one grade: "hình thức"; null: "mức"</param>
-    public static Text Of(GradedResult result, int needed, int @base, Text? called, Text? one = null)
+    public static Text Describe(GradedResult result, int needed, int @base, Text? called, Text? one = null)
     {
         var noun = one ?? new("mức", "grade");
         var added = one is null

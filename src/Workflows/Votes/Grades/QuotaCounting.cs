@@ -51,7 +51,7 @@ public sealed record QuotaGroup(
     public Text Words(Text grade, Text lower) =>
         new(
             $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {grade.Vi.LowerFirst()} ({Base} {Noun} từ {lower.Vi} trở lên)",
-            $"Group {Name}: {Count} of {Plural.Of(Allowed, "place")} used for “{grade.En}” ({Base} rated "
+            $"Group {Name}: {Count} of {Plural.Format(Allowed, "place")} used for “{grade.En}” ({Base} rated "
                 + $"“{lower.En}” or better)"
         );
 
@@ -69,7 +69,7 @@ public sealed record QuotaGroup(
             )
         : new(
             $"{Tied.Length} {Noun} bằng nhau ở {Places} chỉ tiêu cuối của nhóm {Name}; cấp ủy biểu quyết chọn.",
-            $"{Tied.Length} are tied for {Plural.Of(Places, "remaining place")} in group {Name}. The "
+            $"{Tied.Length} are tied for {Plural.Format(Places, "remaining place")} in group {Name}. The "
                 + "committee must vote to decide."
         );
 }
@@ -124,7 +124,7 @@ public static class QuotaCounting
             {
                 var group = joined.SelectMany(at => all[names[at]]).ToArray();
                 var counted = group.Count(row => grades.IndexOf(row.Grade) is >= 0 and var at && at <= lower);
-                return Of(
+                return CountGroup(
                     string.Join(" và ", joined.Select(at => names[at])),
                     counted,
                     cap.Allowed(counted),
@@ -137,7 +137,7 @@ public static class QuotaCounting
             });
     }
 
-    private static QuotaGroup Of(
+    private static QuotaGroup CountGroup(
         string name,
         int @base,
         int allowed,

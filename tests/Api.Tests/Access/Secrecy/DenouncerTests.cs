@@ -100,7 +100,7 @@ public sealed class DenouncerTests
         )
             JsonSerializer
                 .Serialize(
-                    await host.Get<ContentQueries>().OfAsync(As(host, person), @case.Id, Language.Vietnamese),
+                    await host.Get<ContentQueries>().FindAsync(As(host, person), @case.Id, Language.Vietnamese),
                     CaseJson.Options
                 )
                 .Contains("Vọng Nguyệt", StringComparison.Ordinal)
@@ -108,7 +108,7 @@ public sealed class DenouncerTests
     }
 
     private static Viewer As(TimersHost host, PersonId person) =>
-        Viewer.Of("", person, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
+        Viewer.Create("", person, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
 
     private static async Task<CaseState> DoAsync(
         TimersHost host,

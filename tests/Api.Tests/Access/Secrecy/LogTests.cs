@@ -136,7 +136,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
         await OpenCaseAsync();
         var officer = await Host.AsAsync("chuyenvien.tinh");
         var person = new PersonId(await AccessAttempts.PersonAsync(Host, "chuyenvien.tinh"));
-        var reader = Viewer.Of("", person, "", "", Get<ReferenceDataCache>().Current.Directory, new(2026, 1, 5));
+        var reader = Viewer.Create("", person, "", "", Get<ReferenceDataCache>().Current.Directory, new(2026, 1, 5));
         // the demo has fewer than 500 members
         await Get<MemberReads>().RecordAsync(reader, Enumerable.Range(10_000, 498));
 

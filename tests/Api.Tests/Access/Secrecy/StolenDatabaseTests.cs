@@ -253,7 +253,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         var database = services.GetRequiredService<IDatabase>();
         var now = services.GetRequiredService<CaseClock>().Now;
         var facts = new FactLoader(queries => database.ReadAsync(default, queries), now);
-        var sanctions = await services.GetRequiredService<SanctionStore>().OfPersonAsync(subject.Id);
+        var sanctions = await services.GetRequiredService<SanctionStore>().ListForPersonAsync(subject.Id);
         sanctions
             .Any(noted => Sanctions.GradeOf(noted.Record) != "")
             .ShouldBe(@case is { IsClosed: true, Procedure: Discipline });
@@ -264,7 +264,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         );
         blocksEdits.ShouldBe(!@case.IsClosed);
 
-        var key = SubjectKeys.Of(@case.Subject, Services.GetRequiredService<SettingStore>().SubjectKey);
+        var key = SubjectKeys.Create(@case.Subject, Services.GetRequiredService<SettingStore>().SubjectKey);
         var isKeptSingle = await database.AnyAsync(StepStatements.ReadingOpenSubject(@case.Procedure, key));
         isKeptSingle.ShouldBe(@case is { IsClosed: false, Procedure: Leaving });
         var inOtherProcedure = new Statement("select 1 from open_subjects where subject_key = $1:bytes");

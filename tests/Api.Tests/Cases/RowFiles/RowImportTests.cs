@@ -64,7 +64,7 @@ public sealed class RowImportTests
 
         var filled = Carried with { Value = JsonSerializer.SerializeToElement(imported!.Rows) };
         LastRowFile
-            .Of(filled)!
+            .Find(filled)!
             .ReplacedIn(filled)
             .Select(cell => $"{cell.Row}: {cell.Before} → {cell.After}")
             .ShouldBe(["2: 6 → 7"]);

@@ -227,7 +227,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             .Items()
             .Select(row => row.Text("name"))
             .ToArray();
-        names.ShouldBe(names.OrderBy(NameOrder.Of, StringComparer.Ordinal));
+        names.ShouldBe(names.OrderBy(NameOrder.GetKey, StringComparer.Ordinal));
 
         var suspended = await FindAsync(AnInstallation.Suspended);
         (await secretary.GetAsync($"/api/cases/{suspended}").JsonAsync()).Text("state").ShouldBe("suspended");

@@ -83,7 +83,7 @@ public sealed class FlowchartTests(AHost host)
     public void Nothing_overlaps_or_is_cut_and_no_arrow_crosses_a_card_or_a_chip(int width, string unfolded)
     {
         foreach (var definition in ForEveryReader)
-            DiagramFaults.Of(Flowchart.Of(definition, Context).Draw(width, new(unfolded))).ShouldBeEmpty(definition.Id);
+            DiagramFaults.Of(Flowchart.Build(definition, Context).Draw(width, new(unfolded))).ShouldBeEmpty(definition.Id);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class FlowchartTests(AHost host)
     {
         foreach (var definition in ForEveryReader)
         {
-            var view = Flowchart.Of(definition, Context).ToView();
+            var view = Flowchart.Build(definition, Context).ToView();
             view.Nodes.Select(node => node.Id).ShouldBe(definition.Nodes.Keys, ignoreOrder: true);
             view.Lines.Select(line => new Line(line.From, line.Port, line.To)).ShouldBe(definition.Lines);
             view.Lines.Where(line => line.Points.Count < 2).ShouldBeEmpty();
@@ -107,9 +107,9 @@ public sealed class FlowchartTests(AHost host)
     public void No_chip_names_or_counts_a_secret_step()
     {
         var secret = Admission["political-review"];
-        var outside = Flowchart.Of(Admission.ForOutsiders(), Context);
+        var outside = Flowchart.Build(Admission.ForOutsiders(), Context);
         outside.Draw(Flowchart.Wide, Unfolding.All).Chips.ShouldNotContain(chip => chip.Target == secret.Id);
-        ChipUnderResults(Flowchart.Of(Admission, Context)).ShouldBe("↳ 2 lối khác");
+        ChipUnderResults(Flowchart.Build(Admission, Context)).ShouldBe("↳ 2 lối khác");
         ChipUnderResults(outside).ShouldStartWith("↩ Chưa rõ");
 
         static string ChipUnderResults(Flowchart chart)
@@ -139,14 +139,14 @@ public sealed class FlowchartTests(AHost host)
     [Fact]
     public void A_folded_parallel_branch_shows_where_it_goes_on()
     {
-        var chips = Flowchart.Of(Admission, Context).Draw(Flowchart.Wide, Unfolding.None).Chips;
+        var chips = Flowchart.Build(Admission, Context).Draw(Flowchart.Wide, Unfolding.None).Chips;
         chips.Select(chip => chip.Text).ShouldContain("↳ Đã đủ ý kiến: Hồ sơ đã đủ (11)");
     }
 
     [Fact]
     public void Every_chip_leads_to_a_diagram_that_shows_its_target()
     {
-        var chart = Flowchart.Of(Admission, Context);
+        var chart = Flowchart.Build(Admission, Context);
         var unfolding = new Unfolding("13-nonsense");
         var chips = chart.Draw(Flowchart.Wide, unfolding).Chips;
         chips.Single(chip => chip.Text == "− Thu gọn").Unfolding.ShouldBe(Unfolding.None);

@@ -154,7 +154,7 @@ public sealed class ShippedVersionTests : IAsyncDisposable
 
     private async Task SaveAsync(string? description, bool publish)
     {
-        var latest = (await Versions.OfAsync(Procedure))[0];
+        var latest = (await Versions.ListAsync(Procedure))[0];
         var workflow = JsonNode.Parse((await Versions.JsonAsync(latest.Id))!)!;
         workflow["description"] = description ?? (string?)workflow["description"];
         var draft = await Versions.SaveAsync(new(Procedure, latest.Id, null, latest.Name, Write, Author, "Quản trị"));
@@ -173,7 +173,7 @@ public sealed class ShippedVersionTests : IAsyncDisposable
 
     private async Task<string[]> ListAsync() =>
         [
-            .. (await Versions.OfAsync(Procedure)).Select(version =>
+            .. (await Versions.ListAsync(Procedure)).Select(version =>
                 $"{version.Version} {version.State} from {version.Origin}"
             ),
         ];

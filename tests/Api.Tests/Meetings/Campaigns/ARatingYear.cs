@@ -94,7 +94,7 @@ internal sealed class ARatingYear(TimersHost host, CaseId id)
         var post = TimersHost.Demo.Positions.First(position =>
             position.Role == role && position.Organisation == organisation
         );
-        return Viewer.Of(
+        return Viewer.Create(
             "",
             post.Person,
             "",

@@ -313,7 +313,7 @@ public abstract class AdoptionTests : IAsyncLifetime
     {
         var item = (await host.StateAsync(campaign)).WorkItems.Values.Single();
         var viewer = host.ViewerOf(ByExample.ActorOf(item));
-        var preview = await host.Get<CampaignPreview>().OfAsync(viewer, new(campaign, item.Id), Language.Vietnamese);
+        var preview = await host.Get<CampaignPreview>().PreviewAsync(viewer, new(campaign, item.Id), Language.Vietnamese);
         return preview.ShouldNotBeNull();
     }
 
@@ -337,7 +337,7 @@ public abstract class AdoptionTests : IAsyncLifetime
     {
         var campaigns = host.Get<CampaignStore>();
         var total = new Tally(host.Clock.Today);
-        var stored = (await campaigns.OfAsync(campaign)).Single();
+        var stored = (await campaigns.ListForCaseAsync(campaign)).Single();
         foreach (var tally in (await campaigns.TalliesAsync(stored, host.Clock.Today, opens: 0)).Values)
             total.Add(tally);
         return total;

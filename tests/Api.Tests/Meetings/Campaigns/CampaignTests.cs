@@ -112,7 +112,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
 
         var key = new WorkItemKey(campaign.Id, (await campaign.StateAsync()).WorkItems.Keys.Single());
         var preview = (
-            await host.Get<CampaignPreview>().OfAsync(campaign.Province, key, Language.Vietnamese)
+            await host.Get<CampaignPreview>().PreviewAsync(campaign.Province, key, Language.Vietnamese)
         ).ShouldNotBeNull();
         (preview.ToOpen, preview.Units.Sum(unit => unit.Count), preview.Trouble).ShouldBe(
             (ACampaign.Cells - ACampaign.TooSmallCells - 1, ACampaign.Cells - ACampaign.TooSmallCells - 1, null)
@@ -162,7 +162,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         string TextIn(Language language)
         {
             var words = host.Get<ReferenceDataCache>().Current.Words(MailKinds.CampaignWeek, today, language);
-            return CampaignContent.Of(queued, "An", words, host.Get<MailLinks>(), language).ToPlainText();
+            return CampaignContent.Compose(queued, "An", words, host.Get<MailLinks>(), language).ToPlainText();
         }
     }
 

@@ -145,7 +145,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             "Hoãn, không hợp lệ",
             "Bị trả lại",
         ];
-        BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBe(columns);
+        BoardColumn.List(board, Language.Vietnamese).Select(column => column.Name).ShouldBe(columns);
 
         // this host lacks what the exports of other lists need
         var export = ActivatorUtilities.CreateInstance<BoardExport>(host.Get<IServiceProvider>());

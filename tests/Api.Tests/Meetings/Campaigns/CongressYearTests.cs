@@ -258,7 +258,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             new { ground = "not-eligible" },
             "not-held"
         );
-        var proposed = (await host.Get<ScopeProposals>().OfAsync(year.Campaign.Id, "congresses"))
+        var proposed = (await host.Get<ScopeProposals>().ProposeAsync(year.Campaign.Id, "congresses"))
             .ShouldNotBeNull()
             .EnumerateArray()
             .Single();
@@ -285,7 +285,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         };
         (await host.Runner.RunAsync(id, merged)).ShouldBeOfType<RunResult.Done>();
         (await host.StateAsync(id)).Outcome.ShouldBe("not-held");
-        (await host.Get<ScopeProposals>().OfAsync(year.Campaign.Id, "congresses"))
+        (await host.Get<ScopeProposals>().ProposeAsync(year.Campaign.Id, "congresses"))
             .ShouldNotBeNull()
             .EnumerateArray()
             .Single()
@@ -351,7 +351,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             .Visits["elect-committee"]
             .Record!.Value.GetProperty("elected")
             .EnumerateArray()
-            .Count(member => Value.At(member, "sex").Print() == "Nữ");
+            .Count(member => Value.GetValue(member, "sex").Print() == "Nữ");
 
     /// <summary>Secretary, deputy and committee of the main cell.</summary>
     private static string[] LeadersOf(ReferenceData register, TimersHost host) =>

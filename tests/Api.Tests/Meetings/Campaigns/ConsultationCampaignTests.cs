@@ -123,11 +123,11 @@ public sealed class ConsultationCampaignTests
         consultation.WorkItems.Values.Single().Step.ShouldBe("summary");
         var summary = consultation.Visits["ask"].Record!.Value;
         (
-            Value.At(summary, "answered").Whole,
-            Value.At(summary, "silent").Whole,
-            Value.At(summary, "count.agree").Whole
+            Value.GetValue(summary, "answered").Whole,
+            Value.GetValue(summary, "silent").Whole,
+            Value.GetValue(summary, "count.agree").Whole
         ).ShouldBe((2, 1, 1));
-        Value.At(summary, "answers.text").Items.Select(text => text.Print()).ShouldBe(["Bỏ điều 3", "Bỏ điều 3"]);
+        Value.GetValue(summary, "answers.text").Items.Select(text => text.Print()).ShouldBe(["Bỏ điều 3", "Bỏ điều 3"]);
 
         await DoAsync(
             host,

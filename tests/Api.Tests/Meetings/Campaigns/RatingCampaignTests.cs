@@ -33,7 +33,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
             .ShouldBe([(RatingProcedures.Member, true), (RatingProcedures.Organisation, false)]);
         (board.Total.Scope, board.Total.Open).ShouldBe((members.Length, members.Length));
         board.Milestones.Select(milestone => milestone.Id).ShouldBe(["papers", "cells", "sent", "members"]);
-        BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBeUnique();
+        BoardColumn.List(board, Language.Vietnamese).Select(column => column.Name).ShouldBeUnique();
         board.Units.Sum(unit => unit.Beside.Single().Scope).ShouldBe(organisations.Length);
         var organisationBoard = await year.BoardAsync(RatingProcedures.Organisation);
         (organisationBoard.Total.Scope, organisationBoard.Total.Excluded).ShouldBe((organisations.Length, 0));
@@ -85,7 +85,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
 
         var figures = new RatingFigures(new RatingStore(host.Get<IStore>()), host.Get<ViewContexts>());
         var counted = (
-            await figures.OfAsync(year.Province, new RatingQuery(2026), RatingFigures.ByUnit, Language.Vietnamese)
+            await figures.CountAsync(year.Province, new RatingQuery(2026), RatingFigures.ByUnit, Language.Vietnamese)
         ).ShouldNotBeNull();
         counted.Total.Rated.ShouldBe(11);
         counted
@@ -94,7 +94,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
             .ShouldBe([("excellent", 2, "18,18 %"), ("good", 9, "81,81 %")]);
         var lists = new RatingLists(new RatingStore(host.Get<IStore>()), figures, host.Get<ViewContexts>());
         (
-            await lists.OfAsync(
+            await lists.FindAsync(
                 year.Province,
                 new RatingQuery(2026, Unit: DemoProvince.MainCell.Value),
                 "excellent",

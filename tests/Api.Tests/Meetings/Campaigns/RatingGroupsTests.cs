@@ -76,11 +76,11 @@ public sealed class RatingGroupsTests
         ]);
 
         var officer = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
-        var viewer = Viewer.Of("", officer.Person!.Value, "", officer.Name, directory, today);
+        var viewer = Viewer.Create("", officer.Person!.Value, "", officer.Name, directory, today);
         var figures = new RatingFigures(new RatingStore(store), host.Get<ViewContexts>());
         async Task<string> QuotaTextAsync() =>
             (
-                await figures.OfAsync(
+                await figures.CountAsync(
                     viewer,
                     new RatingQuery(2026, Unit: DemoProvince.Commune.Value),
                     RatingFigures.ByUnit,

@@ -22,7 +22,7 @@ internal sealed class ASheet
         (this.host, this.viewer, this.key, this.view) = (host, viewer, key, view);
 
     public IReadOnlyList<BulkCompletionRowView> Rows => view.Rows;
-    private SheetForm Form => SheetForm.OfDraft(view, JsonSerializer.SerializeToElement(typed));
+    private SheetForm Form => SheetForm.FromDraft(view, JsonSerializer.SerializeToElement(typed));
 
     public static async Task<ASheet> ReadAsync(TimersHost host, Viewer viewer, SheetKey key)
     {

@@ -84,7 +84,7 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
             .Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
 
         Viewer As(Actor actor) =>
-            Viewer.Of(
+            Viewer.Create(
                 "",
                 actor.Person!.Value,
                 "",
@@ -104,7 +104,7 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
             var host = vacant
                 ? await HostAsync(WithoutOfficer, nameof(WithoutOfficer))
                 : await HostAsync(WithLeaders, nameof(WithLeaders));
-            var head = Viewer.Of(
+            var head = Viewer.Create(
                 "",
                 TimersHost.As(Roles.OrganisationHead, DemoProvince.Commune).Person!.Value,
                 "",

@@ -309,7 +309,7 @@ public abstract class QuotaListTests : IAsyncDisposable
     }
 
     private Viewer As(string role) =>
-        Viewer.Of(
+        Viewer.Create(
             "",
             TimersHost.As(role, DemoProvince.Commune).Person!.Value,
             "",

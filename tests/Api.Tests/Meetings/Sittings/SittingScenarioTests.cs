@@ -456,7 +456,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         await ShouldCountAsync(vote, outcome, @base: 9, present: answers, @for: agree);
         (await RecordOfVoteAsync()).ShouldBe(alone);
         var history = (await Office.ReadAsync(vote.Case)).Entries;
-        WrittenVoteRequest.In(history, int.MaxValue).Values.ShouldBe([new(SentOn: April(28), Asked: 9)]);
+        WrittenVoteRequest.ListByStep(history, int.MaxValue).Values.ShouldBe([new(SentOn: April(28), Asked: 9)]);
         await Office.ShouldVerifyAsync();
 
         // the answers are entries of the case, so the vote has a later number

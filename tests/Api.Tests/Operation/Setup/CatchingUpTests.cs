@@ -82,7 +82,7 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
         var host = await FirstMorningAsync("2027-06-25");
         // this member's probation ended on 16-2-2027
         var row = (await host.CasesAsync("recognition")).Single(row => row.SubjectPerson == new PersonId(14));
-        var viewer = Viewer.Of(
+        var viewer = Viewer.Create(
             SampleRegister.Administrator,
             SampleRegister.AdministratorId,
             SampleRegister.Administrator,
@@ -94,7 +94,7 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
         var @case = await host.StateAsync(row.Id);
         var statutory = @case.Deadlines.Values.Single(deadline => deadline.Statutory);
         var context = host.Get<ViewContexts>().Context(viewer, Language.Vietnamese);
-        var shown = DeadlineViews.Of(statutory, @case, host.Get<DefinitionStore>().Latest("recognition")!, context);
+        var shown = DeadlineViews.Build(statutory, @case, host.Get<DefinitionStore>().Latest("recognition")!, context);
 
         statutory.Start.ShouldBe(new DateOnly(2027, 2, 16));
         statutory.Due.ShouldBe(statutory.OriginalDue);

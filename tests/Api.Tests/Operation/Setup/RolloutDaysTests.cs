@@ -62,7 +62,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
             FromNextPeriod = false,
             RestOff = true,
         };
-        var (preview, _) = await Previews(host).OfAsync(change, Language.English);
+        var (preview, _) = await Previews(host).PreviewAsync(change, Language.English);
         var counted = preview!.Starts!.Opens.Sum(opening => opening.Cases);
         counted.ShouldBeGreaterThan(0);
 
@@ -72,7 +72,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
         (await host.MoveToAsync("2026-01-07T05:59")).Opened.ShouldBe(0);
         (await host.MoveToAsync("2026-01-07T06:00")).Opened.ShouldBe(counted);
         (await LateAsync(host)).ShouldBeEmpty();
-        var (off, _) = await Previews(host).OfAsync(InCommune("meetings", RolloutStates.Off), Language.English);
+        var (off, _) = await Previews(host).PreviewAsync(InCommune("meetings", RolloutStates.Off), Language.English);
         off!.Stops!.Running.ShouldBe(counted);
     }
 
@@ -119,7 +119,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
     private static async Task<TimersHost> NewInstallationAsync(string? postgres = null)
     {
         var host = await TimersHost.StartAsync(postgres: postgres, join: true);
-        await host.Get<BulkRegister>().WriteAsync(DemoRegister.Of(new DemoMode(On: true)));
+        await host.Get<BulkRegister>().WriteAsync(DemoRegister.Build(new DemoMode(On: true)));
         return host;
     }
 
@@ -133,7 +133,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
     private static async Task ChangeAsync(TimersHost host, RolloutChange change)
     {
         var administrator = host.ViewerOf(TimersHost.As(Roles.Administrator, DemoProvince.Province));
-        (await Create<RolloutCommands>(host).ChangeAsync(ActingUser.Of(administrator), change)).ShouldBeNull();
+        (await Create<RolloutCommands>(host).ChangeAsync(ActingUser.From(administrator), change)).ShouldBeNull();
     }
 
     private static Task<IReadOnlyList<OverdueItem>> LateAsync(TimersHost host) =>

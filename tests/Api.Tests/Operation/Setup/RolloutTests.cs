@@ -89,11 +89,11 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
     public async Task A_campaign_of_the_province_reaches_only_the_units_that_use_its_group()
     {
         await SendAsync(new { cells = new[] { new { group = "membership" } }, to = "off" }).JsonAsync();
-        Reference.InUse.At("screening-campaign", DemoProvince.Province, Today).ShouldBeFalse();
+        Reference.InUse.IsInUse("screening-campaign", DemoProvince.Province, Today).ShouldBeFalse();
 
         await SwitchAsync("on", OtherCommune, "membership");
 
-        Reference.InUse.At("screening-campaign", DemoProvince.Province, Today).ShouldBeTrue();
+        Reference.InUse.IsInUse("screening-campaign", DemoProvince.Province, Today).ShouldBeTrue();
         (await UnitsReachedAsync("screening-campaign")).ShouldBe([OtherCommune]);
     }
 
@@ -104,8 +104,8 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
 
         await SwitchAsync("off", Commune, "tasks");
 
-        Reference.InUse.At(inner, DemoProvince.MainCell, Today).ShouldBeFalse();
-        Reference.InUse.At(inner, DemoProvince.CellOfEight, Today).ShouldBeTrue();
+        Reference.InUse.IsInUse(inner, DemoProvince.MainCell, Today).ShouldBeFalse();
+        Reference.InUse.IsInUse(inner, DemoProvince.CellOfEight, Today).ShouldBeTrue();
     }
 
     [Fact]
@@ -156,14 +156,14 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
             .Select(name => name.GetString())
             .ShouldContain("Bổ nhiệm lại");
         await SendAsync(change).JsonAsync();
-        Reference.InUse.At("reappointment", DemoProvince.MainCell, Today).ShouldBeFalse();
+        Reference.InUse.IsInUse("reappointment", DemoProvince.MainCell, Today).ShouldBeFalse();
 
         var page = await PageAsync(host.UserWith(Roles.Administrator), "/administration/rollout/groups/cadres");
         page.Type("procedure", "reappointment");
         page.Type("number", "12-QĐ/TU");
         page.Type("date", "02/01/2026");
         await page.PressAsync(page.Find("form button.main")!);
-        Reference.InUse.At("reappointment", DemoProvince.MainCell, Today).ShouldBeTrue();
+        Reference.InUse.IsInUse("reappointment", DemoProvince.MainCell, Today).ShouldBeTrue();
 
         await SendAsync(new { cells = AllGroups.Select(group => new { group }), to = "off" }).JsonAsync();
         (await host.Factory.Services.GetRequiredService<TwoPersonRule>().IsInForceAsync()).ShouldBeTrue();
@@ -182,12 +182,12 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
         page.Type("day", "01/03/2026");
         await page.PressAsync(page.Find("[name=seen]")!);
         page.TextOf("[name=seen]").ShouldNotBeNull().ShouldStartWith("Bật từ 01/03/2026 cho 1 đơn vị");
-        Reference.InUse.At("transfer", DemoProvince.MainCell, Today).ShouldBeTrue();
+        Reference.InUse.IsInUse("transfer", DemoProvince.MainCell, Today).ShouldBeTrue();
 
         await page.PressAsync(page.Find("[name=seen]")!);
         page.TextOf(".switch.from").ShouldNotBeNull().ShouldEndWith("Từ 01/03/2026");
-        Reference.InUse.At("transfer", DemoProvince.MainCell, new(2026, 2, 28)).ShouldBeFalse();
-        Reference.InUse.At("transfer", DemoProvince.MainCell, new(2026, 3, 1)).ShouldBeTrue();
+        Reference.InUse.IsInUse("transfer", DemoProvince.MainCell, new(2026, 2, 28)).ShouldBeFalse();
+        Reference.InUse.IsInUse("transfer", DemoProvince.MainCell, new(2026, 3, 1)).ShouldBeTrue();
     }
 
     [Theory]

@@ -43,7 +43,7 @@ public sealed class StaffingTests : IAsyncLifetime
         await administrator.SendAsync(
             ($"name-{Province}-committee-secretary", NameOf(30)),
             ($"email-{Province}-committee-secretary", "bithu@example.org"),
-            ($"name-{Province}-inspection-head", Folded.Of(NameOf(31))),
+            ($"name-{Province}-inspection-head", Folded.Fold(NameOf(31))),
             ("from", "5/10/2025")
         );
         var provincialSecretary = await EnterAsync(administrator, 30);

@@ -56,7 +56,7 @@ public class ConnectedHost : AHost, IAsyncLifetime
         await secretary
             .CompleteAsync(item, new() { ["topic"] = "Sổ họp", ["phone"] = "0900000001" }, "done")
             .JsonAsync();
-        var messages = await Get<WebhookOutbox>().OfCaseAsync(new(Guid.Parse(opened.Text("id"))));
+        var messages = await Get<WebhookOutbox>().ListForCaseAsync(new(Guid.Parse(opened.Text("id"))));
         return (messages[0].Id, messages[1].Id);
     }
 
@@ -81,7 +81,7 @@ public class ConnectedHost : AHost, IAsyncLifetime
     public async Task<Webhook> SendAsync(WebhookId id)
     {
         await Get<WebhookSender>().SendDueAsync();
-        return (await Get<WebhookOutbox>().OfCaseAsync(id.Case)).Single(message => message.Id == id);
+        return (await Get<WebhookOutbox>().ListForCaseAsync(id.Case)).Single(message => message.Id == id);
     }
 
     public Task RunSqlAsync(string sql) => Get<IDatabase>().WriteAsync([new Statement(sql).With()]);

@@ -27,7 +27,7 @@ public sealed class DensePdfTests
         };
         var before = GC.GetAllocatedBytesForCurrentThread();
 
-        var words = PdfWords.Of(file).Words;
+        var words = PdfWords.Read(file).Words;
 
         var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
         allocated.ShouldBeLessThan(MostAllocated);
@@ -39,7 +39,7 @@ public sealed class DensePdfTests
     {
         var file = new PdfUpdate(Paper).AddPageOf("/Next Do", Shown(Times(4_000, "word ")));
 
-        PdfWords.Of(file).Words.Count(word => word.Text == "word").ShouldBe(4_000);
+        PdfWords.Read(file).Words.Count(word => word.Text == "word").ShouldBe(4_000);
     }
 
     private static string Shown(string text) => $"BT /F 1 Tf 9 400 Td ({text}) Tj ET";

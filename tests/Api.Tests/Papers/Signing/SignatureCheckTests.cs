@@ -183,7 +183,7 @@ public sealed class SignatureCheckTests
         var changed = new PdfUpdate(new PdfUpdate(first).ReplaceContent()).Sign(Cms.By(Signer));
 
         SignedPdf.CheckForeign(numbered, Trusting(), Now).Holders.Count.ShouldBe(2);
-        PdfWords.Of(numbered).Words.Where(word => word.IsCovered).Select(word => word.Text).ShouldBe(["8", "giờ"]);
+        PdfWords.Read(numbered).Words.Where(word => word.IsCovered).Select(word => word.Text).ShouldBe(["8", "giờ"]);
         SignedPdf.CheckForeign(changed, Trusting(), Now).Fault.ShouldBe(SignatureFault.ContentChanged);
     }
 
@@ -192,7 +192,7 @@ public sealed class SignatureCheckTests
     {
         var signed = Signed(Cms.By(Signer, Cms.StampOf(StampService, Now)));
         var file = new PdfUpdate(signed).WithValidationData(Authority.List()).Write();
-        var gap = SignedRange.In(file).Single();
+        var gap = SignedRange.Read(file).Single();
         var random = new Random(55);
 
         foreach (var place in Enumerable.Range(0, 120).Select(turn => PlaceFor(turn % 3)))
@@ -267,7 +267,7 @@ public sealed class SignatureCheckTests
         new PdfUpdate(Original).Sign(sign, subFilter);
 
     private static TrustedAuthorities Trusting(params byte[][] lists) =>
-        new([Authority.Root, Authority.Intermediate], [.. lists.SelectMany(RevocationList.In)]);
+        new([Authority.Root, Authority.Intermediate], [.. lists.SelectMany(RevocationList.Read)]);
 
     private static SignatureVerdict Check(byte[] file, params byte[][] lists) =>
         SignedPdf.Check(file, Original, [], Trusting(lists), Now);

@@ -69,7 +69,7 @@ public sealed class TextComparisonTests
         var draft = Draft.Replace("<ol>", $"{table}<ol>", StringComparison.Ordinal);
         var changed = draft.Replace("viên 77", "viên 71", StringComparison.Ordinal);
 
-        var words = PdfWords.Of(PdfUpdate.PdfOf(draft)).Words;
+        var words = PdfWords.Read(PdfUpdate.PdfOf(draft)).Words;
 
         words.Count(word => word.Text == "TT").ShouldBeGreaterThan(1);
         new TextComparison(draft).With(words).ShouldBeEmpty();
@@ -105,7 +105,7 @@ public sealed class TextComparisonTests
 
         var differences =
             from printed in papers.Zip(pdfs)
-            from passage in new TextComparison(printed.First.Html).With(PdfWords.Of(printed.Second).Words)
+            from passage in new TextComparison(printed.First.Html).With(PdfWords.Read(printed.Second).Words)
             select $"{printed.First.Template}: {passage}";
         differences.ShouldBeEmpty();
 

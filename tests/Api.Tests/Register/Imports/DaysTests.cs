@@ -51,7 +51,7 @@ public sealed class DaysTests
     [InlineData("không rõ", null)]
     [InlineData("12/5/96/4", null)]
     public void A_date_is_read_as_people_write_it(string text, string? expected) =>
-        (DateParser.Of(text, Today) is { } days ? string.Join(' ', days) : null).ShouldBe(expected);
+        (DateParser.Parse(text, Today) is { } days ? string.Join(' ', days) : null).ShouldBe(expected);
 
     [Fact]
     public void A_date_is_read_the_same_in_eight_formats()
@@ -75,7 +75,7 @@ public sealed class DaysTests
                 (after, form) =>
                 {
                     var day = new DateOnly(1900, 1, 1).AddDays(after);
-                    return DateParser.Of(
+                    return DateParser.Parse(
                             day.ToDateTime(default).ToString(forms[form], CultureInfo.InvariantCulture),
                             Today
                         )
@@ -93,7 +93,7 @@ public sealed class DaysTests
         Check.One(
             Seeded.WithMaxTest(1_000),
             Prop.ForAll(Gen.Choose(0, Characters.Length - 1).ArrayOf().ToArbitrary(), letters =>
-                DateParser.Of(string.Concat(letters.Select(at => Characters[at])), Today) is not { } days
+                DateParser.Parse(string.Concat(letters.Select(at => Characters[at])), Today) is not { } days
                 || days.All(day => day.First.Year is >= 1900 and <= 2100)
             )
         );

@@ -72,7 +72,7 @@ public sealed class Installation : IAsyncDisposable
     public Viewer ViewerOf(string userName)
     {
         var account = Get<AccountStore>().FindAsync(userName).GetAwaiter().GetResult()!;
-        return Viewer.Of(
+        return Viewer.Create(
             account.UserName,
             account.Person,
             account.UserName,

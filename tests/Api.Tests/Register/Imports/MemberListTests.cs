@@ -60,7 +60,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
     {
         await using var office = await installations.WithMembersAsync();
         var member = (await office.MembersAsync()).Values.First();
-        var wanted = member with { Details = DetailValues.Of([new("own:Tổ đảng", "Tổ Hai"), new("phone", "0900")]) };
+        var wanted = member with { Details = DetailValues.From([new("own:Tổ đảng", "Tổ Hai"), new("phone", "0900")]) };
         await office
             .Get<RegisterCommands>()
             .DoAsync(office.Administrator, new EditMember(member, wanted, null, Reason: "Bổ sung"));

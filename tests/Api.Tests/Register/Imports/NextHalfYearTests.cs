@@ -134,7 +134,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         (
             await office
                 .Get<UserCommands>()
-                .DoAsync(ActingUser.Of(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, ImportDate))
+                .DoAsync(ActingUser.From(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, ImportDate))
         ).Refusal.ShouldBeNull();
         await office.Get<ImportCommands>().UndoAsync(office.Administrator, import.Number);
         var undone = (await office.ViewAsync(import.Number)).Outcome!;
@@ -247,7 +247,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         await office
             .Get<UserCommands>()
             .DoAsync(
-                ActingUser.Of(office.Administrator),
+                ActingUser.From(office.Administrator),
                 new GivePost(deputy.Id, Roles.CellDeputy, deputy.Cell, Samples.Today)
             );
         await office.MoveToAsync(ImportDate);

@@ -87,7 +87,7 @@ public sealed class TitleTests
         {
             var cell = CellText.Clean(string.Concat(random.GetItems(pieces, random.Next(12))));
 
-            PartyTitle.In(cell).ShouldAllBe(title => title.Key.Length > 0 && cell.Contains(title.Words), cell);
+            PartyTitle.Parse(cell).ShouldAllBe(title => title.Key.Length > 0 && cell.Contains(title.Words), cell);
         }
     }
 

@@ -108,7 +108,7 @@ public sealed class CorrectedPeopleTests(CorrectedPeopleTests.Host host) : IClas
         [.. paper.Corrections.Select(sheet => Regex.Replace(CorrectedPeople.TextOf(sheet.Html), @"\s+", " "))];
 
     private static string NoticeOf(PrintedPaperView paper) =>
-        paper.Notices.ShouldHaveSingleItem().In(Language.Vietnamese);
+        paper.Notices.ShouldHaveSingleItem().GetText(Language.Vietnamese);
 
     private async Task CorrectAsync(int member, string name, string birthDate) =>
         await host.DoAsync(

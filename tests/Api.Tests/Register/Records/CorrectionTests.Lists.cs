@@ -147,7 +147,7 @@ public abstract partial class CorrectionTests
 
         foreach (var id in (string[])[unchanged, redone])
         {
-            var notice = (await PaperAsync(id, "decision-1")).Notices.ShouldHaveSingleItem().In(Language.Vietnamese);
+            var notice = (await PaperAsync(id, "decision-1")).Notices.ShouldHaveSingleItem().GetText(Language.Vietnamese);
             notice.ShouldStartWith($"Hết hiệu lực một phần. Phần về {await NameAsync(members[1])}");
             notice.ShouldEndWith("bằng văn bản số 72 ngày 05/01/2026. Các phần khác vẫn có hiệu lực.");
         }
@@ -174,7 +174,7 @@ public abstract partial class CorrectionTests
         var discipline = ScenarioPapers.All.Single(definition => definition.Id == "member-discipline");
         var correction = new StepCorrected("cell-vote", Entry: 1, Votes(12), Votes(11), "Đếm nhầm");
 
-        var change = FormChanges.Of(correction, discipline, seesPrivate: true, context).ShouldHaveSingleItem();
+        var change = FormChanges.Describe(correction, discipline, seesPrivate: true, context).ShouldHaveSingleItem();
 
         change.Label.ShouldContain("khiển trách", Case.Insensitive);
 
@@ -239,9 +239,9 @@ public abstract partial class CorrectionTests
     {
         var found = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(id))))!;
         var context = host.Get<ViewContexts>().Context(reader, Language.Vietnamese);
-        var papers = CasePapers.Of(found.Entries, found.Definition, context);
+        var papers = CasePapers.List(found.Entries, found.Definition, context);
         var decision = papers.Single(paper => paper.Step == "decision");
-        return await host.Get<VoidRows>().OfAsync(new(decision, found, papers), context);
+        return await host.Get<VoidRows>().ListAsync(new(decision, found, papers), context);
     }
 
     private async Task<string> OnlyMinutesAsync(string[] cases)

@@ -70,7 +70,7 @@ public abstract partial class CorrectionTests(AHost host)
         (await host.CountRecordsAsync("absence", wrong), await host.CountRecordsAsync("absence", right)).ShouldBe(
             (0, 1)
         );
-        var counted = await host.Get<MeetingStore>().OfAsync(ReadScope.ForSystem, "/", ["cell-meeting"], ["2026-01"]);
+        var counted = await host.Get<MeetingStore>().ListAsync(ReadScope.ForSystem, "/", ["cell-meeting"], ["2026-01"]);
         var figure = counted.Single(row => row.Cell.Value == 22);
         (figure.Expected - figure.Attended).ShouldBe(1);
         await host.ShouldVerifyAsync();

@@ -50,7 +50,7 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
         var printer = Host.Get<PaperPrinter>();
         var reader = views.ProvinceReader();
         var found = (await Host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(meeting))))!;
-        var paper = CasePapers.Of(found.Entries, found.Definition, views.Context(reader, Language.Vietnamese))[^1];
+        var paper = CasePapers.List(found.Entries, found.Definition, views.Context(reader, Language.Vietnamese))[^1];
         var stored = await Host.Get<FrozenPapers>().ReadAsync(paper, found, reader);
 
         await Host.DoAsync(
@@ -81,7 +81,7 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
         await Host.ShouldVerifyAsync();
 
         var forged = new Statement("update frozen_papers set content = $1", Column.Bytes).With(
-            Packed.Of("""{"html":"Khác"}""")
+            Packed.Pack("""{"html":"Khác"}""")
         );
         await Host.Get<IDatabase>().WriteAsync([forged]);
         (await FaultsAsync()).ShouldHaveSingleItem().ShouldContain("does not match its seal");

@@ -64,10 +64,10 @@ internal sealed class OfferedFields(AHost host)
 
     private async Task<Viewer?> ViewerOfAsync(PersonId person)
     {
-        if (await host.Get<AccountStore>().OfAsync(person) is not { } account)
+        if (await host.Get<AccountStore>().FindByPersonAsync(person) is not { } account)
             return null;
         var directory = host.Get<ReferenceDataCache>().Current.Directory;
-        return Viewer.Of(
+        return Viewer.Create(
             account.UserName,
             person,
             account.UserName,

@@ -42,7 +42,7 @@ internal static class PapersOfAnOffice
         )
         {
             var found = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
-            papers.AddRange(CasePapers.Of(found.Entries, found.Definition, context).Select(paper => (found, paper)));
+            papers.AddRange(CasePapers.List(found.Entries, found.Definition, context).Select(paper => (found, paper)));
         }
         return papers;
     }

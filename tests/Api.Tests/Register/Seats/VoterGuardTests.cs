@@ -183,7 +183,7 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
             Cause = RegisterRows.CauseOf(1),
         };
 
-        await database.WriteAsync([.. RegisterRows.Of([listed], [exempted, renamed], Directory, now)]);
+        await database.WriteAsync([.. RegisterRows.BuildCalls([listed], [exempted, renamed], Directory, now)]);
 
         var expected = listed.Record with { Name = renamed.Record.Name };
         (await RollAsync()).ShouldBe([expected]);
@@ -324,7 +324,7 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
     private async Task<Viewer> ViewerAsync(string user)
     {
         var account = (await host.Get<AccountStore>().FindAsync(user))!;
-        return Viewer.Of(user, account.Person, user, account.Name, Directory, Today);
+        return Viewer.Create(user, account.Person, user, account.Name, Directory, Today);
     }
 
     private async Task<HttpResponseMessage> ProposeAndAcceptAsync(string proposer, int member)
@@ -336,7 +336,7 @@ public sealed class VoterGuardTests(AHost host) : IClassFixture<AHost>
 
     private async Task<(Organisation Cell, string Import)> ImportFirstListYesterdayAsync(string member)
     {
-        var model = OrganisationProfile.Of(Directory.Get(new(OtherCell)), Today);
+        var model = OrganisationProfile.From(Directory.Get(new(OtherCell)), Today);
         var profile = new OrganisationProfile($"Chi bộ {member}", member, "", model.Type, model.Kind, model.Area);
         var parent = Directory.ParentAt(new(OtherCell), Today)!.Value;
         var founded = await host.Get<RegisterCommands>()

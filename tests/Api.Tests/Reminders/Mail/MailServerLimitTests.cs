@@ -175,7 +175,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
     private async Task SetOfficerAddressAsync(string address)
     {
         var accounts = host.Get<AccountStore>();
-        var officer = await accounts.OfAsync(TimersHost.Officer.Person!.Value);
+        var officer = await accounts.FindByPersonAsync(TimersHost.Officer.Person!.Value);
         await accounts.SaveAsync(officer! with { Email = address });
     }
 

@@ -108,7 +108,7 @@ public sealed class MimeMailTests
         using var octets = new MemoryStream();
         var format = FormatOptions.Default.Clone();
         format.NewLineFormat = NewLineFormat.Dos;
-        using var mime = MimeMail.Of(mail);
+        using var mime = MimeMail.Build(mail);
         mime.WriteTo(format, octets);
         return Encoding.UTF8.GetString(octets.ToArray());
     }

@@ -211,7 +211,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         [.. (await host.EnvelopesAsync()).Where(mail => mail.State != "gathering")];
 
     private static async Task<Account> OfficersAccountAsync(TimersHost host) =>
-        (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
+        (await host.Get<AccountStore>().FindByPersonAsync(TimersHost.Officer.Person!.Value))!;
 }
 
 [Trait("needs", "postgres")]

@@ -18,7 +18,7 @@ public sealed class RestrictedMailTests
     [Fact]
     public void A_restricted_email_has_only_a_count_a_date_and_a_link_to_the_inbox()
     {
-        var mail = RestrictedContent.Of(new RestrictedMail(new(2026, 11, 9), 1), Addresses, Language.Vietnamese);
+        var mail = RestrictedContent.Compose(new RestrictedMail(new(2026, 11, 9), 1), Addresses, Language.Vietnamese);
         mail.Subject.ShouldBe("Đồng chí có 1 việc cần xử lý");
         mail.ToPlainText()
             .ShouldBe(

@@ -58,7 +58,7 @@ public sealed class SendAgainTests(PostgresServer postgres)
             await QueueAsync(host, @class);
         await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
         var newestFirst = (await host.Get<Outbox>().ListAsync(ReadScope.ForSystem, "bounced")).Items;
-        var account = (await host.Get<AccountStore>().OfAsync(Officer))!;
+        var account = (await host.Get<AccountStore>().FindByPersonAsync(Officer))!;
         await host.Get<AccountStore>().SaveAsync(account with { Email = "corrected@demo.example" });
         await server.AcceptAllAsync();
 

@@ -32,7 +32,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
     private protected static Viewer Administrator(TimersHost host)
     {
         var post = TimersHost.As(Roles.Administrator, DemoProvince.Province);
-        return Viewer.Of(
+        return Viewer.Create(
             "-",
             post.Person!.Value,
             "-",
@@ -286,7 +286,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
                 Language.Vietnamese
             )
         ).Refusal.ShouldBeNull();
-        var officer = Viewer.Of(
+        var officer = Viewer.Create(
             "-",
             TimersHost.Officer.Person!.Value,
             "-",

@@ -147,7 +147,7 @@ public abstract class PeriodOpeningTests
             .ShouldBe(["Sửa cầu", "Sửa đường", cell], ignoreOrder: true);
         var inbox = await host.Get<InboxStore>()
             .ReadAsync(
-                ReadScope.Of(
+                ReadScope.Create(
                     TimersHost.Secretary.Person!.Value,
                     host.Get<ReferenceDataCache>().Current.Directory,
                     host.Clock.Today
@@ -195,7 +195,7 @@ public abstract class PeriodOpeningTests
             ));
         foreach (var block in cells.Chunk(500))
             await host.Get<IStore>()
-                .WriteAsync([.. block.SelectMany(RegisterRows.Of), ReferenceDataCache.IncrementVersion.With()]);
+                .WriteAsync([.. block.SelectMany(RegisterRows.BuildCalls), ReferenceDataCache.IncrementVersion.With()]);
     }
 
     private static async Task<int> CellsAsync(TimersHost host)

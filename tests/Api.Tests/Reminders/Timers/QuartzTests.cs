@@ -30,7 +30,7 @@ public class QuartzTests
             var host = await TimersHost.StartAsync(clock: null, server.Settings(), sqlite: folder.File("procedures.db"))
         )
         {
-            var account = (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
+            var account = (await host.Get<AccountStore>().FindByPersonAsync(TimersHost.Officer.Person!.Value))!;
             await host.Get<AccountStore>().SaveAsync(account with { Email = "slow.officer@demo.example" });
             await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today), mails);
             await server.MailsAsync(1);

@@ -274,7 +274,7 @@ public abstract class ReroutingTests
         (
             await host.Get<InboxStore>()
                 .ReadAsync(
-                    ReadScope.Of(person, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today),
+                    ReadScope.Create(person, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today),
                     InboxBox.Mine
                 )
         )

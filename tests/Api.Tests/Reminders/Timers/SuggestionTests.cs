@@ -209,7 +209,7 @@ public abstract class SuggestionTests
         var post = TimersHost.Demo.Positions.First(position =>
             position.Role == role && position.Organisation == organisation
         );
-        return Viewer.Of(
+        return Viewer.Create(
             "",
             post.Person,
             "",

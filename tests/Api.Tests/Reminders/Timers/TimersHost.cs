@@ -129,7 +129,7 @@ internal sealed class TimersHost : IAsyncDisposable
     public Viewer ViewerOf(Actor actor)
     {
         var account = Demo.Accounts.First(known => known.Person == actor.Person);
-        return Viewer.Of(
+        return Viewer.Create(
             "-",
             account.Person,
             account.UserName,

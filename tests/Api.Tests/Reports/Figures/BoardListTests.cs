@@ -42,7 +42,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
         {
             var list = await office
                 .Get<FigureLists>()
-                .OfAsync(office.Administrator, figure, null, period, false, null, Language.Vietnamese);
+                .FindAsync(office.Administrator, figure, null, period, false, null, Language.Vietnamese);
             list.ShouldNotBeNull().Items.ShouldBeEmpty(figure);
         }
         foreach (var line in lines)
@@ -63,7 +63,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
             (
                 await office
                     .Get<FigureLists>()
-                    .OfAsync(office.Administrator, Figure.VillageHeads, null, null, missing, null, Language.Vietnamese)
+                    .FindAsync(office.Administrator, Figure.VillageHeads, null, null, missing, null, Language.Vietnamese)
             ).ShouldNotBeNull();
         (await ListAsync(false))
             .Items.Select(row => (row.Name, row.Said))
@@ -153,7 +153,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
                 var page = (
                     await office
                         .Get<FigureLists>()
-                        .OfAsync(
+                        .FindAsync(
                             office.Administrator,
                             path.Split('/')[^1],
                             Number("unit"),

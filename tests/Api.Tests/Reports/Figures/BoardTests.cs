@@ -49,7 +49,7 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
             var list = (
                 await office
                     .Get<FigureLists>()
-                    .OfAsync(office.Administrator, figure, null, null, false, null, Language.Vietnamese)
+                    .FindAsync(office.Administrator, figure, null, null, false, null, Language.Vietnamese)
             ).ShouldNotBeNull();
             (list.Count, list.Items.Count).ShouldBe(((int)Line(board, figure).N!, list.Count), figure);
         }
@@ -228,7 +228,7 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
         (
             await office
                 .Get<FigureLists>()
-                .OfAsync(
+                .FindAsync(
                     secretary,
                     Figure.Admitted,
                     office.Directory.Root.Value,

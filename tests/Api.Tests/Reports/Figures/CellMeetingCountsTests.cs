@@ -68,7 +68,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
             office.Get<MeetingStore>(),
             office.Get<ReferenceDataCache>(),
             office.Get<ViewContexts>()
-        ).OfAsync(office.Administrator, 2026, Language.Vietnamese);
+        ).CountAsync(office.Administrator, 2026, Language.Vietnamese);
         (page.Keeping.Part, page.Keeping.Whole).ShouldBe((1, 2));
     }
 

@@ -56,7 +56,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
             var list = (
                 await office
                     .Get<FigureLists>()
-                    .OfAsync(office.Administrator, figure, null, "2026", false, null, Language.Vietnamese)
+                    .FindAsync(office.Administrator, figure, null, "2026", false, null, Language.Vietnamese)
             ).ShouldNotBeNull();
             (list.Count, list.Locked).ShouldBe((locked + 2, locked), "the list says why it is longer");
         }
@@ -151,7 +151,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         (
             await office
                 .Get<FormQueries>()
-                .OfAsync(office.Administrator, office.Directory.Root, period ?? Year, Language.Vietnamese)
+                .FindAsync(office.Administrator, office.Directory.Root, period ?? Year, Language.Vietnamese)
         ).ShouldNotBeNull();
 
     /// <summary>The members of December are in, the year is over, and each commune has said with how many it began.</summary>
@@ -164,7 +164,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         {
             var unit = new OrganisationId(below.Unit.Id);
             var lines = (
-                await office.Get<FormQueries>().OfAsync(office.Administrator, unit, Year, Language.Vietnamese)
+                await office.Get<FormQueries>().FindAsync(office.Administrator, unit, Year, Language.Vietnamese)
             )!
                 .Forms[0]
                 .Lines;

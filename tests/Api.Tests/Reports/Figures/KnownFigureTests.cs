@@ -22,10 +22,10 @@ public sealed class KnownFigureTests(LivedInHost host)
     private FigurePeriod Year => FigurePeriod.Year(Today.Year);
 
     private Viewer ViewerWith(string role) =>
-        Viewer.Of("", Tree.AllPosts.First(post => post.Role == role).Person, "", "", Tree, Today);
+        Viewer.Create("", Tree.AllPosts.First(post => post.Role == role).Person, "", "", Tree, Today);
 
     private async Task<KnownFiguresView> OfProvinceAsync(FigurePeriod period, params IEnumerable<string> ids) =>
-        (await Known.OfAsync(ViewerWith(Roles.ProvincialOrganisationOfficer), Tree.Root, period, ids, default))!;
+        (await Known.FindAsync(ViewerWith(Roles.ProvincialOrganisationOfficer), Tree.Root, period, ids, default))!;
 
     [Fact]
     public async Task The_units_add_up_to_the_total_of_every_figure_but_transfers()
@@ -75,7 +75,7 @@ public sealed class KnownFigureTests(LivedInHost host)
     [Fact]
     public async Task A_cell_does_not_get_the_figures_of_its_commune() =>
         (
-            await Known.OfAsync(ViewerWith(Roles.CellSecretary), DemoProvince.Commune, Year, ["members"], default)
+            await Known.FindAsync(ViewerWith(Roles.CellSecretary), DemoProvince.Commune, Year, ["members"], default)
         ).ShouldBeNull();
 
     [Theory]

@@ -79,7 +79,7 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
             (
                 await office
                     .Get<FigureCaseStore>()
-                    .OfAsync("/", FigurePeriod.Year(year), office.Get<CaseClock>().Today, Figure.Proposals)
+                    .ListAsync("/", FigurePeriod.Year(year), office.Get<CaseClock>().Today, Figure.Proposals)
             )[Figure.Proposals]
         );
 }

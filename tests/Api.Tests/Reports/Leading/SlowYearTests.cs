@@ -127,7 +127,7 @@ public sealed class SlowYearTests(AHost host) : IClassFixture<AHost>
         if (doneOn.TryGetValue((@case.Id, item.Id), out var known))
             return known;
         var calendar = Current.CalendarOf(@case.Organisation, item.OpenedOn);
-        var over = WorkLimits.Of(item, @case, Current.Definitions.Find(@case.DefinitionVersion)!).All;
+        var over = WorkLimits.Compute(item, @case, Current.Definitions.Find(@case.DefinitionVersion)!).All;
         var own = over.FirstOrDefault(limit => limit.Kind == LimitKind.Step);
         var allowed = own is not null && over.Any(limit => limit.Statutory) ? own.DaysLeft(item.OpenedOn, calendar) : 0;
         var days = Math.Max(1, (int)Math.Round(allowed * dice.OneOf(Paces)));

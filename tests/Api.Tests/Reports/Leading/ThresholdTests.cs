@@ -33,7 +33,7 @@ public sealed class ThresholdTests
     [InlineData(0, 1, Signal.Poor)]
     [InlineData(0, 0, Signal.Unknown)]
     public void Meetings_are_judged_by_their_share(int met, int owed, Signal signal) =>
-        Limits.OfMeetings(new(met, owed)).ShouldBe(signal);
+        Limits.JudgeMeetings(new(met, owed)).ShouldBe(signal);
 
     // with a target of 365, the plan is one person a day
     [Theory]
@@ -51,7 +51,7 @@ public sealed class ThresholdTests
         int done,
         int target,
         Signal signal
-    ) => Limits.OfPace(new(done, target, new DateOnly(2025, 12, 31).AddDays(dayOfYear))).ShouldBe(signal);
+    ) => Limits.JudgePace(new(done, target, new DateOnly(2025, 12, 31).AddDays(dayOfYear))).ShouldBe(signal);
 
     [Theory]
     [InlineData(36, 36, Signal.Fine)]
@@ -61,7 +61,7 @@ public sealed class ThresholdTests
     [InlineData(989, 1_000, Signal.Watch)] // more than ten people are missing
     [InlineData(21, 36, Signal.Poor)]
     public void A_missed_target_is_at_risk_unless_the_gap_is_small(int done, int target, Signal signal) =>
-        Limits.OfResult(new(done, target)).ShouldBe(signal);
+        Limits.JudgeResult(new(done, target)).ShouldBe(signal);
 
     [Theory]
     [InlineData(2, 4, 40, Signal.Fine)]
@@ -77,5 +77,5 @@ public sealed class ThresholdTests
         int days,
         int cells,
         Signal signal
-    ) => Limits.OfLate(count, days, cells).ShouldBe(signal);
+    ) => Limits.JudgeLate(count, days, cells).ShouldBe(signal);
 }

@@ -41,7 +41,7 @@ public sealed class RequestInReportTests(RequestTests.Office office) : IClassFix
         async Task<YearRow> RowAsync(int? unit)
         {
             var year = await host.Get<YearQueries>()
-                .OfAsync(host.ViewerOf(CommuneOfficer), unit, null, Language.Vietnamese);
+                .FindAsync(host.ViewerOf(CommuneOfficer), unit, null, Language.Vietnamese);
             return year!.Months[0].Rows.Single(row => row.Notes.Contains("Số liệu Tết"));
         }
     }

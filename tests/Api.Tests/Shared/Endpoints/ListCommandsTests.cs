@@ -46,7 +46,7 @@ public sealed class ACountedHost : IAsyncLifetime
         var directory = Host.Get<ReferenceDataCache>().Current.Directory;
         var today = Host.Get<CaseClock>().Today;
         var holder = directory.Holders(role, organisation, today)[0];
-        return Viewer.Of("", holder.Person, "", holder.Name, directory, today);
+        return Viewer.Create("", holder.Person, "", holder.Name, directory, today);
     }
 
     /// <summary>Small cases of the main cell that are dealt with at its meeting.</summary>

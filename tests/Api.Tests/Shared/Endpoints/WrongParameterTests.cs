@@ -119,7 +119,7 @@ public sealed class WrongParameterTests(LivedInHost host)
                 : Roles.ProvincialOrganisationOfficer;
             var client = await host.AsAsync(host.UserWith(role));
             var person = directory.AllPosts.First(post => post.Role == role).Person;
-            var viewer = Viewer.Of("", person, "", "", directory, host.Get<CaseClock>().Today);
+            var viewer = Viewer.Create("", person, "", "", directory, host.Get<CaseClock>().Today);
             var read = new ListFilter(filter);
             (await list.OpenAsync(viewer, read, Language.English, default)).ShouldNotBeNull(list.Id);
             foreach (var name in read.Asked.Except([.. FreeValues, "was"]).Append("misspelt"))

@@ -30,7 +30,7 @@ public sealed class OneMeetingTests(WalkedRealOffice office) : IClassFixture<Wal
 
         var vote = (await office.ReadAsync(admission)).State.Visits["cell-vote"];
         vote.Outcome.ShouldBe(Vote.Reached);
-        Value.At(vote.Data, VoteSheetFields.Present).Whole.ShouldBe(11);
+        Value.GetValue(vote.Data, VoteSheetFields.Present).Whole.ShouldBe(11);
         var minutes = (await office.PapersSinceAsync(await office.ReadAsync(meeting.Case.Id), version: 0))[^1].Html;
         minutes.ShouldContain(
             $"“{Motion}”: 3 đồng chí tán thành, 8 không tán thành; nội dung này không được thông qua"
@@ -66,7 +66,7 @@ public sealed class OneMeetingTests(WalkedRealOffice office) : IClassFixture<Wal
         await tasks.Walker.ProcessAsync(meeting.Case.Id);
 
         var voted = (await office.ReadAsync(admission)).State;
-        Value.At(voted.Visits["cell-vote"].Data, VoteSheetFields.Present).Whole.ShouldBe(10);
+        Value.GetValue(voted.Visits["cell-vote"].Data, VoteSheetFields.Present).Whole.ShouldBe(10);
         var minutes = (await office.PapersSinceAsync(await office.ReadAsync(meeting.Case.Id), version: 0))[^1].Html;
         minutes.ShouldContain($"{Leaver} về trước khi biểu quyết hồ sơ {voted.Number}");
     }

@@ -74,7 +74,7 @@ public sealed class StandaloneCommuneTests(WalkedCommune office) : IClassFixture
 
         owner.TextOf("#confirmation dd").ShouldNotBeNull().ShouldNotContain(CommuneSetup.Secretary);
         await ConfirmAsync(owner);
-        (await office.Get<AccountStore>().OfAsync(officer))!.Unconfirmed.ShouldBeNull();
+        (await office.Get<AccountStore>().FindByPersonAsync(officer))!.Unconfirmed.ShouldBeNull();
     }
 
     [Fact]

@@ -49,7 +49,7 @@ public sealed class WalkedCommune : WalkedOffice
     /// <summary>Signs in with a one-time password, and chooses the usual one.</summary>
     internal async Task<Screen> EnterAsync(string official, string oneTimePassword)
     {
-        var account = await Get<AccountStore>().OfAsync(Official(official));
+        var account = await Get<AccountStore>().FindByPersonAsync(Official(official));
         var page = new Screen(Factory.CreateClient(new() { AllowAutoRedirect = false }), _ => { });
         await page.OpenAsync("/sign-in");
         await page.SendAsync(("userName", account!.UserName), ("password", oneTimePassword));

@@ -31,7 +31,7 @@ public sealed class WalkedRealOffice : WalkedOffice
     /// <summary>Returns a client of the API that has signed in as this official.</summary>
     internal async Task<HttpClient> ApiOfAsync(string name)
     {
-        var account = await Get<AccountStore>().OfAsync(await PersonAsync(name));
+        var account = await Get<AccountStore>().FindByPersonAsync(await PersonAsync(name));
         var signedIn = await Anonymous
             .PostAsJsonAsync("/api/sign-in", new { userName = account!.UserName, password = Password })
             .JsonAsync();

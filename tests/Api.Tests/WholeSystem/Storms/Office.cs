@@ -228,7 +228,7 @@ internal sealed class Office : IAsyncDisposable
     /// <summary>Whoever has got a new account or a one-time password has chosen the password that everybody has.</summary>
     private async Task<string> UserNameAsync(PersonId person)
     {
-        var account = (await Get<AccountStore>().OfAsync(person))!;
+        var account = (await Get<AccountStore>().FindByPersonAsync(person))!;
         if (account.OneTime || account.PasswordHash is null)
             await Get<AccountStore>()
                 .SaveAsync(account with { PasswordHash = QuickHasher.HashPassword("", Password), OneTime = false });

@@ -53,7 +53,7 @@ internal sealed class Staff(Office office)
         people.Where(CanSignIn).Cast<PersonId?>().FirstOrDefault() ?? Administrator;
 
     public Viewer ViewerOf(PersonId person) =>
-        Viewer.Of("", person, "", "", office.Tree, office.Today) with
+        Viewer.Create("", person, "", "", office.Tree, office.Today) with
         {
             Now = office.Now,
             HasUnconfirmedAccount = office.Unconfirmed.Contains(person),

@@ -244,7 +244,7 @@ internal sealed class AwkwardWalker
             MeetingFields.Motions,
             MeetingFields.MeetingDate,
         ];
-        foreach (var field in ofMeeting.Where(field => !Value.At(after.Visits[work.Item.Step].Data, field).IsEmpty))
+        foreach (var field in ofMeeting.Where(field => !Value.GetValue(after.Visits[work.Item.Step].Data, field).IsEmpty))
             log.Fault("a postponed meeting has a record of what happened", field);
         if (after.WorkItems.Values.Any(item => item.Step == work.Item.Step && item.Returned is not null))
             log.Fault("a postponed meeting is called returned", null);
@@ -255,7 +255,7 @@ internal sealed class AwkwardWalker
     private Task PostponeAsync(Screen page, Work work)
     {
         var finished = work.Case.Parts?.GetValueOrDefault(work.Item.Step)?.Finished ?? [];
-        var planned = finished.Max(part => Value.At(part.Data, MeetingFields.PlannedOn).Day);
+        var planned = finished.Max(part => Value.GetValue(part.Data, MeetingFields.PlannedOn).Day);
         var from = planned > office.Today ? planned.Value : office.Today;
         page.Type("f.newDate", PageDates.Write(from.AddDays(DaysPostponed)));
         return Task.CompletedTask;
@@ -302,8 +302,8 @@ internal sealed class AwkwardWalker
     {
         foreach (var done in found.Entries.SelectMany(entry => entry.Events).OfType<WorkItemCompleted>())
         {
-            var second = Value.At(done.Data, VoteSheetFields.SecondPerson).Whole;
-            if (second is not null && second != done.By.Value && Value.At(done.Data, "confirmation").IsEmpty)
+            var second = Value.GetValue(done.Data, VoteSheetFields.SecondPerson).Whole;
+            if (second is not null && second != done.By.Value && Value.GetValue(done.Data, "confirmation").IsEmpty)
                 log.Fault("a count names a confirmer who did nothing", done.Step);
         }
     }

@@ -75,8 +75,8 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
         field ??= [
             .. from scenario in scenarios
             from variant in scenario.Cases
-            let ground = ScenarioGround.Of(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables)
-            let run = ScenarioRun.Of(
+            let ground = ScenarioGround.Create(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables)
+            let run = ScenarioRun.Run(
                 scenario,
                 variant,
                 ground,

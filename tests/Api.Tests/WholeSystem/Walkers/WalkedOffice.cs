@@ -88,7 +88,7 @@ public class WalkedOffice : AHost
 
     private async Task AnswerAsync(string rule, bool isOn, PersonId administrator)
     {
-        var shipped = Reference.Rules.At(rule, Today);
+        var shipped = Reference.Rules.GetValue(rule, Today);
         var value = new
         {
             content = new { kind = "flag", on = isOn },
@@ -166,7 +166,7 @@ public class WalkedOffice : AHost
     {
         if (browsers.TryGetValue(person, out var browser))
             return browser;
-        var account = await Get<AccountStore>().OfAsync(person);
+        var account = await Get<AccountStore>().FindByPersonAsync(person);
         var session = await PortalSession.OpenAsync(this, "/sign-in");
         await session.SignInAsync(account!.UserName, Password);
         await Factory.Services.ShowSecondFactorAsync(account.UserName);
@@ -175,7 +175,7 @@ public class WalkedOffice : AHost
     }
 
     internal async Task<bool> HasAccountAsync(PersonId person) =>
-        await Get<AccountStore>().OfAsync(person) is { Enabled: true };
+        await Get<AccountStore>().FindByPersonAsync(person) is { Enabled: true };
 
     internal async Task WaitUntilAsync(DateOnly day)
     {
@@ -193,7 +193,7 @@ public class WalkedOffice : AHost
     internal async Task<List<(CasePaper Paper, string Html)>> PapersSinceAsync(FoundCase found, int version)
     {
         var reader = Get<ViewContexts>().ProvinceReader();
-        var papers = CasePapers.Of(
+        var papers = CasePapers.List(
             found.Entries,
             found.Definition,
             Get<ViewContexts>().Context(reader, Language.Vietnamese)

@@ -22,7 +22,7 @@ internal sealed record ACongress
 
     public ImmutableArray<int> Posts { get; init; } = [];
 
-    public static Threshold MoreThanHalf => ShippedRules.Book.At("vote.election", Day).Threshold.Threshold;
+    public static Threshold MoreThanHalf => ShippedRules.Book.GetValue("vote.election", Day).Threshold.Threshold;
 
     public ListRules Rules =>
         new(Rule("vote.election").Threshold.Threshold)
@@ -46,7 +46,7 @@ internal sealed record ACongress
     public CandidateList List(int seats, int[] proposed, params FloorName[] floor) =>
         List(Sheet(seats, proposed, floor));
 
-    public CandidateList List(ListSheet sheet) => CandidateList.Of(sheet, Rules, Electorate);
+    public CandidateList List(ListSheet sheet) => CandidateList.From(sheet, Rules, Electorate);
 
     public ListSheet Sheet(int seats, int[] proposed, params FloorName[] floor) =>
         new(seats, [.. proposed.Select(number => new PersonId(number))])
@@ -85,7 +85,7 @@ internal sealed record ACongress
             Stage = ElectionStage.Ballot,
         };
 
-    private RuleValue Rule(string id) => ShippedRules.Book.At(id, On);
+    private RuleValue Rule(string id) => ShippedRules.Book.GetValue(id, On);
 }
 
 internal static class Counting

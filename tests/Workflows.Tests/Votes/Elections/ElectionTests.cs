@@ -17,7 +17,7 @@ public sealed class ElectionTests
             .ShouldBe([(1, 16, 1, 1), (2, 14, 1, 2), (3, 11, 1, 3)]);
         election.Rounds.Single().Result!.Needed.ShouldBe(9);
         ElectionWords
-            .Of(election, ShippedRules.Book.At("vote.election", Day))
+            .Describe(election, ShippedRules.Book.GetValue("vote.election", Day))
             .Vi.ShouldBe(
                 "Trúng cử 3/3: Người 01 16, Người 02 14, Người 03 11 (cần 9/17 phiếu, trên 1/2 đảng viên được tính – 190-QĐ/TW ngày 10-10-2024, điều 30)"
             );
@@ -41,7 +41,7 @@ public sealed class ElectionTests
         (tied.Next!.Kind, tied.Next.Seats).ShouldBe((RoundKind.Tie, 1));
         tied.Next.Names.Numbers().ShouldBe([3, 4]);
         ElectionWords
-            .Of(tied, ShippedRules.Book.At("vote.election", Day))
+            .Describe(tied, ShippedRules.Book.GetValue("vote.election", Day))
             .Vi.ShouldEndWith("Người 03, Người 04 cùng 10 phiếu: bầu lại riêng giữa những người này, lấy 1 người");
 
         var decided = tied.Votes(17, 15, [8, 7]);
@@ -117,7 +117,7 @@ public sealed class ElectionTests
     [Fact]
     public void The_election_of_a_secretary_stops_after_three_failed_rounds()
     {
-        var most = ShippedRules.Book.At("election.secretary.rounds", Day).Count;
+        var most = ShippedRules.Book.GetValue("election.secretary.rounds", Day).Count;
         var first = Of(seats: 1, names: 2).Votes(8, 8, [4, 4], most);
         first.Stage.ShouldBe(ElectionStage.Asks);
         var second = first.Again(newList: false).Votes(8, 7, [4, 3], most);
@@ -126,7 +126,7 @@ public sealed class ElectionTests
         var third = alone.Counted(new(8, 8, 8, 8, [new(new(1), 4, 4)]), 8, MoreThanHalf, most: most);
         (third.Stage, third.Open, third.Held).ShouldBe((ElectionStage.Incomplete, 1, 3));
         ElectionWords
-            .Of(third, ShippedRules.Book.At("vote.election", Day))
+            .Describe(third, ShippedRules.Book.GetValue("vote.election", Day))
             .Vi.ShouldContain(
                 "Đã bầu 3 lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định"
             );
@@ -169,7 +169,7 @@ public sealed class ElectionTests
         var four = Of(seats: 5, names: 6).Votes(20, 20, [19, 17, 14, 11, 10, 9]).Again(newList: true);
         four.Stage.ShouldBe(ElectionStage.List);
         var congress = new ACongress { Present = 20, Base = 20 };
-        var list = CandidateList.Of(
+        var list = CandidateList.From(
             congress.Sheet(four.Open, four.NotElected.Numbers(), Nominated(7, 12)),
             congress.Rules with
             {

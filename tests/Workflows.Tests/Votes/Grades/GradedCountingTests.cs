@@ -76,18 +76,18 @@ public sealed class GradedCountingTests
                 "Không mức nào đủ 11/20 phiếu. Cộng dồn: Xuất sắc 6, Tốt 9, Hoàn thành 10, Không hoàn thành 10. Kết quả: không mức nào đạt"
             );
         GradedWords
-            .Of(Count(Ballot(Discipline), [1, 3, 7, 9]), 11, 20, null)
+            .Describe(Count(Ballot(Discipline), [1, 3, 7, 9]), 11, 20, null)
             .Vi.ShouldBe(
                 "Không mức nào đủ 11/20 phiếu. Cộng dồn: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo là mức đủ số phiếu"
             );
 
-        string Words(int[] votes) => GradedWords.Of(Count(Ballot(Ratings), votes), 11, 20, Graded).Vi;
+        string Words(int[] votes) => GradedWords.Describe(Count(Ballot(Ratings), votes), 11, 20, Graded).Vi;
     }
 
     [Fact]
     public void The_explanation_can_use_another_noun_for_grade() =>
         GradedWords
-            .Of(Count(Ballot(Discipline), [1, 3, 7, 9]), 11, 20, null, new("hình thức", "form"))
+            .Describe(Count(Ballot(Discipline), [1, 3, 7, 9]), 11, 20, null, new("hình thức", "form"))
             .Vi.ShouldBe(
                 "Không hình thức nào đủ 11/20 phiếu. Cộng dồn từ hình thức cao nhất: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo là hình thức đủ số phiếu"
             );

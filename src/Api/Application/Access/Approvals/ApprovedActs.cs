@@ -45,7 +45,7 @@ public sealed class ApprovedActs(
 
     private async Task<ApprovalResult> RunAsync(GuardedUserAct stored, Viewer requester)
     {
-        var result = await users.DoAsync(ActingUser.Of(requester), stored.Act);
+        var result = await users.DoAsync(ActingUser.From(requester), stored.Act);
         if (result is not { OneTimePassword: { } password, Account: { OneTimeUntil: { } end } account })
             return new(result.Refusal);
         var place = requester.Approval!.Change.Place;
@@ -55,7 +55,7 @@ public sealed class ApprovedActs(
 
     private async Task<ApprovalResult> RunAsync(GuardedHandOut stored, Viewer requester)
     {
-        var result = await accounts.HandOutAsync(ActingUser.Of(requester), stored.Way, stored.Rows);
+        var result = await accounts.HandOutAsync(ActingUser.From(requester), stored.Way, stored.Rows);
         return new(result.Refusal, result);
     }
 

@@ -44,7 +44,7 @@ public sealed class RequestCommands(
             return new(Refusal.NotAllowed);
         if (viewer.IsUnconfirmed)
             return new(Refusals.Unconfirmed);
-        return await ApproveAsync(request, ActingUser.Of(viewer), reason: null);
+        return await ApproveAsync(request, ActingUser.From(viewer), reason: null);
     }
 
     /// <summary>The operator of the server is the second person when no approver is left.</summary>
@@ -64,7 +64,7 @@ public sealed class RequestCommands(
         if (string.IsNullOrWhiteSpace(reason))
             return Remarks.NoReason;
         if (reason.Length > MaxReasonLength)
-            return Refusal.At(
+            return Refusal.ForField(
                 "reason",
                 "too-long",
                 new(
@@ -121,9 +121,9 @@ public sealed class RequestCommands(
     /// <summary>The person who asked, with today's posts.</summary>
     private async Task<Viewer?> RequesterAsync(AccessRequest request)
     {
-        if (await accounts.OfAsync(request.By) is not { Enabled: true } account)
+        if (await accounts.FindByPersonAsync(request.By) is not { Enabled: true } account)
             return null;
-        var requester = Viewer.Of(
+        var requester = Viewer.Create(
             account.UserName,
             account.Person,
             account.UserName,
@@ -136,7 +136,7 @@ public sealed class RequestCommands(
 
     private async Task<Refusal?> CloseAsync(AccessRequest answered, Viewer by)
     {
-        var record = await RecordingAsync(answered, ActingUser.Of(by));
+        var record = await RecordingAsync(answered, ActingUser.From(by));
         try
         {
             return await database.RunAsync<Refusal?>(

@@ -48,7 +48,7 @@ internal sealed class AccessGuard(
             return Refusals.Unconfirmed;
         PendingRequest = (act, change);
         var approvers = new Approvers(Directory, today);
-        var nearest = approvers.Nearest(approvers.Of(by.Person!.Value, change), activeApprovers);
+        var nearest = approvers.Nearest(approvers.ListFor(by.Person!.Value, change), activeApprovers);
         return nearest.Length > 0 ? TwoPersonRule.AwaitsApproval : TwoPersonRule.AwaitsOperator;
     }
 
@@ -106,7 +106,7 @@ internal sealed class AccessGuard(
         if (!Applies || change is not { Concerned.Length: > 1 })
             return null;
         var approvers = new Approvers(Directory, today)
-            .At(change.Place)
+            .ListNearest(change.Place)
             .Where(post => post.Person != by.Person && activeApprovers.Contains(post.Person))
             .ToArray();
         if (approvers.Length == 0 || approvers.Any(post => !change.Concerned.Contains(post.Person)))

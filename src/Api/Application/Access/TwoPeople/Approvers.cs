@@ -8,12 +8,12 @@ namespace Procedures.Api.Application.Access.TwoPeople;
 internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
 {
     /// <summary>The approvers of an organisation and of those above it, the nearest first.</summary>
-    public IEnumerable<Position> At(OrganisationId organisation) =>
+    public IEnumerable<Position> ListNearest(OrganisationId organisation) =>
         PostsFrom(organisation).Where(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>The posts whose holders may answer a request.</summary>
-    public IEnumerable<Position> Of(PersonId requester, AccessChange change) =>
-        At(change.Place).Where(post => post.Person != requester && !change.Concerned.Contains(post.Person));
+    public IEnumerable<Position> ListFor(PersonId requester, AccessChange change) =>
+        ListNearest(change.Place).Where(post => post.Person != requester && !change.Concerned.Contains(post.Person));
 
     /// <summary>The active approvers of the nearest level who are not absent.</summary>
     /// <param name="active">who can sign in and approve</param>
@@ -39,7 +39,7 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
         // that went by email, because organisation officers enter the addresses.
         var isAssisted = seenBy is not null && !held.Any(post => NeedsApprover(post.Role));
         return places
-            .SelectMany(At)
+            .SelectMany(ListNearest)
             .Concat(isAssisted ? AssistantsAbove(places) : [])
             .Where(post => post.Person != account.Person && post.Person != seenBy)
             .OrderByDescending(post => directory.AncestorsAt(post.Organisation, today).Count);

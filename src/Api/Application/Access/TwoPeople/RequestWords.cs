@@ -60,7 +60,7 @@ internal static class RequestWords
             Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
             Lead = $"{mail.News.In(language)}.",
             Lines = [new(language.Say("Nội dung", "Subject"), mail.Title.In(language))],
-            Button = new(language.Say("Xem đề nghị", "Open the request"), addresses.OfRequest(mail.Number)),
+            Button = new(language.Say("Xem đề nghị", "Open the request"), addresses.ToRequest(mail.Number)),
             Footer = language.Say(
                 "Nếu thấy bất thường, đồng chí báo ngay cho bí thư hoặc chủ nhiệm ủy ban kiểm tra.",
                 "If anything looks wrong, contact the secretary or the head of inspection immediately."

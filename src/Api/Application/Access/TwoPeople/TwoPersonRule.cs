@@ -75,7 +75,7 @@ public sealed class TwoPersonRule(
     }
 
     /// <summary>The posts whose holders may answer, the nearest first.</summary>
-    internal IEnumerable<Position> ApproversOf(AccessRequest request) => Approvers.Of(request.By, request.Change);
+    internal IEnumerable<Position> ApproversOf(AccessRequest request) => Approvers.ListFor(request.By, request.Change);
 
     /// <summary>The approvers who are asked.</summary>
     internal Task<Position[]> NearestApproversAsync(AccessRequest request) =>
@@ -88,7 +88,7 @@ public sealed class TwoPersonRule(
     /// <summary>The secretary and inspection head of the province or the standalone committee, each with whether they can approve.</summary>
     public async Task<IReadOnlyList<(Position Post, bool IsAble)>> OfficeApproversAsync()
     {
-        Position[] posts = [.. Approvers.At(referenceData.Current.Directory.Root)];
+        Position[] posts = [.. Approvers.ListNearest(referenceData.Current.Directory.Root)];
         var active = await ActiveAmongAsync(posts);
         return [.. posts.DistinctBy(post => post.Person).Select(post => (post, active.Contains(post.Person)))];
     }
@@ -97,7 +97,7 @@ public sealed class TwoPersonRule(
     internal async Task<List<Account>> RecipientsAsync(AccessRequest request, IEnumerable<PersonId> people)
     {
         PersonId[] recipients = [.. people.Union(request.Change.Concerned)];
-        var found = await accounts.OfAsync(recipients);
+        var found = await accounts.ListByPeopleAsync(recipients);
         return [.. recipients.Select(found.GetValueOrDefault).OfType<Account>()];
     }
 
@@ -121,7 +121,7 @@ public sealed class TwoPersonRule(
     /// <summary>The holders who can sign in, and whose accounts nobody else may control.</summary>
     private async Task<HashSet<PersonId>> ActiveAmongAsync(IEnumerable<Position> posts)
     {
-        var found = await accounts.OfAsync([.. posts.Select(post => post.Person).Distinct()]);
+        var found = await accounts.ListByPeopleAsync([.. posts.Select(post => post.Person).Distinct()]);
         var active = found.Values.Where(account => account is { Enabled: true, OneTime: false, Unconfirmed: null });
         return [.. active.Select(account => account.Person)];
     }

@@ -54,7 +54,7 @@ internal sealed class VoteBaseNotices(Outbox outbox, OrganisationDirectory direc
             Paragraphs = [.. mail.Lines.Select(line => $"{line.In(language)}.")],
             Button = new(
                 language.Say("Xem danh sách", "View the members"),
-                addresses.Of($"/organisations/{mail.Organisation}")
+                addresses.GetUrl($"/organisations/{mail.Organisation}")
             ),
             Footer = language.Say(
                 "Nếu không đúng, đồng chí báo ngay cho bí thư cấp ủy hoặc chủ nhiệm ủy ban kiểm tra.",

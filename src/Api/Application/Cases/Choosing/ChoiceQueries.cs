@@ -102,7 +102,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
         yield return filter;
         string[] words =
         [
-            .. Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(SearchWords.MaxWords),
+            .. Folded.Fold(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(SearchWords.MaxWords),
         ];
         var among = filter.Cells ?? OrganisationSearch.InReach(context);
         for (var nameLength = 0; nameLength < words.Length; nameLength++)
@@ -144,7 +144,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
             );
             notes.AddRange(secretaries.Select(post => context.Say($"Bí thư {post.Name}", $"Secretary {post.Name}")));
             if (size > 0)
-                notes.Add(context.Say($"{size} đảng viên", Plural.Of(size, "member")));
+                notes.Add(context.Say($"{size} đảng viên", Plural.Format(size, "member")));
         }
         var name = directory.LabelOf(id).In(context.Language);
         return new Choice(id.Value, id, name, OrganisationSearch.ParentsOf(id, context), string.Join(" · ", notes));
@@ -165,7 +165,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
         return new Choice(
             member.Person.Value,
             member.Cell,
-            context.Names().Of(member.Person, member.Name),
+            context.Names().GetName(member.Person, member.Name),
             context.OrganisationWithParents(member.Cell),
             string.Join(" · ", notes)
         );

@@ -14,7 +14,7 @@ public static class PickedItems
     /// <summary>16 for the id of the case, and 2 for the number of the task.</summary>
     private const int BytesPerItem = 18;
 
-    public static readonly Refusal CountOutOfRange = Refusal.At(
+    public static readonly Refusal CountOutOfRange = Refusal.ForField(
         "items",
         "too-many",
         new(

@@ -21,12 +21,12 @@ public sealed class ClosingCommands(
         "Choose at least one case."
     );
 
-    private static readonly Refusal TooMany = Refusal.At(
+    private static readonly Refusal TooMany = Refusal.ForField(
         "cases",
         "too-many",
         new(
             $"Mỗi lần đóng nhiều nhất {ClosingPlanner.MaxCases} hồ sơ.",
-            $"You can close up to {Plural.Of(ClosingPlanner.MaxCases, "case")} at a time."
+            $"You can close up to {Plural.Format(ClosingPlanner.MaxCases, "case")} at a time."
         )
     );
 

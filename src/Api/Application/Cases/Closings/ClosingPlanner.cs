@@ -45,7 +45,7 @@ public sealed class ClosingPlanner(
     internal CloseInBulk CommandFor(CaseState state, ClosingPlan plan, CloseInBulk close, ViewContext context) =>
         close with
         {
-            By = Actors.At(context.Viewer, state.Organisation, context),
+            By = Actors.FromViewer(context.Viewer, state.Organisation, context),
             IsRetired = plan.SelfAndAncestors(state).Any(@case => IsRetired(@case.Procedure)),
         };
 

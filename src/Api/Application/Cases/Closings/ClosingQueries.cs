@@ -24,10 +24,10 @@ public sealed class ClosingQueries(
     private static readonly Refusal InvalidIdleDays = Refusal.Invalid(
         "idleDays",
         $"Số ngày phải từ 0 đến {ClosingFilter.MaxIdleDays}.",
-        $"The number of days must be between 0 and {Numbers.Of(ClosingFilter.MaxIdleDays).En}."
+        $"The number of days must be between 0 and {Numbers.Format(ClosingFilter.MaxIdleDays).En}."
     );
 
-    private static readonly Refusal StillInUse = Refusal.At(
+    private static readonly Refusal StillInUse = Refusal.ForField(
         "procedure",
         Refusal.NotAllowed.Code,
         new(
@@ -52,7 +52,7 @@ public sealed class ClosingQueries(
                     procedure.Id,
                     definitions.Find(procedure.Version)!.Name.In(language)
                 ))
-                .OrderBy(procedure => Folded.Of(procedure.Name), StringComparer.Ordinal),
+                .OrderBy(procedure => Folded.Fold(procedure.Name), StringComparer.Ordinal),
         ];
     }
 

@@ -92,7 +92,7 @@ public sealed class ClosingUndo(
         {
             var undo = new UndoClosing(stillClosed.Closing.Id)
             {
-                By = Actors.At(context.Viewer, state.Organisation, context),
+                By = Actors.FromViewer(context.Viewer, state.Organisation, context),
             };
             if ((RefusalByParent(state, stillClosed, plan) ?? await tryAsync(state, undo)) is { } refusal)
                 plan.LeaveOut(state.Id, refusal);
@@ -114,7 +114,7 @@ public sealed class ClosingUndo(
         if (state.Parent is not { } link)
             return null;
         var parent = stillClosed.Parents[link.Case];
-        if (ClosingReasons.Of(parent.State) is not null && !plan.Includes(link.Case))
+        if (ClosingReasons.Find(parent.State) is not null && !plan.Includes(link.Case))
             return ClosingRefusals.ParentIsClosed;
         var hasStoppedAsking = parent
             .Entries.SelectMany(entry => entry.Events.Only<AskingEnded>())
@@ -127,7 +127,7 @@ public sealed class ClosingUndo(
     {
         var changes = new Dictionary<CaseId, ChangeCampaign>();
         foreach (var family in states.Where(state => state.Parent is not null).GroupBy(state => state.Parent!.Case))
-        foreach (var campaign in (await campaigns.OfAsync(family.Key)).Where(campaign => campaign.Moves > 0))
+        foreach (var campaign in (await campaigns.ListForCaseAsync(family.Key)).Where(campaign => campaign.Moves > 0))
         {
             var definition = referenceData.Current.Definitions.Find(campaign.Version)![campaign.Step].Campaign!;
             var change = MilestoneMoves.ChangeOf(campaign, definition, await campaigns.MovesAsync(campaign, default));

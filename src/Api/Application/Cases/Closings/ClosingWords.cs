@@ -14,15 +14,15 @@ public static class ClosingWords
         var reasonName = ClosingReasons.NameOf(ClosedCases.Read(row.Detail!).Reason)!;
         var reason = words.Context.Say(reasonName).ToLowerInvariant();
         return new(
-            $"Đóng {Numbers.Of(count).Vi} hồ sơ tồn: {reason}.",
-            $"Closed {Plural.Of(count, "inactive case")}: {reason}."
+            $"Đóng {Numbers.Format(count).Vi} hồ sơ tồn: {reason}.",
+            $"Closed {Plural.Format(count, "inactive case")}: {reason}."
         );
     });
 
     internal static readonly AuditAct Undone = new("closing-undone", (row, _) =>
         new(
-            $"Hoàn tác việc đóng {Numbers.Of(CountOf(row)).Vi} hồ sơ tồn.",
-            $"Undid the closure of {Plural.Of(CountOf(row), "inactive case")}."
+            $"Hoàn tác việc đóng {Numbers.Format(CountOf(row)).Vi} hồ sơ tồn.",
+            $"Undid the closure of {Plural.Format(CountOf(row), "inactive case")}."
         )
     );
 
@@ -45,14 +45,14 @@ public static class ClosingWords
     public static Text StaleFilterLabel(int days) =>
         days == 0
             ? new("Mọi hồ sơ đang mở", "All open cases")
-            : new($"Không ai xử lý từ {days} ngày trở lên", $"Inactive for {Plural.Of(days, "day")} or more");
+            : new($"Không ai xử lý từ {days} ngày trở lên", $"Inactive for {Plural.Format(days, "day")} or more");
 
     /// <summary>The title of a closing: how many cases were closed, and why.</summary>
     public static Text Summary(ClosingView closing)
     {
-        var count = Numbers.Of(closing.Count).Vi;
+        var count = Numbers.Format(closing.Count).Vi;
         var reason = closing.ReasonWords.ToLowerInvariant();
-        return new($"Đóng {count} hồ sơ: {reason}", $"Closed {Plural.Of(closing.Count, "case")}: {reason}");
+        return new($"Đóng {count} hồ sơ: {reason}", $"Closed {Plural.Format(closing.Count, "case")}: {reason}");
     }
 
     private static int CountOf(AuditLogRow row) => ClosedCases.Read(row.Detail!).Numbers.Length;

@@ -5,10 +5,10 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <summary>Collects what a reader should see first: remarks, returns, corrections, and answers that were not plain agreement.</summary>
 internal static class Attention
 {
-    public static IReadOnlyList<AttentionView> Of(RecordedContent recorded, FieldWords words, ViewContext context)
+    public static IReadOnlyList<AttentionView> List(RecordedContent recorded, FieldWords words, ViewContext context)
     {
         var opinions = Opinion
-            .In(recorded, words, context)
+            .ListInCase(recorded, words, context)
             .Where(opinion => opinion.IsComment || !opinion.Agrees && opinion.Step?.Last.IsOnMainPath != false)
             .Select(opinion => new AttentionView(
                 opinion.Verdict is null ? opinion.By : $"{opinion.By} – {opinion.Verdict}",
@@ -32,8 +32,8 @@ internal static class Attention
         var changed = last
             .Fields.Where(field =>
                 field.Id != last.Node?.EventDate
-                && words.Of(field, before.Data, before) is { Length: > 0 } old
-                && old != words.Of(field, last.Data, last)
+                && words.Format(field, before.Data, before) is { Length: > 0 } old
+                && old != words.Format(field, last.Data, last)
             )
             .Select(field => context.Say(field.Label))
             .ToArray();

@@ -21,7 +21,7 @@ public sealed class ContentQueries(
     ViewContexts views
 )
 {
-    public async Task<ContentView?> OfAsync(Viewer viewer, CaseId id, Language language) =>
+    public async Task<ContentView?> FindAsync(Viewer viewer, CaseId id, Language language) =>
         await cases.FindAsync(viewer.ForReads(), id) is { } found
             ? (await LoadContentAsync(found, views.Context(viewer, language), isRecord: true)).All()
             : null;
@@ -32,7 +32,7 @@ public sealed class ContentQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
-        return (CaseViews.Of(found, context), (await LoadContentAsync(found, context, isRecord: true)).All());
+        return (CaseViews.Build(found, context), (await LoadContentAsync(found, context, isRecord: true)).All());
     }
 
     /// <summary>Returns the information needed for an open decision; null if the viewer sees no such work.</summary>
@@ -45,7 +45,7 @@ public sealed class ContentQueries(
             return null;
         return (await LoadContentAsync(found, views.Context(viewer, language))).ForDecision(
             item.Step,
-            DossierViews.Of(found.State, found.Definition, views.Context(viewer, language))
+            DossierViews.Build(found.State, found.Definition, views.Context(viewer, language))
         );
     }
 
@@ -66,7 +66,7 @@ public sealed class ContentQueries(
     private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context, bool isRecord = false)
     {
         var definition = found.Definition;
-        var recorded = RecordedContent.Of(found.Entries, definition, found.FindVersion, context.Language);
+        var recorded = RecordedContent.From(found.Entries, definition, found.FindVersion, context.Language);
         var submissions = recorded.Steps.SelectMany(step => step.Submissions).ToArray();
         var people = isRecord ? await NamesThenAsync(submissions) : await NamesNowAsync(submissions, context);
         var distinct = isRecord
@@ -81,7 +81,7 @@ public sealed class ContentQueries(
             ? await files.NamesAsync(found.State.Id)
             : ImmutableDictionary<string, string>.Empty;
         var papers = CasePapers
-            .Of(found.Entries, definition, context)
+            .List(found.Entries, definition, context)
             .ToLookup(paper => paper.Entry, paper => CaseViews.Paper(paper, context));
         return new ContentViews(
             recorded,
@@ -107,7 +107,7 @@ public sealed class ContentQueries(
         var names = new Dictionary<int, IReadOnlyDictionary<PersonId, string>>();
         foreach (var ofEntry in submissions.GroupBy(submission => submission.Entry.Number))
         {
-            var named = ofEntry.SelectMany(submission => FormMembers.In(submission.Fields, submission.Data));
+            var named = ofEntry.SelectMany(submission => FormMembers.ListIds(submission.Fields, submission.Data));
             names[ofEntry.Key] = await members.NamesAsync([.. named.Distinct()], ofEntry.First().Entry.At);
         }
         return names;
@@ -159,7 +159,7 @@ public sealed class ContentQueries(
                     (
                         field.Type == FieldType.File
                         || field.Type == FieldType.Repeat && field.Fields.Any(column => column.Type == FieldType.File)
-                    ) && submission.At(field.Id) is { ValueKind: JsonValueKind.Array }
+                    ) && submission.GetValue(field.Id) is { ValueKind: JsonValueKind.Array }
                 )
             );
 }

@@ -25,7 +25,7 @@ internal sealed class ContentViews(
         var opening = Opening;
         var byContent = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.HasContent);
         return new ContentView(
-            Attention.Of(recorded, words, context),
+            Attention.List(recorded, words, context),
             SubjectSection(),
             [.. byContent[true].Select(step => Describe(step))],
             [
@@ -55,7 +55,7 @@ internal sealed class ContentViews(
     public DecisionView ForDecision(string decisionStep, DossierView dossier)
     {
         var opinions = Opinion
-            .In(recorded, words, context)
+            .ListInCase(recorded, words, context)
             .Select(opinion => new SaidView(opinion.Words, opinion.By, opinion.Verdict, opinion.Agrees))
             .Distinct()
             .ToArray();
@@ -67,7 +67,7 @@ internal sealed class ContentViews(
                 .SelectMany(field => Describe(field, step.Last.Data, step.Last, []).Files)
         );
         return new DecisionView(
-            KeyFacts.Of(recorded, @case, decisionStep, words, context),
+            KeyFacts.List(recorded, @case, decisionStep, words, context),
             [.. opinions.Take(MaxOpinions)],
             [
                 .. papers
@@ -246,13 +246,13 @@ internal sealed class ContentViews(
                 field,
                 last.Data,
                 last,
-                earlier.Select(submission => words.Of(field, submission.Data, submission))
+                earlier.Select(submission => words.Format(field, submission.Data, submission))
             );
             return value.IsNothing ? null : new ContentFieldView(field.Id, field.Type, label, value, [], []);
         }
         if (words.IsHidden(field, last))
             return null;
-        var rows = Rows(field, last, earlier.FirstOrDefault(submission => submission.At(field.Id) is not null));
+        var rows = Rows(field, last, earlier.FirstOrDefault(submission => submission.GetValue(field.Id) is not null));
         var filled = Enumerable
             .Range(0, field.Fields.Length)
             .Where(column => rows.Any(row => !row.Cells[column].IsNothing))
@@ -281,7 +281,7 @@ internal sealed class ContentViews(
         IEnumerable<string> before
     )
     {
-        var text = words.Of(field, data, submission);
+        var text = words.Format(field, data, submission);
         var old = before.FirstOrDefault(earlier => earlier != text);
         if (field.Type != FieldType.File)
             return new(text, old is { Length: > 0 } ? old : null, []);
@@ -328,7 +328,7 @@ internal sealed class ContentViews(
         return views;
 
         string[] CellsOf(JsonElement row, StepSubmission submission) =>
-            [.. repeat.Fields.Select(column => words.Of(column, row, submission))];
+            [.. repeat.Fields.Select(column => words.Format(column, row, submission))];
     }
 
     private string Heading() =>
@@ -352,7 +352,7 @@ internal sealed class ContentViews(
         ];
         return
         [
-            .. days.Where(day => day.Day is not null && opening?.Last.At(day.Id) is null)
+            .. days.Where(day => day.Day is not null && opening?.Last.GetValue(day.Id) is null)
                 .Select(day => new ContentFieldView(
                     day.Id,
                     FieldType.Date,

@@ -22,9 +22,9 @@ internal sealed class FieldWords(
     private const string Mask = "••••";
 
     /// <summary>Returns the field's value as text; empty if it has no value.</summary>
-    public string Of(Field field, JsonElement data, StepSubmission submission)
+    public string Format(Field field, JsonElement data, StepSubmission submission)
     {
-        if (FieldViews.At(data, field.Id) is not { } value)
+        if (FieldViews.GetValue(data, field.Id) is not { } value)
             return "";
         var isHidden = IsHidden(field, submission);
         // even the last letters of a name can identify a person
@@ -44,16 +44,16 @@ internal sealed class FieldWords(
         if (field.OptionsFrom is { } from && ChoiceLabel(from, value, submission) is { } chosen)
             return chosen;
         var atEntry = context with { NamedAt = submission.Entry.At };
-        var words = FieldViews.Of([field], FormSources.None with { Values = data }, atEntry)[0].ValueWords ?? "";
+        var words = FieldViews.Build([field], FormSources.None with { Values = data }, atEntry)[0].ValueWords ?? "";
         return isHidden ? Masked(words) : words;
     }
 
     public string TotalOf(Field table, Field column, StepSubmission submission)
     {
-        if (!column.HasTotal || IsHidden(column, submission) || submission.At(table.Id) is not { } rows)
+        if (!column.HasTotal || IsHidden(column, submission) || submission.GetValue(table.Id) is not { } rows)
             return "";
-        var total = new Dictionary<string, JsonElement> { [column.Id] = ColumnTotals.Of(column, rows) };
-        return Of(column, JsonSerializer.SerializeToElement(total), submission);
+        var total = new Dictionary<string, JsonElement> { [column.Id] = ColumnTotals.Sum(column, rows) };
+        return Format(column, JsonSerializer.SerializeToElement(total), submission);
     }
 
     public bool IsHidden(Field field, StepSubmission submission) =>
@@ -68,7 +68,7 @@ internal sealed class FieldWords(
     private string NameOf(PersonId person, StepSubmission submission)
     {
         var name = people.GetValueOrDefault(submission.Entry.Number)?.GetValueOrDefault(person);
-        return namesakesAt(submission.Entry.Number).Of(person, name ?? context.BareNameOf(person));
+        return namesakesAt(submission.Entry.Number).GetName(person, name ?? context.BareNameOf(person));
     }
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>
@@ -96,7 +96,7 @@ internal sealed class FieldWords(
         var columns = list?.Fields ?? [];
         return string.Join(
             " – ",
-            columns.Select(column => Of(column, row, source)).Where(words => words.Length > 0).Take(2)
+            columns.Select(column => Format(column, row, source)).Where(words => words.Length > 0).Take(2)
         );
     }
 }

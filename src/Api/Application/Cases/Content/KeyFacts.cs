@@ -14,7 +14,7 @@ internal static class KeyFacts
     private const int MaxFacts = 3;
 
     /// <param name="decisionStep">the step that is being decided</param>
-    public static IReadOnlyList<KeyFactView> Of(
+    public static IReadOnlyList<KeyFactView> List(
         RecordedContent recorded,
         CaseState @case,
         string decisionStep,
@@ -53,7 +53,7 @@ internal static class KeyFacts
             var isRepeat = keyField.Type == FieldType.Repeat;
             var text = isRepeat
                 ? SummariseRows(keyField, submission, words)
-                : words.Of(keyField, submission.Data, submission);
+                : words.Format(keyField, submission.Data, submission);
             if (text.Length > 0)
                 yield return new(context.Say(keyField.Label), text, submission.StepName(context))
                 {
@@ -92,7 +92,7 @@ internal static class KeyFacts
     private static bool AllAgree(Field repeat, StepSubmission submission) =>
         MoneyColumnOf(repeat) is null
         && AnswerColumnOf(repeat) is { } answer
-        && submission.RowsOf(repeat).All(row => Value.At(row, answer.Id).Print() == answer.Options[0].Id);
+        && submission.RowsOf(repeat).All(row => Value.GetValue(row, answer.Id).Print() == answer.Options[0].Id);
 
     /// <summary>
     /// Cuts off the calculation and its source, which are in brackets. What remains is like "Trúng cử 3/3: Nguyễn Văn An 16, …".
@@ -111,9 +111,9 @@ internal static class KeyFacts
             return words.TotalOf(repeat, money, submission);
         if (AnswerColumnOf(repeat) is not { } answer)
             return repeat.Fields is [{ Type: FieldType.Member } member]
-                ? string.Join(", ", rows.Select(row => words.Of(member, row, submission)))
+                ? string.Join(", ", rows.Select(row => words.Format(member, row, submission)))
                 : $"{rows.Length}";
-        var answers = rows.CountBy(row => words.Of(answer, row, submission))
+        var answers = rows.CountBy(row => words.Format(answer, row, submission))
             .Where(pair => pair.Key.Length > 0)
             .OrderByDescending(pair => pair.Value)
             .ToArray();

@@ -21,9 +21,9 @@ internal sealed record Opinion(
 )
 {
     /// <summary>Returns all opinions in a case, newest first. Private fields are left out.</summary>
-    public static IEnumerable<Opinion> In(RecordedContent recorded, FieldWords words, ViewContext context) =>
+    public static IEnumerable<Opinion> ListInCase(RecordedContent recorded, FieldWords words, ViewContext context) =>
         recorded
-            .Steps.SelectMany(step => Of(step, words, context))
+            .Steps.SelectMany(step => ListForStep(step, words, context))
             .Concat(
                 recorded.Remarks.Select(remark => new Opinion(
                     null,
@@ -37,7 +37,7 @@ internal sealed record Opinion(
             )
             .OrderByDescending(opinion => opinion.Entry.Number);
 
-    private static IEnumerable<Opinion> Of(RecordedStep step, FieldWords words, ViewContext context)
+    private static IEnumerable<Opinion> ListForStep(RecordedStep step, FieldWords words, ViewContext context)
     {
         foreach (var submission in step.Submissions.Reverse())
         {
@@ -55,7 +55,7 @@ internal sealed record Opinion(
             foreach (var field in submission.Fields.Where(field => field is { Private: false, Identity: false }))
                 if (
                     field.Type == FieldType.LongText
-                    && words.Of(field, submission.Data, submission) is { Length: > 0 } text
+                    && words.Format(field, submission.Data, submission) is { Length: > 0 } text
                 )
                     yield return OpinionOf(SpeakerOf(field, submission, context), text, isComment: false);
                 else if (
@@ -76,22 +76,22 @@ internal sealed record Opinion(
     {
         if (step.Last is not { Node: Consultation consultation, Record: { } record } submission)
             return [];
-        return from row in Value.At(record, "answers").Items.OfType<ObjectValue>()
+        return from row in Value.GetValue(record, "answers").Items.OfType<ObjectValue>()
             from answer in consultation.Answers
-            where answer.Id == Value.At(row.Json, GivenAnswer.Answer).Print()
+            where answer.Id == Value.GetValue(row.Json, GivenAnswer.Answer).Print()
             let agrees = answer.Id == consultation.Answers[0].Id
             let text = string.Join(
                 "; ",
                 consultation
                     .Form.Where(IsText)
-                    .Select(field => words.Of(field, row.Json, submission))
+                    .Select(field => words.Format(field, row.Json, submission))
                     .Where(text => text.Length > 0)
             )
             orderby agrees, text.Length == 0
             select new Opinion(
                 step,
                 submission.Entry,
-                Value.At(row.Json, GivenAnswer.By).Print(),
+                Value.GetValue(row.Json, GivenAnswer.By).Print(),
                 context.Say(answer.Label),
                 agrees,
                 text.Length > 0 ? text : null,
@@ -128,18 +128,18 @@ internal sealed record Opinion(
         var agrees =
             row.TryGetProperty(columns[choiceColumn].Id, out var chosen)
             && chosen.ToString() == columns[choiceColumn].Options[0].Id;
-        var text = words.Of(columns[textColumn], row, submission);
+        var text = words.Format(columns[textColumn], row, submission);
         if (agrees && text.Length == 0)
             return null;
         var by = columns[..choiceColumn]
             .Where(column => column is { Type: not FieldType.Date, Private: false })
-            .Select(column => words.Of(column, row, submission))
+            .Select(column => words.Format(column, row, submission))
             .Where(name => name.Length > 0);
         return new(
             step,
             submission.Entry,
             string.Join(", ", by),
-            words.Of(columns[choiceColumn], row, submission),
+            words.Format(columns[choiceColumn], row, submission),
             agrees,
             text.Length > 0 ? text : null,
             false
@@ -152,7 +152,7 @@ internal sealed record Opinion(
         var author = Author(submission.Author, context);
         if (submission.Node is not Hearing)
             return author;
-        var heard = Value.At(submission.Record ?? CaseJson.Empty, "person").Print();
+        var heard = Value.GetValue(submission.Record ?? CaseJson.Empty, "person").Print();
         var speaker = field.Id == HearingFields.Statement && heard.Length > 0 ? heard : context.Say(field.Label);
         return context.Say($"{speaker} (người ghi: {author})", $"{speaker} (recorded by {author})");
     }

@@ -61,7 +61,7 @@ internal sealed record StepSubmission(
     /// <summary>Whether the submission ended with the step's first outcome, which is the main path.</summary>
     public bool IsOnMainPath => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
 
-    public JsonElement? At(string field) => FieldViews.At(Data, field);
+    public JsonElement? GetValue(string field) => FieldViews.GetValue(Data, field);
 
     public JsonElement[] RowsOf(Field repeat) => FieldViews.RowsAt(Data, repeat.Id);
 
@@ -81,7 +81,7 @@ internal sealed record RecordedStep(string Id, ImmutableArray<StepSubmission> Su
         Submissions.Any(submission =>
             submission.Comment is { Length: > 0 }
             || submission.Explanation is not null
-            || submission.Fields.Any(formField => submission.At(formField.Id) is not null)
+            || submission.Fields.Any(formField => submission.GetValue(formField.Id) is not null)
         );
 }
 
@@ -92,7 +92,7 @@ internal sealed record Remark(CaseEntry Entry, string Words);
 /// <param name="Steps">ordered by their last completion</param>
 internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, ImmutableArray<Remark> Remarks)
 {
-    public static RecordedContent Of(
+    public static RecordedContent From(
         IEnumerable<CaseEntry> entries,
         Definition latest,
         Func<string, Definition?> versions,
@@ -118,7 +118,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     submissions.Add(
                         new StepSubmission(entry, done.WorkItem, done.Step, done.Data, definition)
                         {
-                            On = CaseDays.Of(
+                            On = CaseDays.GetDay(
                                 definition.Nodes.GetValueOrDefault(done.Step) as HumanStep,
                                 done.On,
                                 entry.At

@@ -14,19 +14,19 @@ namespace Procedures.Api.Application.Cases.Corrections;
 /// <param name="Changes">empty if only private fields change, which no correcting paper may print</param>
 public sealed record AffectedPaper(CasePaper Paper, IReadOnlyList<FormChange> Changes)
 {
-    public string Wrong => CorrectedWords.Of(Changes).Wrong;
-    public string Right => CorrectedWords.Of(Changes).Right;
+    public string Wrong => CorrectedWords.From(Changes).Wrong;
+    public string Right => CorrectedWords.From(Changes).Right;
 }
 
 /// <summary>Finds the numbered papers that would disagree with their case after a correction.</summary>
 public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queries, ViewContexts views)
 {
     /// <summary>A paper is left out once a correcting paper has given the right values.</summary>
-    internal async Task<List<AffectedPaper>> OfAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer)
+    internal async Task<List<AffectedPaper>> ListAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer)
     {
         var correction = proposal.Correction;
         var context = views.Context(viewer, Language.Vietnamese);
-        var papers = CasePapers.Of(found.Entries, found.Definition, context);
+        var papers = CasePapers.List(found.Entries, found.Definition, context);
         var issuedSince = papers.Where(paper =>
             paper is { Number: not null, LapsedOn: null, Correction: null } && paper.Entry >= correction.Entry
         );
@@ -103,7 +103,7 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
         var filled =
             from field in found.Definition.Step(correction.Step).Fields
             where field.Type is FieldType.Text or FieldType.LongText
-            where Value.At(correction.Before, field.Id).IsEmpty && !Value.At(correction.Data, field.Id).IsEmpty
+            where Value.GetValue(correction.Before, field.Id).IsEmpty && !Value.GetValue(correction.Data, field.Id).IsEmpty
             let words = typed.GetValueOrDefault(ofStep + field.Id)
             where words is not null && words != BlankIds.LeftBlank
             select KeyValuePair.Create(field.Id, words);

@@ -170,7 +170,7 @@ public sealed class CorrectionCommands(
             return await WriteAsync(viewer, found, command, proposal, [], idempotency);
         var papers = await followUps.AffectedAsync(proposal, found, viewer);
         var context = views.Context(viewer, Language.Vietnamese);
-        var ofPapers = await followUps.OfAsync(papers, proposal.Correction, found, context);
+        var ofPapers = await followUps.PrepareAsync(papers, proposal.Correction, found, context);
         var companions = ofPapers.SelectMany(followUp => followUp.Commands);
         return await WriteAsync(viewer, found, command, proposal, companions, idempotency);
     }
@@ -301,10 +301,10 @@ public sealed class CorrectionCommands(
     }
 
     private ImmutableList<CasePaper> PapersOf(FoundCase found, Viewer viewer) =>
-        CasePapers.Of(found.Entries, found.Definition, views.Context(viewer, Language.Vietnamese));
+        CasePapers.List(found.Entries, found.Definition, views.Context(viewer, Language.Vietnamese));
 
     private Actor ActorOf(Viewer viewer, FoundCase found) =>
-        Actors.At(viewer, found.State.Organisation, views.Context(viewer, Language.Vietnamese));
+        Actors.FromViewer(viewer, found.State.Organisation, views.Context(viewer, Language.Vietnamese));
 }
 
 /// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>

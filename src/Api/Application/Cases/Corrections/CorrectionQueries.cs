@@ -64,12 +64,12 @@ public sealed class CorrectionQueries(
         var sent = rights.SentAt(step)!;
         var (state, item) = AsIfOpen(found, sent);
         var data = typed is { } shown ? FormFields.Over(sent.Data, shown) : sent.Data;
-        var offer = await dryRuns.OfferAsync(state, item.Id, Actors.At(viewer, state.Organisation, context), data);
+        var offer = await dryRuns.OfferAsync(state, item.Id, Actors.FromViewer(viewer, state.Organisation, context), data);
 
         var named = FormMembers.WithoutKnownName([(found.Definition.Step(step).Fields, sent.Data)], context);
         context = context with { Members = await members.NamesAsync(named) };
         var draft = new FormDraft(data, null, null, null, 0, item.Version);
-        var view = WorkItemViews.Of(
+        var view = WorkItemViews.Build(
             state,
             item,
             found.Definition,
@@ -158,7 +158,7 @@ public sealed class CorrectionQueries(
         var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, found.Definition, context));
         var author = found.State.Visits.GetValueOrDefault(correction.Step)?.By;
         var seesPrivate = withPrivate && PrivateFields.MaySee(context.Viewer.Person, author, found.State);
-        return FormChanges.Of(correction, found.Definition, seesPrivate, context with { Members = names });
+        return FormChanges.Describe(correction, found.Definition, seesPrivate, context with { Members = names });
     }
 
     /// <summary>Says what a reopening from the step voids, and what it leaves.</summary>
@@ -198,7 +198,7 @@ public sealed class CorrectionQueries(
             follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
         if (MeetingWords.OrderWarning(found.State, found.Definition, correction, context) is { } warning)
             follows.Add(warning);
-        follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Of(effect, context))));
+        follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Describe(effect, context))));
         // a suggestion is visible only to the post that it is addressed to
         var obsolete = await suggestionFinder.ObsoleteAsync(proposal.Effects, context.Now);
         var posts = context.Viewer.Posts.Select(post => (post.Organisation, post.Role)).ToHashSet();
@@ -212,7 +212,7 @@ public sealed class CorrectionQueries(
                 )
             );
         var minutes = CasePapers
-            .Of(found.Entries, found.Definition, context)
+            .List(found.Entries, found.Definition, context)
             .Find(paper => paper.Entry == correction.Entry && paper.TakesCorrectionSheet);
         if (minutes?.Definition.Name is { } name)
             follows.Add(

@@ -48,7 +48,7 @@ public sealed class FixPlanner(
         if (await corrections.TryAgreeingAsync(viewer, found, step) is not { } agreed)
             return [];
         var papers = agreed.Reopens ? [] : await followUps.AffectedAsync(agreed, found, viewer);
-        var ofPapers = await followUps.OfAsync(papers, agreed.Correction, found, context);
+        var ofPapers = await followUps.PrepareAsync(papers, agreed.Correction, found, context);
         var ofMeeting = await followUps.OfMeetingAsync(agreed, found, context);
         if (ofMeeting.Refusal is { } refusal)
             return [context.Say(refusal.Sentence)];
@@ -81,7 +81,7 @@ public sealed class FixPlanner(
     }
 
     private static bool HasPapers(StepCorrected correction, FoundCase found, ViewContext context) =>
-        CasePapers.Of(found.Entries, found.Definition, context).Exists(paper => paper.Entry == correction.Entry);
+        CasePapers.List(found.Entries, found.Definition, context).Exists(paper => paper.Entry == correction.Entry);
 
     private static bool HasValues(StepCorrection correction) => correction.Data.ValueKind == JsonValueKind.Object;
 
@@ -104,7 +104,7 @@ public sealed class FixPlanner(
             return proposed with { NeedsConsent = correction.NeedsConsent };
         }
 
-        var ofPapers = await followUps.OfAsync(papers, proposal.Correction, found, context);
+        var ofPapers = await followUps.PrepareAsync(papers, proposal.Correction, found, context);
         if (!correction.NeedsConsent && ofPapers.Exists(followUp => followUp.IsOfOthers))
             return await PlanAsync(correction with { NeedsConsent = true }, found, context);
         string[] follows = [.. preview.Follows, .. ofPapers.Select(followUp => followUp.Words)];
@@ -181,7 +181,7 @@ public sealed class FixPlanner(
             is not null;
         if (isConfirmed && HasValues(correction))
             return null;
-        var takeBack = new TakeBack(workItem) { By = Actors.At(context.Viewer, @case.Organisation, context) };
+        var takeBack = new TakeBack(workItem) { By = Actors.FromViewer(context.Viewer, @case.Organisation, context) };
         var decision = await dryRuns.TryAsync(@case, takeBack);
         if (decision is not Accepted)
             return null;

@@ -51,7 +51,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         VoteSheetFields.Present,
     ];
 
-    internal async Task<MeetingFollowUp> OfAsync(CorrectionProposed proposal, FoundCase found, ViewContext context)
+    internal async Task<MeetingFollowUp> PrepareAsync(CorrectionProposed proposal, FoundCase found, ViewContext context)
     {
         var correction = proposal.Correction;
         if (found.State.Visits.GetValueOrDefault(correction.Step)?.Body is null)
@@ -111,7 +111,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
         {
             if (meeting.AsSitting is not { } sitting)
                 return;
-            var typed = ItemRows.In(written.Counts);
+            var typed = ItemRows.List(written.Counts);
             foreach (var vote in await records.VotesOfAsync(sitting, context.Viewer))
             {
                 var counts = typed.Where(row => row.Key.Case == vote.State.Id).Select(row => row.Value);
@@ -138,12 +138,12 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             var values = new JsonObject();
             foreach (var field in fields)
             {
-                var was = Value.At(correction.Before, field).Whole;
+                var was = Value.GetValue(correction.Before, field).Whole;
                 var isStandIn =
                     was is not null
-                    && was != Value.At(meeting.Visit.Data, field).Whole
-                    && was == Value.At(meeting.Visit.Data, GradedFields.StandIn).Whole;
-                values[isStandIn ? GradedFields.StandIn : field] = Value.At(correction.Data, field).ToJson();
+                    && was != Value.GetValue(meeting.Visit.Data, field).Whole
+                    && was == Value.GetValue(meeting.Visit.Data, GradedFields.StandIn).Whole;
+                values[isStandIn ? GradedFields.StandIn : field] = Value.GetValue(correction.Data, field).ToJson();
             }
             if (seen.Add(meeting.Key) && await TryAsync(meeting, CommandOf(meeting, values)) is { } refusal)
                 Refuse(meeting, refusal);
@@ -216,7 +216,7 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                 var results = ofMeeting.Select(vote => new ChangedVote(
                     vote.State.Id,
                     vote.Visit.Sitting!.Item,
-                    ItemResult.Of(vote.Visit),
+                    ItemResult.From(vote.Visit),
                     Name: null
                 )
                 {
@@ -247,17 +247,17 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
             else
                 Result.Refusal = FollowUpRefusals.Join(
                     Result.Refusal,
-                    FollowUpRefusals.Of(other.State, other.Node.Label, refusal)
+                    FollowUpRefusals.ToRefusal(other.State, other.Node.Label, refusal)
                 );
         }
 
         private bool NamesSubject(MeetingStep other, string field) =>
             other.Node.Field(field) is { Type: FieldType.Member }
             && other.State.Subject.Person is { } subject
-            && Value.At(correction.Data, field).Whole == subject.Value;
+            && Value.GetValue(correction.Data, field).Whole == subject.Value;
 
         private JsonObject ValuesOf(string[] fields) =>
-            new(fields.Select(field => KeyValuePair.Create(field, Value.At(correction.Data, field).ToJson())));
+            new(fields.Select(field => KeyValuePair.Create(field, Value.GetValue(correction.Data, field).ToJson())));
 
         private CorrectStep CommandOf(MeetingStep other, JsonObject values) =>
             new(other.Step, JsonSerializer.SerializeToElement(values), correction.Reason)
@@ -267,6 +267,6 @@ public sealed class MeetingCorrections(MeetingRecords records, CaseDryRun dryRun
                 SameDayMeeting = other.Visit.Sitting is null ? held : null,
             };
 
-        private Actor ActorIn(MeetingStep other) => Actors.At(context.Viewer, other.State.Organisation, context);
+        private Actor ActorIn(MeetingStep other) => Actors.FromViewer(context.Viewer, other.State.Organisation, context);
     }
 }

@@ -13,7 +13,7 @@ public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewCo
 {
     /// <param name="typed">the current values of the form</param>
     /// <returns>null if the step is neither a meeting with votes nor a vote at one</returns>
-    public async Task<SittingFormView?> OfAsync(
+    public async Task<SittingFormView?> BuildAsync(
         Viewer viewer,
         CaseId id,
         string step,
@@ -35,13 +35,13 @@ public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewCo
             return null;
 
         var votes = await records.VotesOfAsync(sitting, context.Viewer);
-        var rows = ItemRows.In(typed);
+        var rows = ItemRows.List(typed);
         var counted =
             from listed in sitting.Items.Index()
             where !listed.Item.WithoutObjection
             join vote in votes on listed.Item.Case equals vote.State.Id
             where vote.Node is Vote && vote.State.Visits.ContainsKey(vote.Step)
-            let line = SittingItemView.Of(listed.Item, context) with
+            let line = SittingItemView.From(listed.Item, context) with
             {
                 Position = listed.Item.PlaceAt(listed.Index),
             }
@@ -64,9 +64,9 @@ public sealed class MeetingForms(MeetingRecords records, CaseStore cases, ViewCo
     {
         var recorded = vote.Visit.Data;
         var counts = vote.Node.Fields.Where(field =>
-            SittingFields.Counts.Contains(field.Id) && !Value.At(recorded, field.Id).IsEmpty
+            SittingFields.Counts.Contains(field.Id) && !Value.GetValue(recorded, field.Id).IsEmpty
         );
         var values = FormSources.None with { Values = FormFields.Over(recorded, typed) };
-        return FieldViews.Of([.. counts.Select(field => field with { ShownWhen = null })], values, context);
+        return FieldViews.Build([.. counts.Select(field => field with { ShownWhen = null })], values, context);
     }
 }

@@ -20,7 +20,7 @@ internal sealed record MeetingStep(CaseState State, Definition Definition, strin
 
     /// <summary>Null unless the step is a meeting that has taken the votes of other cases.</summary>
     public Sitting? AsSitting =>
-        Sitting.Of(State, Definition) is { IsRecorded: true, Items.IsEmpty: false } sitting && sitting.Step.Id == Step
+        Sitting.Find(State, Definition) is { IsRecorded: true, Items.IsEmpty: false } sitting && sitting.Step.Id == Step
             ? sitting
             : null;
 }
@@ -34,7 +34,7 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
         if (CorrectionRights.MeetingWithRollOf(vote.State, vote.Node) is not { } link)
             return null;
         var meeting = (await cases.StatesAsync(viewer.ForReads(), [link.Case])).GetValueOrDefault(link.Case);
-        return meeting is not null && Sitting.Of(meeting, views.Definition(meeting)) is { IsRecorded: true } sitting
+        return meeting is not null && Sitting.Find(meeting, views.Definition(meeting)) is { IsRecorded: true } sitting
             ? new(meeting, views.Definition(meeting), sitting.Step.Id)
             : null;
     }
@@ -57,7 +57,7 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
         MeetingStep meeting,
         StepCorrected written
     ) =>
-        Sitting.Of(meeting.State, meeting.Definition) is { } sitting
+        Sitting.Find(meeting.State, meeting.Definition) is { } sitting
         && sitting.Step.Id == meeting.Step
         && meeting.Visit.Body is { } seat
             ? await meetings.ToRestrictedVotesAsync(sitting, seat, written.Before, written.Data, written.Reason)
@@ -71,7 +71,7 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
     )
     {
         var minutes = CasePapers
-            .Of(found.Entries, found.Definition, context)
+            .List(found.Entries, found.Definition, context)
             .Find(paper => paper.Entry == own.Visit.Number && ListMinutes.IsListMinutes(paper, found.Definition));
         if (minutes is null)
             return ([], []);
@@ -88,7 +88,7 @@ public sealed class MeetingRecords(ListedCases listed, MeetingStore meetings, Ca
                 item.Together is { } row && row.Sheet == own.Node.Together?.Sheet && row.Organisation == minutes.Issuer
             where
                 item.WaitingCount is { } count
-                && Value.At(count, VoteSheetFields.MeetingDate).Day == own.Visit.EventDate
+                && Value.GetValue(count, VoteSheetFields.MeetingDate).Day == own.Visit.EventDate
             select new MeetingStep(state, views.Definition(state), item.Step);
         return ([.. final], [.. waiting]);
     }

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Cases.Corrections;
 /// <summary>Names the cases and the unnumbered papers that a correction reaches through its meeting.</summary>
 internal static class MeetingWords
 {
-    public static IEnumerable<string> Of(MeetingFollowUp followUp, ViewContext context)
+    public static IEnumerable<string> Describe(MeetingFollowUp followUp, ViewContext context)
     {
         var corrected = followUp
             .Followers.Where(follower => follower.Command is CorrectStep)
@@ -20,7 +20,7 @@ internal static class MeetingWords
                 $"Other cases from the same meeting that will also be corrected ({following.Length}): {string.Join(", ", following)}."
             );
         foreach (var (meeting, _, written) in followUp.Followers)
-        foreach (var change in FormChanges.OfItems(written, context))
+        foreach (var change in FormChanges.CompareItems(written, context))
             yield return context.Say(
                 $"Biên bản cuộc họp {meeting.State.Number}, {change.Label.LowerFirst()}: {change.Was} → {change.Now}.",
                 $"Minutes of meeting {meeting.State.Number}, {change.Label.LowerFirst()}: {change.Was} → {change.Now}."

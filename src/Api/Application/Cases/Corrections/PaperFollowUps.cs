@@ -26,10 +26,10 @@ public sealed class PaperFollowUps(
 )
 {
     internal Task<List<AffectedPaper>> AffectedAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
-        affectedPapers.OfAsync(proposal, found, viewer);
+        affectedPapers.ListAsync(proposal, found, viewer);
 
     internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
-        meetings.OfAsync(proposal, found, context);
+        meetings.PrepareAsync(proposal, found, context);
 
     /// <summary>Returns the commands to the other cases of a meeting and their papers, and the words that name them all.</summary>
     /// <param name="isAgreed">false for a proposal: who corrects a paper is decided when it is approved</param>
@@ -41,7 +41,7 @@ public sealed class PaperFollowUps(
     )
     {
         var commands = meeting.Followers.ConvertAll(follower => (follower.Record.State.Id, follower.Command));
-        var words = MeetingWords.Of(meeting, context).ToList();
+        var words = MeetingWords.Describe(meeting, context).ToList();
         // a paper that lists many cases is corrected once
         var seen = own.Papers.ToHashSet();
         foreach (var (record, _, written) in meeting.Followers)
@@ -63,7 +63,7 @@ public sealed class PaperFollowUps(
                 )
             );
             var followUps = isAgreed
-                ? await OfAsync(affected, written, found, context)
+                ? await PrepareAsync(affected, written, found, context)
                 : affected.ConvertAll(paper => AfterApproval(paper, context));
             commands.AddRange(
                 followUps.SelectMany(followUp => followUp.Commands).Select(command => (found.State.Id, command))
@@ -98,14 +98,14 @@ public sealed class PaperFollowUps(
     }
 
     /// <summary>The viewer's own papers get their correcting papers. For each other paper its issuer gets a request.</summary>
-    internal async Task<List<PaperFollowUp>> OfAsync(
+    internal async Task<List<PaperFollowUp>> PrepareAsync(
         IReadOnlyList<AffectedPaper> papers,
         StepCorrected correction,
         FoundCase found,
         ViewContext context
     )
     {
-        var by = Actors.At(context.Viewer, found.State.Organisation, context);
+        var by = Actors.FromViewer(context.Viewer, found.State.Organisation, context);
         var byOwner = papers.ToLookup(affected =>
             FixContacts.MayCorrect(context.Viewer.Person, affected.Paper, found, context)
         );

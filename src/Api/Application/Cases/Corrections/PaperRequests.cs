@@ -43,7 +43,7 @@ public sealed partial class PaperRequests(CaseStore cases)
     }
 
     private static IEnumerable<Exchange> OpenFor(string paper, FoundCase found) =>
-        Exchange.In(found.Entries).Where(exchange => exchange.IsOpen && exchange.Asked.Request?.Paper == paper);
+        Exchange.List(found.Entries).Where(exchange => exchange.IsOpen && exchange.Asked.Request?.Paper == paper);
 
     private static bool IsMet(PaperRequest request, CorrectedWords issued)
     {

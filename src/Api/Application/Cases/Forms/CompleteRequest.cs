@@ -93,7 +93,7 @@ internal static class CompleteRequests
     {
         foreach (var (code, tick) in request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty)
             if (tick.Validate() is { } refusal)
-                return Refusal.At($"dossier.{code}", refusal.Code, refusal.Sentence);
+                return Refusal.ForField($"dossier.{code}", refusal.Code, refusal.Sentence);
         return
             request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) }
             ? Refusals.BadRequest

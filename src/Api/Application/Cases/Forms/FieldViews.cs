@@ -35,14 +35,14 @@ internal sealed record FormSources(
 /// <summary>Shows the fields of a form in the viewer's language.</summary>
 internal static class FieldViews
 {
-    public static IReadOnlyList<FieldView> Of(ImmutableArray<Field> fields, FormSources sources, ViewContext context)
+    public static IReadOnlyList<FieldView> Build(ImmutableArray<Field> fields, FormSources sources, ViewContext context)
     {
         if (fields.All(field => field is { ShownWhen: null, RequiredWhen: null }))
-            return [.. fields.Select(field => Of(field, sources, context))];
+            return [.. fields.Select(field => Build(field, sources, context))];
         return
         [
             .. fields.Select(field =>
-                Of(field, sources, context) with
+                Build(field, sources, context) with
                 {
                     Follows = ReadsAnswers(field.ShownWhen, fields) || ReadsAnswers(field.RequiredWhen, fields),
                 }
@@ -59,13 +59,13 @@ internal static class FieldViews
         return names?.Any(name => name == "terms" || fields.Any(field => field.Id == name && !field.ReadOnly)) == true;
     }
 
-    private static FieldView Of(Field field, FormSources sources, ViewContext context)
+    private static FieldView Build(Field field, FormSources sources, ViewContext context)
     {
-        var value = At(field.ReadOnly ? sources.Given ?? sources.Values : sources.Values, field.Id);
+        var value = GetValue(field.ReadOnly ? sources.Given ?? sources.Values : sources.Values, field.Id);
         var options = Options(field, sources, context);
         var columns =
             field.Type == FieldType.Repeat
-                ? Of(
+                ? Build(
                     field.Fields,
                     sources with
                     {
@@ -119,36 +119,36 @@ internal static class FieldViews
             IsComputed = field is { ReadOnly: true, Prefill: not null },
             Origin = sources.Path.Length == 0 ? sources.OriginOf(field.Id, value) : null,
             Value = value,
-            Given = At(sources.Given, field.Id),
+            Given = GetValue(sources.Given, field.Id),
             ValueWords = value is { } given ? Print(field, given, options, sources, context) : null,
-            Example = At(sources.Examples, field.Id),
+            Example = GetValue(sources.Examples, field.Id),
         };
     }
 
     private static IReadOnlyList<OptionView>? Options(Field field, FormSources sources, ViewContext context) =>
         field switch
         {
-            { Options.IsEmpty: false } => [.. field.Options.Select(option => OptionView.Of(option, context))],
+            { Options.IsEmpty: false } => [.. field.Options.Select(option => OptionView.From(option, context))],
             { OptionsFrom: { } from } when RuleChoices.RuleOf(from) is { } rule =>
             [
                 .. RuleChoices
-                    .Of(context.Rules.TryAt(rule, context.Today, out var value) ? value : null)
-                    .Select(option => OptionView.Of(option, context)),
+                    .List(context.Rules.TryAt(rule, context.Today, out var value) ? value : null)
+                    .Select(option => OptionView.From(option, context)),
             ],
             { OptionsFrom: not null } => sources.OptionsOf(sources.Path + field.Id),
             { Type: FieldType.Choice or FieldType.MultiChoice } => [],
             _ => null,
         };
 
-    internal static JsonElement? At(JsonElement? from, string id) =>
+    internal static JsonElement? GetValue(JsonElement? from, string id) =>
         from.Property(id) is { ValueKind: not JsonValueKind.Null } value ? value : null;
 
     /// <summary>Returns the rows of a repeat, or the items of another list. Empty if the field holds no list.</summary>
     internal static JsonElement[] RowsAt(JsonElement? form, string id) =>
-        At(form, id) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()] : [];
+        GetValue(form, id) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()] : [];
 
     internal static JsonElement? RowAt(JsonElement? form, string id, int index) =>
-        At(form, id) is { ValueKind: JsonValueKind.Array } rows && index >= 0 && index < rows.GetArrayLength()
+        GetValue(form, id) is { ValueKind: JsonValueKind.Array } rows && index >= 0 && index < rows.GetArrayLength()
             ? rows[index]
             : null;
 
@@ -160,7 +160,7 @@ internal static class FieldViews
         ViewContext context
     ) =>
         rows.EnumerateArray()
-            .Select(row => At(row, column.Id))
+            .Select(row => GetValue(row, column.Id))
             .OfType<JsonElement>()
             .DistinctBy(RawText)
             .ToDictionary(RawText, id => Print(column, id, view.Options, sources, context));
@@ -172,7 +172,7 @@ internal static class FieldViews
         IReadOnlyList<OptionView>? options,
         FormSources sources,
         ViewContext context
-    ) => FieldKind.Of(field.Type).Print(field, value, new Names(field, options, sources, context));
+    ) => FieldKind.Get(field.Type).Print(field, value, new Names(field, options, sources, context));
 
     private static string RawText(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.ToString();
@@ -199,7 +199,7 @@ internal static class FieldViews
         {
             var inRow = sources with { Values = row, Given = null, Examples = null, Path = repeat.Id + "." };
             var words = repeat.Fields.Select(column =>
-                At(row, column.Id) is { } cell
+                GetValue(row, column.Id) is { } cell
                     ? Print(column, cell, Options(column, inRow, context), inRow, context)
                     : null
             );

@@ -16,7 +16,7 @@ public sealed record FormChange(string Label, string Was, string Now);
 internal static class FormChanges
 {
     /// <param name="context">knows the names of the members in both forms</param>
-    public static IReadOnlyList<FormChange> Of(
+    public static IReadOnlyList<FormChange> Describe(
         StepCorrected correction,
         Definition definition,
         bool seesPrivate,
@@ -26,11 +26,11 @@ internal static class FormChanges
             .. ChangedFields(correction, definition, seesPrivate)
                 .SelectMany(field => ByCell(field, correction.Before, correction.Data, context))
                 .Where(change => change.Was != change.Now),
-            .. OfItems(correction, context),
+            .. CompareItems(correction, context),
         ];
 
     /// <summary>The results and names that a meeting's correction takes over from the cases on its agenda.</summary>
-    public static IEnumerable<FormChange> OfItems(StepCorrected correction, ViewContext context)
+    public static IEnumerable<FormChange> CompareItems(StepCorrected correction, ViewContext context)
     {
         foreach (var (was, now) in correction.Items ?? [])
         {
@@ -50,7 +50,7 @@ internal static class FormChanges
     }
 
     /// <summary>The non-private changes as the first revision of the merge fields prints them. Never change its output.</summary>
-    public static IReadOnlyList<FormChange> OfWholeRows(
+    public static IReadOnlyList<FormChange> CompareWholeRows(
         StepCorrected correction,
         Definition definition,
         ViewContext context
@@ -89,7 +89,7 @@ internal static class FormChanges
     )
     {
         if (field.Fields is [{ Type: FieldType.Member } memberColumn, ..])
-            return OfMembers(
+            return CompareMembers(
                 field,
                 RowsByMember(field, memberColumn, before),
                 RowsByMember(field, memberColumn, after),
@@ -104,7 +104,7 @@ internal static class FormChanges
         return from index in Enumerable.Range(0, was.Length)
             let row = LabelOfRow(index)
             from column in field.Fields
-            select OfCell(InColumn(row, column, context), column, was[index], now[index], context);
+            select CompareCell(InColumn(row, column, context), column, was[index], now[index], context);
 
         // a row that begins with a choice, such as a grade, is labelled with that choice
         string LabelOfRow(int index)
@@ -118,7 +118,7 @@ internal static class FormChanges
         }
     }
 
-    private static IEnumerable<FormChange> OfMembers(
+    private static IEnumerable<FormChange> CompareMembers(
         Field field,
         ILookup<PersonId, JsonElement> was,
         ILookup<PersonId, JsonElement> now,
@@ -137,7 +137,7 @@ internal static class FormChanges
             foreach (var column in columns)
             {
                 var cell = NeedsName(column) ? InColumn(label, column, context) : label;
-                yield return OfCell(cell, column, oldRow, newRow, context);
+                yield return CompareCell(cell, column, oldRow, newRow, context);
             }
         }
 
@@ -151,7 +151,7 @@ internal static class FormChanges
             var cells =
                 from row in rows
                 from column in columns
-                where !Value.At(row, column.Id).IsEmpty
+                where !Value.GetValue(row, column.Id).IsEmpty
                 let words = PrintValues([column], row, context)
                 select NeedsName(column) ? $"{context.Say(column.Label)}: {words}" : words;
             return string.Join("; ", cells.DefaultIfEmpty(context.Say("Có tên", "Listed")));
@@ -161,7 +161,7 @@ internal static class FormChanges
     private static string InColumn(string row, Field column, ViewContext context) =>
         context.Say($"{row}, cột “{column.Label.Vi}”", $"{row}, column “{column.Label.En}”");
 
-    private static FormChange OfCell(
+    private static FormChange CompareCell(
         string label,
         Field column,
         JsonElement was,
@@ -170,7 +170,7 @@ internal static class FormChanges
     ) => new(label, PrintValues([column], was, context), PrintValues([column], now, context));
 
     private static JsonElement[] RowsOf(Field field, JsonElement form) =>
-        [.. Value.At(form, field.Id).Items.OfType<ObjectValue>().Select(row => row.Json)];
+        [.. Value.GetValue(form, field.Id).Items.OfType<ObjectValue>().Select(row => row.Json)];
 
     private static IEnumerable<FormChange> ByRow(
         Field field,
@@ -203,11 +203,11 @@ internal static class FormChanges
     }
 
     private static ILookup<PersonId, JsonElement> RowsByMember(Field field, Field memberColumn, JsonElement form) =>
-        RowsOf(field, form).ToLookup(row => new PersonId(Value.At(row, memberColumn.Id).Whole ?? 0));
+        RowsOf(field, form).ToLookup(row => new PersonId(Value.GetValue(row, memberColumn.Id).Whole ?? 0));
 
     private static string PrintValues(ImmutableArray<Field> fields, JsonElement values, ViewContext context)
     {
-        var views = FieldViews.Of(fields, FormSources.None with { Values = values }, context);
+        var views = FieldViews.Build(fields, FormSources.None with { Values = values }, context);
         var words = string.Join(", ", views.Select(view => view.ValueWords).Where(text => !string.IsNullOrEmpty(text)));
         return words.Length > 0 ? words : context.Say("(để trống)", "(empty)");
     }

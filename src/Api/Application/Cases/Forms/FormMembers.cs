@@ -12,20 +12,20 @@ internal static class FormMembers
         ViewContext context
     ) =>
         forms
-            .SelectMany(form => In(form.Fields, form.Data))
+            .SelectMany(form => ListIds(form.Fields, form.Data))
             .Where(member => context.Organisations.NameOf(member) is null)
             .ToHashSet();
 
     /// <summary>Returns the members in a form, including those in its rows.</summary>
-    public static IEnumerable<PersonId> In(ImmutableArray<Field> fields, JsonElement data)
+    public static IEnumerable<PersonId> ListIds(ImmutableArray<Field> fields, JsonElement data)
     {
         foreach (var field in fields)
         {
-            if (field.Type == FieldType.Member && FieldViews.At(data, field.Id) is { } value)
+            if (field.Type == FieldType.Member && FieldViews.GetValue(data, field.Id) is { } value)
                 if (Value.From(value).Number is { } id)
                     yield return new PersonId((int)id);
             if (field.Type == FieldType.Repeat)
-                foreach (var member in FieldViews.RowsAt(data, field.Id).SelectMany(row => In(field.Fields, row)))
+                foreach (var member in FieldViews.RowsAt(data, field.Id).SelectMany(row => ListIds(field.Fields, row)))
                     yield return member;
         }
     }

@@ -146,7 +146,7 @@ public sealed record OptionView(string Id, string Label)
         init;
     }
 
-    internal static OptionView Of(FieldOption option, ViewContext context) =>
+    internal static OptionView From(FieldOption option, ViewContext context) =>
         new(option.Id, context.Say(option.Label)) { Short = context.Say(option.Short ?? option.Label) };
 }
 

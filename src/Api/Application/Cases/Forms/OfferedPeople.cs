@@ -69,7 +69,7 @@ internal static class OfferedPeople
 
     private static FieldOption Marked(FieldOption option, DistinctNames names) =>
         PersonOf(option) is { } person
-            ? new(option.Id, new(names.Of(person, option.Label.Vi), names.Of(person, option.Label.En)))
+            ? new(option.Id, new(names.GetName(person, option.Label.Vi), names.GetName(person, option.Label.En)))
             : option;
 
     private static OfferedSheet Marked(OfferedSheet sheet, DistinctNames names)
@@ -80,12 +80,12 @@ internal static class OfferedPeople
     }
 
     private static OfferedRow Marked(OfferedRow row, DistinctNames names) =>
-        row.Person is { } person ? row with { Name = names.Of(person, row.Name) } : row;
+        row.Person is { } person ? row with { Name = names.GetName(person, row.Name) } : row;
 
     private static VoteBase Marked(VoteBase voters, DistinctNames names) =>
         voters with
         {
-            Counted = [.. voters.Counted.Select(voter => voter with { Name = names.Of(voter.Member, voter.Name) })],
-            Excluded = [.. voters.Excluded.Select(voter => voter with { Name = names.Of(voter.Member, voter.Name) })],
+            Counted = [.. voters.Counted.Select(voter => voter with { Name = names.GetName(voter.Member, voter.Name) })],
+            Excluded = [.. voters.Excluded.Select(voter => voter with { Name = names.GetName(voter.Member, voter.Name) })],
         };
 }

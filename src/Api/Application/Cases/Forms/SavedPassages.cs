@@ -11,13 +11,13 @@ internal static class SavedPassages
     /// <summary>
     /// Returns the words in the viewer's draft, or else those that the step was last sent with. So a step that comes back keeps them.
     /// </summary>
-    public static ImmutableSortedDictionary<string, string> Of(FoundWorkItem open) =>
+    public static ImmutableSortedDictionary<string, string> Find(FoundWorkItem open) =>
         FromDraft(open.Item, open.Draft) ?? LastSent(open) ?? ImmutableSortedDictionary<string, string>.Empty;
 
     public static CompleteWorkItem AddTo(CompleteWorkItem completion, FoundWorkItem open) =>
         completion with
         {
-            Passages = completion.OnSheet ? Merge(Of(open), completion.Passages) : completion.Passages ?? Of(open),
+            Passages = completion.OnSheet ? Merge(Find(open), completion.Passages) : completion.Passages ?? Find(open),
         };
 
     /// <summary>A shared sheet reads no history, so its row gets only the words of the sheet and of the viewer's draft.</summary>

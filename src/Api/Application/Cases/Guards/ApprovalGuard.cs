@@ -70,12 +70,12 @@ public sealed class ApprovalGuard(
         var ready = new ReadyDocument(found, completion, accepted);
         if (await drafts.IsIssuedNationallyAsync(ready))
             return IssuedNationally;
-        if (await drafts.OfAsync(viewer, ready) is not { } draft)
+        if (await drafts.FindAsync(viewer, ready) is not { } draft)
             return null;
 
         var submitted = (await signing.ItemsAsync([@case.Id])).GetValueOrDefault(draft.Ready.Work);
-        var state = ApprovalStates.Of(draft, submitted);
-        var words = ApprovalStates.InWords(state, draft.Signer.Name);
+        var state = ApprovalStates.Determine(draft, submitted);
+        var words = ApprovalStates.Describe(state, draft.Signer.Name);
         return state == SigningStates.Approved
             ? null
             : new(

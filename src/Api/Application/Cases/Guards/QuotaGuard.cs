@@ -103,7 +103,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks 
                 await dryRuns.RefusalsOfAsync([.. over.Select(entry => commands[entry.At])])
             )
         )
-            refusals[at] = other ?? Refusal.At(GradedFields.Down, OverQuota, why);
+            refusals[at] = other ?? Refusal.ForField(GradedFields.Down, OverQuota, why);
         return refusals;
     }
 

@@ -72,5 +72,5 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
     }
 
     internal static bool IsDowngraded(JsonElement? typed) =>
-        typed is { } data && Value.At(data, GradedFields.Down).YesNo == true;
+        typed is { } data && Value.GetValue(data, GradedFields.Down).YesNo == true;
 }

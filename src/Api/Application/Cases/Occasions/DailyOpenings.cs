@@ -174,7 +174,7 @@ public sealed class DailyOpenings(
     {
         var opened = 0;
         var commands = DueAsync(definition, daily, firstDay, current, today, cancel)
-            .Select(member => new OpenCase(CaseIds.New(), member.Cell, SubjectValues.Of(member), CaseJson.Empty)
+            .Select(member => new OpenCase(CaseIds.New(), member.Cell, SubjectValues.ToSubject(member), CaseJson.Empty)
             {
                 By = Actor.Clock,
             });
@@ -192,15 +192,15 @@ public sealed class DailyOpenings(
         CancellationToken cancel
     )
     {
-        var subject = SubjectValues.Of(record);
+        var subject = SubjectValues.ToSubject(record);
         var values = new SubjectValues(subject, current, today);
-        if (!daily.Members.Holds(values) || daily.On.Of(values).Day is not { } day || day > today)
+        if (!daily.Members.Holds(values) || daily.On.Evaluate(values).Day is not { } day || day > today)
             return false;
         if (daily.Once.IsDefault)
             return true;
         var earlier = await reads.SubjectsOfAsync(definition.Id, record.Id, cancel);
         return !earlier.Any(past =>
-            daily.Once.All(path => AreEqual(values.At(path), new SubjectValues(past, current, today).At(path)))
+            daily.Once.All(path => AreEqual(values.GetValue(path), new SubjectValues(past, current, today).GetValue(path)))
         );
     }
 

@@ -90,7 +90,7 @@ public sealed class PeriodOpenings(
                 : CandidatesAsync(definition, current.Directory, existing, loader, now.Day, cancel);
             await foreach (var record in candidates)
             {
-                var subject = SubjectValues.Of(record);
+                var subject = SubjectValues.ToSubject(record);
                 bool HasCase(string period) => existing.Has(period, record.Id.Value);
                 foreach (var occasion in await OccasionsAsync(current.Facts(), subject, record.Cell, HasCase))
                     yield return CommandFor(subject, record.Cell, occasion);

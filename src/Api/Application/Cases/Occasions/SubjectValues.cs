@@ -11,13 +11,13 @@ namespace Procedures.Api.Application.Cases.Occasions;
 /// <summary>The values for a daily opening's condition and day. They describe a member of the register before there is a case.</summary>
 internal sealed class SubjectValues(Subject subject, ReferenceData referenceData, DateOnly today) : IValues
 {
-    public static Subject Of(MemberRecord record) =>
-        new(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) };
+    public static Subject ToSubject(MemberRecord record) =>
+        new(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.From(record) };
 
     /// <summary>The member's whole record. Callers that need only dates leave this out.</summary>
     public MemberRecord? Record { get; init; }
 
-    public Value At(string path) =>
+    public Value GetValue(string path) =>
         path switch
         {
             "subject.marks" => Value.Of([.. (Record?.Marks ?? []).Select(Value.Of)]),
@@ -42,7 +42,7 @@ internal sealed class SubjectValues(Subject subject, ReferenceData referenceData
         subject.Facts.Cell is { } cell ? referenceData.CalendarOf(cell, today) : referenceData.Calendars.Province;
 
     public Value Rule(string id) =>
-        referenceData.Rules.At(id, today, referenceData.Province) switch
+        referenceData.Rules.GetValue(id, today, referenceData.Province) switch
         {
             { Content: CountRule count } => Value.Of(count.Count),
             { Content: DurationRule duration } => Value.Of(duration.Duration.Amount),

@@ -59,9 +59,9 @@ public sealed class SuggestedWork(
                 ? id
                 : 0;
         var reader = ReaderOf(viewer);
-        var found = await suggestions.OfAsync(reader, after, size + 1, cancel);
+        var found = await suggestions.ListAsync(reader, after, size + 1, cancel);
         while (await suggestionFinder.DropOutdatedAsync(found, clock.Now))
-            found = await suggestions.OfAsync(reader, after, size + 1, cancel);
+            found = await suggestions.ListAsync(reader, after, size + 1, cancel);
         var definitions = referenceData.Current.Definitions;
         return new(
             [
@@ -100,7 +100,7 @@ public sealed class SuggestedWork(
             : new Subject(Subject.OrganisationKind, null, found.Place, "");
         var command = new OpenCase(CaseIds.New(), found.Place, subject, found.Data)
         {
-            By = Actors.At(viewer, found.Place, context),
+            By = Actors.FromViewer(viewer, found.Place, context),
             Occasion = found.Occasion,
         };
         return CaseCommands.Result(await runner.OpenAsync(found.Procedure, command, idempotency, cancel: cancel));

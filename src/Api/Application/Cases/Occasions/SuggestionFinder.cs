@@ -208,7 +208,7 @@ public sealed class SuggestionFinder(
         var facts = PeriodOpenings.FactsWith(current, preloaded);
         var found = new List<FoundSuggestion>();
         var inUse = current.InUse;
-        foreach (var (subject, place) in subjects.Where(candidate => inUse.At(definition.Id, candidate.Place, now.Day)))
+        foreach (var (subject, place) in subjects.Where(candidate => inUse.IsInUse(definition.Id, candidate.Place, now.Day)))
         foreach (var suggestion in await SuggestedAsync(subject, place))
             if (!await IsCoveredAsync(definition, place, suggestion.Occasion, now.Day))
                 found.Add(
@@ -234,7 +234,7 @@ public sealed class SuggestionFinder(
     }
 
     private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> batch) =>
-        [.. batch.Select(record => (SubjectValues.Of(record), record.Cell))];
+        [.. batch.Select(record => (SubjectValues.ToSubject(record), record.Cell))];
 
     /// <summary>If nobody but the person concerned holds the post, addresses the suggestion to the post that stands in for it.</summary>
     private static Suggestion WithAddressee(

@@ -74,7 +74,7 @@ internal static class Colleagues
     /// <summary>Returns the committee above the post through which the viewer acts in the case.</summary>
     private static OrganisationId OrganisationAbove(CaseState @case, ViewContext context)
     {
-        var own = Actors.At(context.Viewer, @case.Organisation, context).Organisation;
+        var own = Actors.FromViewer(context.Viewer, @case.Organisation, context).Organisation;
         return context.Organisations.Place("above", @case.Organisation, context.Today, actingBody: own)!.Value;
     }
 }

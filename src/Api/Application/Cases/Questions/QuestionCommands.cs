@@ -83,13 +83,13 @@ public sealed class QuestionCommands(
             .ToHashSet();
         if (shown.Count == 0)
             return;
-        var unread = (await waiting.OfAsync(viewer.Person)).FindAll(question => shown.Contains(question.Id));
+        var unread = (await waiting.ListAsync(viewer.Person)).FindAll(question => shown.Contains(question.Id));
         if (unread.Count > 0)
             await waiting.DropAsync(unread);
     }
 
     private Actor ActorIn(TalkView conversation, Viewer viewer) =>
-        Actors.At(viewer, new(conversation.Case.Organisation.Id), views.Context(viewer, Language.Vietnamese));
+        Actors.FromViewer(viewer, new(conversation.Case.Organisation.Id), views.Context(viewer, Language.Vietnamese));
 
     private async Task<Refusal?> RunAsync(CaseId id, Command command, Idempotency? idempotency) =>
         CaseCommands.Result(await runner.RunAsync(id, command, idempotency)).Refusal;

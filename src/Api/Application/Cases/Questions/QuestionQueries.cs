@@ -24,10 +24,10 @@ public sealed class QuestionQueries(
             return null;
         var context = views.Context(viewer, language);
         var @case = found.State;
-        var exchanges = Exchange.In(found.Entries);
+        var exchanges = Exchange.List(found.Entries);
         var audience = await cases.AudienceAsync(id);
         var candidates = Colleagues.Candidates(found, exchanges, audience, context);
-        var readers = new Readers(audience, await accounts.OfAsync(candidates));
+        var readers = new Readers(audience, await accounts.ListByPeopleAsync(candidates));
 
         var work = WorkOf(found, viewer);
         var step = work.FirstOrDefault()?.Step;
@@ -47,12 +47,12 @@ public sealed class QuestionQueries(
     /// <summary>Returns the questions that wait for or from the viewer, and the answers that the viewer has not read.</summary>
     public async Task<IReadOnlyList<InboxQuestionView>> InboxAsync(Viewer viewer, Language language)
     {
-        var questions = await waiting.OfAsync(viewer.Person);
+        var questions = await waiting.ListAsync(viewer.Person);
         if (questions.Count == 0)
             return [];
         var context = views.Context(viewer, language);
         var states = await cases.StatesAsync(viewer.ForReads(), [.. questions.Select(question => question.Case)]);
-        var people = await accounts.OfAsync([.. questions.Select(PartnerIn)]);
+        var people = await accounts.ListByPeopleAsync([.. questions.Select(PartnerIn)]);
 
         var shown = new List<InboxQuestionView>();
         foreach (var ofCase in questions.GroupBy(question => question.Case))

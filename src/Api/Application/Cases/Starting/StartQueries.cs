@@ -277,7 +277,7 @@ public sealed class StartQueries(
             );
         var command = new OpenCase(CaseIds.New(), place, subject, CaseJson.Empty)
         {
-            By = Actors.At(viewer, place, context),
+            By = Actors.FromViewer(viewer, place, context),
             Period = period?.Id,
         };
         if (await runner.PreviewOpeningAsync(definition.Id, command) is not { } refused)

@@ -56,11 +56,11 @@ public sealed class AgendaCommands(
         Language language
     )
     {
-        var preview = await previews.OfAsync(viewer, key, request, language);
+        var preview = await previews.PreviewAsync(viewer, key, request, language);
         if (preview.Refusal is not null)
             return preview;
         var (lines, _) = await LinesAsync(viewer, key, request, language);
-        var ofLines = await rowPreviews.OfAgendaAsync(
+        var ofLines = await rowPreviews.PreviewAgendaAsync(
             viewer,
             lines.Select(line => (KeyOf(line.Line), line.Request)),
             language
@@ -130,24 +130,24 @@ public sealed class AgendaCommands(
         JsonElement data
     )
     {
-        foreach (var (at, row) in Value.At(data, MeetingFields.Lines).Items.Index())
+        foreach (var (at, row) in Value.GetValue(data, MeetingFields.Lines).Items.Index())
             if (
                 row is ObjectValue { Json: var typed }
                 && IsTicked(row)
                 && meeting.Lines.FirstOrDefault(line =>
-                    !line.IsAlone && line.Item == Value.At(typed, MeetingFields.Item).Print()
+                    !line.IsAlone && line.Item == Value.GetValue(typed, MeetingFields.Item).Print()
                 )
                     is { } line
             )
                 yield return (
                     at,
                     line,
-                    Value.At(typed, MeetingFields.Note) is { IsEmpty: false } note ? note.Print() : null
+                    Value.GetValue(typed, MeetingFields.Note) is { IsEmpty: false } note ? note.Print() : null
                 );
     }
 
     private static bool IsTicked(Value line) =>
-        line is ObjectValue { Json: var typed } && Value.At(typed, MeetingFields.Done).YesNo == true;
+        line is ObjectValue { Json: var typed } && Value.GetValue(typed, MeetingFields.Done).YesNo == true;
 
     private static string PathOf(int row) => $"{MeetingFields.Lines}[{row}].{MeetingFields.Note}";
 
@@ -166,7 +166,7 @@ public sealed class AgendaCommands(
         // only a meeting has lines, and one that was held has no outcome to choose
         if (
             request.Data is not { ValueKind: JsonValueKind.Object } data
-            || !Value.At(data, MeetingFields.Lines).Items.Any(IsTicked)
+            || !Value.GetValue(data, MeetingFields.Lines).Items.Any(IsTicked)
         )
             return (lines, unrecorded);
         if (

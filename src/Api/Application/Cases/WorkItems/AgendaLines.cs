@@ -56,7 +56,7 @@ internal static class AgendaLines
         MeetingFields.Length,
     ];
 
-    public static AgendaLineView Of(WorkItemView work)
+    public static AgendaLineView Build(WorkItemView work)
     {
         var missing = work
             .Form.Fields.Where(field =>
@@ -118,7 +118,7 @@ internal static class AgendaLines
     public static CompleteRequest Completion(WorkItemView work, JsonElement meeting, string? note)
     {
         var data = Fill(work, meeting);
-        if (Of(work).Asks is { } noteField)
+        if (Build(work).Asks is { } noteField)
             data[noteField.Id] = note;
         var papers = UncheckedPapers(work)
             .ToDictionary(line => line.Code, _ => new DossierTickRequest(DossierState.Checked));
@@ -144,8 +144,8 @@ internal static class AgendaLines
     private static JsonElement? ValueFromMeeting(WorkItemView work, FieldView field, JsonElement meeting)
     {
         if (field.Id == work.EventDate)
-            return FieldViews.At(meeting, MeetingFields.MeetingDate);
-        return CopiedFields.Contains(field.Id) ? FieldViews.At(meeting, field.Id) : null;
+            return FieldViews.GetValue(meeting, MeetingFields.MeetingDate);
+        return CopiedFields.Contains(field.Id) ? FieldViews.GetValue(meeting, field.Id) : null;
     }
 
     /// <summary>Returns the papers that the first outcome needs and that nobody has checked.</summary>

@@ -15,7 +15,7 @@ internal sealed class BaseChangeNotes(IReadOnlyList<RecordedBaseChange> changes,
     internal sealed record OpenVote(Seat Body, Instant OpenedAt)
     {
         /// <summary>Null if nobody votes at the task.</summary>
-        public static OpenVote? Of(CaseState @case, WorkItem item, Definition definition, Offer offer)
+        public static OpenVote? Find(CaseState @case, WorkItem item, Definition definition, Offer offer)
         {
             if (offer.Vote is { } vote)
                 return new(new(vote.Organisation, vote.Body), item.OpenedAt);

@@ -87,11 +87,11 @@ public sealed class BulkCommands(WorkItemCommands commands)
             [.. (request.Items ?? []).Select(item => item.Id ?? "")],
             idempotency,
             language,
-            (key, at, retryKey) => commands.CompleteAsync(viewer, key, Of(request, request.Items![at]), retryKey)
+            (key, at, retryKey) => commands.CompleteAsync(viewer, key, ToRequest(request, request.Items![at]), retryKey)
         );
 
     /// <summary>Builds the ordinary completion request for one item.</summary>
-    public static CompleteRequest Of(CompleteManyRequest many, BulkCompletionItem item) =>
+    public static CompleteRequest ToRequest(CompleteManyRequest many, BulkCompletionItem item) =>
         new(
             item.Outcome ?? many.Outcome,
             Merge(many.Data, item.Data),

@@ -207,7 +207,7 @@ public sealed class BulkCompletionQueries(
                 is [{ } only]
             && SheetKey.Read(only) is { } sheet
         )
-            return ([], SharedSheetLayout.Of(sheet, rows, language));
+            return ([], SharedSheetLayout.Build(sheet, rows, language));
         var steps = rows.Where(row => row.Item is not null)
             .GroupBy(row => (row.Item!.Case.Procedure, row.Item.Step.Id))
             .Select(group => new BulkStepView(group.First().Item!.Step.Name, [.. group.Select(row => row.Key)]))
@@ -234,11 +234,11 @@ public sealed class BulkCompletionQueries(
                 ? [.. items.Select(key => gone.GetValueOrDefault(key) ?? new(key, open[key], null))]
                 :
                 [
-                    .. open.OrderBy(pair => NameOrder.Of(pair.Value.Case.Subject.Name), StringComparer.Ordinal)
+                    .. open.OrderBy(pair => NameOrder.GetKey(pair.Value.Case.Subject.Name), StringComparer.Ordinal)
                         .Select(pair => new BulkCompletionRowView(pair.Key, pair.Value, null)),
                 ];
         var procedures = ProceduresOf(rows);
-        return SharedSheetLayout.Of(sheet, await WithDistinctNamesAsync(rows, viewer, language), language) with
+        return SharedSheetLayout.Build(sheet, await WithDistinctNamesAsync(rows, viewer, language), language) with
         {
             Parts =
             [
@@ -249,7 +249,7 @@ public sealed class BulkCompletionQueries(
                     part.Open
                 )),
             ],
-            Plan = sheet.Campaign is null ? [] : SheetPlans.Of(sheet, procedures, viewer, language),
+            Plan = sheet.Campaign is null ? [] : SheetPlans.List(sheet, procedures, viewer, language),
             Campaign = rows.Length > 0 ? (await readingCampaign).Values.FirstOrDefault() : null,
             Organisation = views.Context(viewer, language).Organisations.LabelOf(sheet.Organisation).In(language),
             Name = NameOf(sheet, procedures)?.In(language),
@@ -362,9 +362,9 @@ public sealed class BulkCompletionQueries(
                 )),
         ];
         if (voted.Length == 0)
-            return SheetQuota.Of(sheet, isDecided, others: [], language);
-        var others = await lists.OtherRowsAsync(key, voted, Actors.At(viewer, key.Organisation, context), context);
-        return SheetQuota.Of(sheet, isDecided, [.. others.Values], language);
+            return SheetQuota.From(sheet, isDecided, others: [], language);
+        var others = await lists.OtherRowsAsync(key, voted, Actors.FromViewer(viewer, key.Organisation, context), context);
+        return SheetQuota.From(sheet, isDecided, [.. others.Values], language);
     }
 
     /// <summary>

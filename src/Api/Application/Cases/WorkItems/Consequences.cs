@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// <param name="hidden">the steps that the viewer may not know of</param>
 internal sealed class Consequences(Definition definition, IReadOnlySet<string> hidden, ViewContext context)
 {
-    public string Of(HumanStep step, Outcome outcome)
+    public string Describe(HumanStep step, Outcome outcome)
     {
         var sentence = outcome.Consequence is { } text ? context.Say(text) : Derive(step, outcome);
         if (outcome.Lapse.IsEmpty || outcome.Consequence is not null)

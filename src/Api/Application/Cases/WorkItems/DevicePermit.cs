@@ -19,13 +19,13 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
     private static readonly ConditionalWeakTable<Definition, DevicePermit> ByProcedure = [];
 
     /// <summary>Null if any row has no permit, or has a private field.</summary>
-    public static DevicePermit? OfSheet(IReadOnlyList<WorkItemView> rows) =>
+    public static DevicePermit? ForSheet(IReadOnlyList<WorkItemView> rows) =>
         rows.All(row => row.DevicePermit is { MayCopy: true })
             ? new([], rows.Any(row => row.DevicePermit!.MayPrintPrivate), MayCopy: true)
             : null;
 
     /// <summary>Null if the step or one of its outcomes is restricted, or if a question reveals a sanction.</summary>
-    internal static DevicePermit? OfStep(HumanStep step, Offer offer, CaseState @case, Definition definition)
+    internal static DevicePermit? ForStep(HumanStep step, Offer offer, CaseState @case, Definition definition)
     {
         var isRestricted =
             Projection.ClassOf(step.Id, @case.Class, definition).IsNeedToKnow()
@@ -34,12 +34,12 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
         if (isRestricted || conditional.Any(field => SanctionWords.Neutral(field, definition) != field))
             return null;
         var own = PrivateIn(step.Fields);
-        var ofProcedure = OfProcedure(definition);
+        var ofProcedure = ForProcedure(definition);
         return ofProcedure with { PrivateFields = own, MayCopy = ofProcedure.MayCopy && own.Length == 0 };
     }
 
     /// <summary>Leaves out the private fields of all steps.</summary>
-    internal static DevicePermit OfProcedure(Definition definition) => ByProcedure.GetValue(definition, version =>
+    internal static DevicePermit ForProcedure(Definition definition) => ByProcedure.GetValue(definition, version =>
         {
             var steps = version.HumanSteps;
             var ids = PrivateIn(steps.SelectMany(step => step.Fields));

@@ -60,17 +60,17 @@ public sealed class DeviceQueries(
     }
 
     /// <summary>For a form about a whole case. Null if the case is restricted, or if the viewer has access to a restricted step of it.</summary>
-    public async Task<DevicePermit?> OfCaseAsync(Viewer viewer, CaseId id) =>
+    public async Task<DevicePermit?> FindForCaseAsync(Viewer viewer, CaseId id) =>
         await cases.FindAsync(viewer.ForReads() with { HidesRestricted = true }, id) is { } found
         && (await cases.VisibilityAsync(viewer.ForReads(), [id])).Known.Count == 0
-            ? OfProcedure(views.Definition(found.State))
+            ? FindForProcedure(views.Definition(found.State))
             : null;
 
-    public DevicePermit? OfNewCase(string procedure) =>
-        definitions.Latest(procedure) is { } definition ? OfProcedure(definition) : null;
+    public DevicePermit? FindForNewCase(string procedure) =>
+        definitions.Latest(procedure) is { } definition ? FindForProcedure(definition) : null;
 
-    private static DevicePermit? OfProcedure(Definition definition) =>
-        definition.Class.IsNeedToKnow() ? null : DevicePermit.OfProcedure(definition) with { MayCopy = false };
+    private static DevicePermit? FindForProcedure(Definition definition) =>
+        definition.Class.IsNeedToKnow() ? null : DevicePermit.ForProcedure(definition) with { MayCopy = false };
 
     private static bool IsOrdinary(InboxEntry item) => !item.Class.IsNeedToKnow();
 

@@ -166,8 +166,8 @@ public sealed class HandOver(
                 continue;
             }
             var definition = views.Definition(@case);
-            var limit = WorkLimits.Of(item, @case, definition).Binding;
-            var due = BindingDeadlines.OfRow(limit, @case.Organisation, definition, context)?.Words;
+            var limit = WorkLimits.Compute(item, @case, definition).Binding;
+            var due = BindingDeadlines.FindForRow(limit, @case.Organisation, definition, context)?.Words;
             var (verdict, sentence) = await verdictOf(@case, item, context);
             var subject = CaseViews.Subject(@case, context).Name;
             var step = CaseLabels.Step(item.Step, definition, context).Name;

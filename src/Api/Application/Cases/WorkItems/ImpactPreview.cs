@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// </summary>
 public sealed class ImpactPreview(OpenCaseStore openCases)
 {
-    internal async Task<IReadOnlyList<string>> OfAsync(IReadOnlyList<RegisterEffect> effects, ViewContext context)
+    internal async Task<IReadOnlyList<string>> DescribeAsync(IReadOnlyList<RegisterEffect> effects, ViewContext context)
     {
         if (effects.Count == 0)
             return [];
@@ -24,7 +24,7 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
             sentences.Add(
                 new(
                     $"{context.Number(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",
-                    $"{Plural.Of(moved.Count(), "member")} will move to {to} on {moved.First().From.Print()}."
+                    $"{Plural.Format(moved.Count(), "member")} will move to {to} on {moved.First().From.Print()}."
                 )
             );
         }
@@ -33,10 +33,10 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
                 effect is OrganisationFounded or OrganisationChanged or PostGiven { Role: not null } or SeatsSet
             )
         )
-            sentences.Add(RegisterSentences.Of(effect, context));
+            sentences.Add(RegisterSentences.Describe(effect, context));
         foreach (var ended in effects.OfType<OrganisationDissolved>())
         {
-            sentences.Add(RegisterSentences.Of(ended, context));
+            sentences.Add(RegisterSentences.Describe(ended, context));
             if (ended.Organisation is { } at)
                 sentences.AddRange(await OpenInAsync(at, ended, context));
         }
@@ -54,20 +54,20 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         var sentences = new List<Text>();
         if (posts > 0)
             sentences.Add(
-                new($"{context.Number(posts)} chức danh ở đó kết thúc.", $"{Plural.Of(posts, "post")} there will end.")
+                new($"{context.Number(posts)} chức danh ở đó kết thúc.", $"{Plural.Format(posts, "post")} there will end.")
             );
         if (open > 0)
             sentences.Add(
                 new(
                     $"{context.Number(open)} hồ sơ đang mở chuyển theo.",
-                    $"{Plural.Of(open, "open case")} will also move."
+                    $"{Plural.Format(open, "open case")} will also move."
                 )
             );
         if (ofCampaigns > 0)
             sentences.Add(
                 new(
                     $"{context.Number(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
-                    $"{Plural.Of(ofCampaigns, "case is", "cases are")} part of a campaign. The organisers "
+                    $"{Plural.Format(ofCampaigns, "case is", "cases are")} part of a campaign. The organisers "
                         + "will be asked to adjust the scope."
                 )
             );

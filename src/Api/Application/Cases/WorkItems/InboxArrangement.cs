@@ -32,7 +32,7 @@ internal sealed record InboxArrangement(
 
     /// <param name="definitionOf">the version on which a row's case runs</param>
     /// <param name="after">the position of the last row of the previous page</param>
-    public static InboxArrangement Of(
+    public static InboxArrangement Build(
         IReadOnlyCollection<InboxEntry> all,
         InboxQuery query,
         InboxPosition? after,
@@ -42,7 +42,7 @@ internal sealed record InboxArrangement(
     {
         var steps = new Dictionary<(string, string), string>();
         var organisations = new Dictionary<OrganisationId, string>();
-        var words = Folded.Of(query.Q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = Folded.Fold(query.Q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
         var sheets = query.Sheets ? GroupBySheet(all) : [];
         var shown = sheets.SelectMany(rows => rows).Select(row => row.Sheet!.Value).ToHashSet();
@@ -73,7 +73,7 @@ internal sealed record InboxArrangement(
             _ => null,
         };
         var ordered = (filter is null ? found : found.Where(filter))
-            .Select(row => (Place: InboxPosition.Of(row, query.Sort), Row: row))
+            .Select(row => (Place: InboxPosition.From(row, query.Sort), Row: row))
             .OrderBy(entry => entry.Place)
             .ToArray();
         IReadOnlyList<InboxGroupView> groups = query.Group switch
@@ -111,7 +111,7 @@ internal sealed record InboxArrangement(
         {
             var organisation = OrganisationName(row.Organisation);
             var part = row.Part is null ? "" : CaseLabels.Part(row.Step, row.Part, definitionOf(row), context);
-            var text = $"{row.Search} {Folded.Of(organisation)} {Folded.Of(StepName(row))} {Folded.Of(part)}";
+            var text = $"{row.Search} {Folded.Fold(organisation)} {Folded.Fold(StepName(row))} {Folded.Fold(part)}";
             return words.All(word => text.Contains(word, StringComparison.Ordinal));
         }
 
@@ -128,9 +128,9 @@ internal sealed record InboxArrangement(
     private static InboxEntry[][] GroupBySheet(IEnumerable<InboxEntry> all) =>
         all.Where(row => row.Sheet is not null)
             .GroupBy(row => SittingOf(row.Sheet!.Value))
-            .Select(sheet => sheet.OrderBy(row => InboxPosition.Of(row, null)).ToArray())
+            .Select(sheet => sheet.OrderBy(row => InboxPosition.From(row, null)).ToArray())
             .Where(rows => rows.Length > 1)
-            .OrderBy(rows => InboxPosition.Of(rows[0], null))
+            .OrderBy(rows => InboxPosition.From(rows[0], null))
             .ToArray();
 
     // the sheets of one organisation in a campaign are parts of one page

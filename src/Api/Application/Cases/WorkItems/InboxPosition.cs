@@ -15,11 +15,11 @@ internal readonly record struct InboxPosition(long First, long Second, string Na
         ByNew = "new",
         ByName = "name";
 
-    public static InboxPosition Of(InboxEntry row, string? sort) =>
+    public static InboxPosition From(InboxEntry row, string? sort) =>
         sort switch
         {
             ByNew => new(-row.OpenedAt.Milliseconds, 0, "", row.Case.Value, row.WorkItem),
-            ByName => new(0, 0, NameOrder.Of(row.SubjectName), row.Case.Value, row.WorkItem),
+            ByName => new(0, 0, NameOrder.GetKey(row.SubjectName), row.Case.Value, row.WorkItem),
             _ => new(
                 row.Binding?.Due.DayNumber ?? int.MaxValue,
                 row.OpenedAt.Milliseconds,
@@ -49,5 +49,5 @@ internal readonly record struct InboxPosition(long First, long Second, string Na
             ? new(firstNumber, secondNumber, "", @case, number)
             : null;
 
-    public InboxPosition Named(string name) => this with { Name = NameOrder.Of(name) };
+    public InboxPosition Named(string name) => this with { Name = NameOrder.GetKey(name) };
 }

@@ -49,7 +49,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
             box == InboxBox.Mine && query.WithQueue
                 ? await inbox.MineAndQueueAsync(viewer.ForReads())
                 : await inbox.ReadAsync(viewer.ForReads(), box);
-        var shown = InboxArrangement.Of(open.Items, query, await AfterAsync(viewer, query), DefinitionOf, context);
+        var shown = InboxArrangement.Build(open.Items, query, await AfterAsync(viewer, query), DefinitionOf, context);
         var assignees = people
             ? await inbox.AssigneesAsync(shown.Rows.Select(row => (row.Case, row.WorkItem)))
             : Enumerable.Empty<InboxAssignee>().ToLookup(_ => default((CaseId, int)));
@@ -79,8 +79,8 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
         var onAgenda = await inbox.OnSheetsAsync(context.Viewer.ForReads(), sheet, organisation);
         var sheets = onAgenda
             .GroupBy(row => row.Sheet!.Value)
-            .Select(rows => rows.OrderBy(row => InboxPosition.Of(row, null)).ToArray())
-            .OrderBy(rows => InboxPosition.Of(rows[0], null))
+            .Select(rows => rows.OrderBy(row => InboxPosition.From(row, null)).ToArray())
+            .OrderBy(rows => InboxPosition.From(rows[0], null))
             .ToArray();
         var notPutOff = sheets.Where(rows => rows[0].Sheet!.Value.On is not { } day || day <= context.Today);
         var work = notPutOff
@@ -191,19 +191,19 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
     private Definition DefinitionOf(InboxEntry row) => definitions.Get(row.Procedure, row.DefinitionVersion);
 
     private DeadlineView? DeadlineOf(InboxEntry row, ViewContext context) =>
-        DeadlineViews.OfRow(row.Due, row.Statutory, row.Step, row.Organisation, DefinitionOf(row), context);
+        DeadlineViews.FindForRow(row.Due, row.Statutory, row.Step, row.Organisation, DefinitionOf(row), context);
 
     private DeadlineView? BindingDeadlineOf(InboxEntry row, ViewContext context) =>
         row.IsSuspended
             ? BindingDeadlines.Paused(DeadlineOf(row, context), context)
-            : BindingDeadlines.OfRow(row.Binding, row.Organisation, DefinitionOf(row), context);
+            : BindingDeadlines.FindForRow(row.Binding, row.Organisation, DefinitionOf(row), context);
 
     private static AssigneeView ViewOf(InboxAssignee assignee, ViewContext context)
     {
         var organisation = context.OrganisationName(assignee.Organisation);
         return new AssigneeView(
             assignee.UserName,
-            context.Names().Of(assignee.Person, assignee.Name),
+            context.Names().GetName(assignee.Person, assignee.Name),
             context.Role(assignee.Role, assignee.Organisation),
             organisation,
             assignee.How,
@@ -230,7 +230,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
     private static string ReasonOf(InboxEntry row, IReadOnlyList<InboxAssignee> assignees, ViewContext context)
     {
         if (row.Role is { } role)
-            return AssignmentReasons.Of(role, row.How ?? "", context);
+            return AssignmentReasons.Describe(role, row.How ?? "", context);
         return row.DoneAt is null
             ? AssignmentReasons.Waiting(assignees.Select(assignee => assignee.Role), context)
             : "";

@@ -58,8 +58,8 @@ internal sealed class OpenWorkItem(
             Case = CaseViews.Reference(@case, definition, context),
             Step = CaseLabels.Step(item.Step, definition, context) with { Kind = step.Kind },
             Why = entersOnBehalf
-                ? AssignmentReasons.Of(Roles.OrganisationOfficer, Holder.OnBehalf, context)
-                : AssignmentReasons.Of(item.Assignees, AwaitsConfirmation, context),
+                ? AssignmentReasons.Describe(Roles.OrganisationOfficer, Holder.OnBehalf, context)
+                : AssignmentReasons.Describe(item.Assignees, AwaitsConfirmation, context),
             State = WorkItemViews.StateOf(item),
             Mine = assignment is not null && isFreeOrOwn,
             OnBehalf = entersOnBehalf || assignment?.How == Holder.OnBehalf,
@@ -85,12 +85,12 @@ internal sealed class OpenWorkItem(
             Form = Form(sources),
             Dossier = [.. Dossier()],
             Outcomes = [.. Outcomes(hidden)],
-            Deadline = DeadlineViews.OfTask(item, @case, definition, context) ?? SpanThatEndsHere(),
-            BindingDeadline = BindingDeadlines.Of(item, @case, definition, context),
+            Deadline = DeadlineViews.FindForTask(item, @case, definition, context) ?? SpanThatEndsHere(),
+            BindingDeadline = BindingDeadlines.Find(item, @case, definition, context),
             DeadlineWarning = BindingDeadlines.Warning(item, @case, definition, context),
-            Vote = offer.Vote is { } vote ? VoteViews.Of(vote, context) : null,
-            Sheet = SheetView.Of(@case, offer, context),
-            InWriting = item.InWriting is { } round ? WrittenRoundView.Of(round, Viewer) : null,
+            Vote = offer.Vote is { } vote ? VoteViews.Build(vote, context) : null,
+            Sheet = SheetView.From(@case, offer, context),
+            InWriting = item.InWriting is { } round ? WrittenRoundView.From(round, Viewer) : null,
             MayAskInWriting = MayAskInWriting(),
             MayEnterFromPaper =
                 @case.Visits.IsEmpty
@@ -111,7 +111,7 @@ internal sealed class OpenWorkItem(
             // the day of a count may be out of order; a list has too many rows to try each
             MayWarn = step.Checks.Any(check => check.Warns) || step is { IsConfirmed: true, Together.List: false },
             IsRestricted = Projection.ClassOf(item.Step, @case.Class, definition).IsNeedToKnow(),
-            DevicePermit = DevicePermit.OfStep(step, offer, @case, definition),
+            DevicePermit = DevicePermit.ForStep(step, offer, @case, definition),
             DraftIsStale = draft is not null && draft.ItemVersion != item.Version,
             Draft = draft is null
                 ? null
@@ -170,7 +170,7 @@ internal sealed class OpenWorkItem(
 
     private IReadOnlyList<OptionView> Options(string path) =>
         offer.Options.TryGetValue(path, out var options)
-            ? [.. options.Select(option => OptionView.Of(option, context))]
+            ? [.. options.Select(option => OptionView.From(option, context))]
             : [];
 
     /// <summary>Names the meeting that a value was copied from, as long as nobody has changed the value.</summary>
@@ -178,7 +178,7 @@ internal sealed class OpenWorkItem(
     {
         if (value is not { } shown)
             return null;
-        if (FieldViews.At(offer.AsLastMeeting, field) is { } before && before.ToString() == shown.ToString())
+        if (FieldViews.GetValue(offer.AsLastMeeting, field) is { } before && before.ToString() == shown.ToString())
             return context.Say("Như kỳ họp trước", "Same as the last meeting");
         // the other case may be a restricted one
         if (offer.Meeting is not { } meeting || context.Viewer.IsOfflineCopy)
@@ -200,13 +200,13 @@ internal sealed class OpenWorkItem(
         if (AwaitsConfirmation)
             return new FormView([]);
         var fields = PrivateFields.Visible(Fields, SeesPrivateFields);
-        return new FormView([.. FieldViews.Of(fields, sources, context).Select(WithRules)]);
+        return new FormView([.. FieldViews.Build(fields, sources, context).Select(WithRules)]);
     }
 
     private FieldView WithRules(FieldView field)
     {
         var defined = step.Field(field.Id);
-        return ScoreAndBallotFields.Of(field, offer, context) with
+        return ScoreAndBallotFields.Build(field, offer, context) with
         {
             OnlyWith = defined is null ? null : step.OnlyWith(defined),
             RequiredWithIt = defined is not null && HumanStep.IsRequiredWithOutcome(defined),
@@ -237,7 +237,7 @@ internal sealed class OpenWorkItem(
         [
             context.Today,
             context.Today.AddDays(-1),
-            Value.At(offer.Prefill, field).Day ?? context.Today,
+            Value.GetValue(offer.Prefill, field).Day ?? context.Today,
         ];
         return days.Distinct();
     }
@@ -257,9 +257,9 @@ internal sealed class OpenWorkItem(
     {
         if (item.Pending is not { } pending)
             return null;
-        var sheet = FieldViews.Of(Fields, sources with { Values = offer.Prefill, Examples = null }, context);
+        var sheet = FieldViews.Build(Fields, sources with { Values = offer.Prefill, Examples = null }, context);
         var withBallot = sheet.Select(field =>
-            field.Id == GradedFields.Votes ? ScoreAndBallotFields.Of(field, offer, context) : field
+            field.Id == GradedFields.Votes ? ScoreAndBallotFields.Build(field, offer, context) : field
         );
         return new VoteToConfirmView(pending.EnteredByName, [.. withBallot], pending.Comment);
     }
@@ -332,7 +332,7 @@ internal sealed class OpenWorkItem(
     private string ConsequenceOf(Outcome outcome, IReadOnlySet<string> hidden)
     {
         if (!AwaitsConfirmation || outcome.Consequence is not null)
-            return new Consequences(definition, hidden, context).Of(step, outcome);
+            return new Consequences(definition, hidden, context).Describe(step, outcome);
         return outcome.Id == "dispute"
             ? context.Say(
                 "Phiếu kiểm trở lại người đã nhập, kèm lý do.",
@@ -352,7 +352,7 @@ internal sealed class OpenWorkItem(
                 @case.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span.Id)
             )
             .OfType<Deadline>()
-            .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
+            .Select(deadline => DeadlineViews.Build(deadline, @case, definition, context))
             .FirstOrDefault();
 
     private SharedRowView? SharedRow()

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// </summary>
 internal static class ScoreAndBallotFields
 {
-    public static FieldView Of(FieldView field, Offer offer, ViewContext context)
+    public static FieldView Build(FieldView field, Offer offer, ViewContext context)
     {
         if (offer.Scores.TryGetValue(field.Id, out var scores))
             return field with { Scores = Scores(scores, context) };

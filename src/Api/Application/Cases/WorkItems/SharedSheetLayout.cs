@@ -44,7 +44,7 @@ public sealed record RowMarkView(string Id, string Label);
 /// <summary>Lays out a shared sheet as its steps define it. Pure: the input is the rows of one viewer.</summary>
 internal static class SharedSheetLayout
 {
-    public static BulkCompletionView Of(SheetKey sheet, IReadOnlyList<BulkCompletionRowView> rows, Language language)
+    public static BulkCompletionView Build(SheetKey sheet, IReadOnlyList<BulkCompletionRowView> rows, Language language)
     {
         rows = [.. rows.Select(row => WithPostponement(row, sheet))];
         rows = [.. WithoutCommonSuffix(rows).Select(WithConditionalFields).Select(WithDayInHeader)];

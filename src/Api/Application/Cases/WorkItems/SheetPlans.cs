@@ -22,9 +22,9 @@ internal static class SheetPlans
     }
 
     /// <summary>Returns the sheets that go to the same post of the viewer as this one. Empty if there is no other.</summary>
-    public static PlannedSheet[] Of(SheetKey sheet, Definition[] procedures, Viewer viewer, Language language)
+    public static PlannedSheet[] List(SheetKey sheet, Definition[] procedures, Viewer viewer, Language language)
     {
-        var steps = procedures.SelectMany(InOrder).Where(step => !step.Class.IsNeedToKnow()).ToArray();
+        var steps = procedures.SelectMany(Sort).Where(step => !step.Class.IsNeedToKnow()).ToArray();
         var ownPosts = steps
             .Where(step => step.Together!.Sheet == sheet.Sheet)
             .SelectMany(PostsOf)
@@ -46,7 +46,7 @@ internal static class SheetPlans
         return plan.Length > 1 ? plan : [];
     }
 
-    private static IEnumerable<HumanStep> InOrder(Definition definition)
+    private static IEnumerable<HumanStep> Sort(Definition definition)
     {
         var steps = StepsOnSheets(definition).ToArray();
         return steps

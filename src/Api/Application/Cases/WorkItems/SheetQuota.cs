@@ -26,7 +26,7 @@ public sealed record SheetQuota(
     /// <param name="sheet">with what was typed in its fields</param>
     /// <param name="isDecided">whether a row is decided with the sheet; other rows take no place yet</param>
     /// <param name="others">see <see cref="Others"/></param>
-    public static SheetQuota? Of(
+    public static SheetQuota? From(
         BulkCompletionView sheet,
         Func<BulkCompletionRowView, bool> isDecided,
         IReadOnlyList<QuotaRow> others,

@@ -22,7 +22,7 @@ public sealed record SheetView(
     [JsonIgnore]
     public string? Verdict { get; init; }
 
-    internal static SheetView? Of(CaseState @case, Offer offer, ViewContext context)
+    internal static SheetView? From(CaseState @case, Offer offer, ViewContext context)
     {
         if (offer.Sheet is null && offer.Part is null)
             return null;
@@ -53,7 +53,7 @@ public sealed record SheetView(
                     context.Say(list.Label),
                     [
                         .. list
-                            .Rows.OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal)
+                            .Rows.OrderBy(row => NameOrder.GetKey(row.Name), StringComparer.Ordinal)
                             .Select(row => new SheetRowView(
                                 row.Name,
                                 row.Note?.In(context.Language),

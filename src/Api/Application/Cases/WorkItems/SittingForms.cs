@@ -21,7 +21,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
 
     /// <param name="form">the draft, or what the form starts with</param>
     /// <returns>null for a meeting without an agenda that has no votes to show</returns>
-    internal async Task<SittingFormView?> OfAsync(
+    internal async Task<SittingFormView?> BuildAsync(
         Sitting sitting,
         WorkItem work,
         JsonElement form,
@@ -29,7 +29,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         ViewContext context
     )
     {
-        var view = new SittingFormView(sitting.Step.Body.Kind, FieldViews.At(form, SittingFields.Items));
+        var view = new SittingFormView(sitting.Step.Body.Kind, FieldViews.GetValue(form, SittingFields.Items));
         if (sitting.Step.TakesVotes)
         {
             if (work != sitting.Holding)
@@ -41,7 +41,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         }
         if (work.Step == sitting.Step.AgendaStep)
         {
-            var chosen = view.Typed is null ? sitting.Case.Agenda?.Select(ItemRows.Key) : ItemRows.In(form).Keys;
+            var chosen = view.Typed is null ? sitting.Case.Agenda?.Select(ItemRows.Key) : ItemRows.List(form).Keys;
             return view with
             {
                 Waiting = WithPositions(await sittings.WaitingAsync(sitting, context), chosen?.ToList()),
@@ -76,15 +76,15 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         ViewContext context
     )
     {
-        var day = Value.At(form, MeetingFields.MeetingDate).Day ?? context.Today;
+        var day = Value.GetValue(form, MeetingFields.MeetingDate).Day ?? context.Today;
         var waiting = await votes.WaitingForAsync(meeting, meeting.SeatOn(context.Today, context.Organisations));
-        var typed = ItemRows.In(form);
+        var typed = ItemRows.List(form);
         var items = new List<ItemFormView>();
         foreach (var vote in waiting.Where(vote => vote.Case.Subject.Person != by.Person))
         {
             var returned = meeting.Items.FirstOrDefault(item => item.Key() == vote.Key)?.Entry;
             var entry = typed.TryGetValue(vote.Key, out var row) ? row : returned;
-            var line = SittingItemView.Of(vote.ToAgendaItem(), context) with
+            var line = SittingItemView.From(vote.ToAgendaItem(), context) with
             {
                 Position = meeting.LastPlaceVoted + items.Count + 1,
             };
@@ -96,20 +96,20 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
 
     private async Task<List<ItemFormView>> ItemsAsync(Sitting sitting, JsonElement form, Actor by, ViewContext context)
     {
-        var day = Value.At(form, MeetingFields.MeetingDate).Day ?? context.Today;
+        var day = Value.GetValue(form, MeetingFields.MeetingDate).Day ?? context.Today;
         var seat = sitting.SeatOn(context.Today, context.Organisations);
         var members = context.Organisations.Body(seat.Organisation, seat.Body, day).ToArray();
         var open = votes.StillOpenIn(await votes.CasesOfAsync(sitting, seat));
         var waiting = open
             .Keys.Zip(await dryRun.VotesAsync([.. open.Values.Select(vote => (vote.Case, vote.Item))]))
             .ToDictionary();
-        var typed = ItemRows.In(form);
+        var typed = ItemRows.List(form);
 
         var items = new List<ItemFormView>();
         foreach (var item in sitting.Items)
         {
             var name = open.GetValueOrDefault(item.Key())?.Case.Name ?? item.Name;
-            var line = SittingItemView.Of(item with { Name = name }, context) with { Position = items.Count + 1 };
+            var line = SittingItemView.From(item with { Name = name }, context) with { Position = items.Count + 1 };
             if (!open.TryGetValue(line.Id, out var vote))
             {
                 items.Add(new(line.With(item.IsVoted ? item.Result : ItemResult.Gone, context), ItemWays.NotCalled));
@@ -129,7 +129,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                     ItemWays.Own => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
                     ItemWays.PutOff => view with
                     {
-                        Fields = FieldViews.Of(PostponementFields, FormSources.None with { Values = entry }, context),
+                        Fields = FieldViews.Build(PostponementFields, FormSources.None with { Values = entry }, context),
                     },
                     _ => view,
                 }
@@ -139,7 +139,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
 
         // "No objection" may have been ticked before this item was added.
         string UsualWay(OpenVote vote, bool fitsBlock) =>
-            fitsBlock && !vote.Item.MustBeDiscussed && Value.At(form, SittingFields.NoObjection).YesNo != true
+            fitsBlock && !vote.Item.MustBeDiscussed && Value.GetValue(form, SittingFields.NoObjection).YesNo != true
                 ? ItemWays.Block
                 : ItemWays.Own;
     }
@@ -155,7 +155,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
     {
         var offer = await dryRun.OfferAsync(vote.Case, vote.Item.Id, by, entry);
         var draft = new FormDraft(entry, null, null, null, 0, vote.Item.Version);
-        var work = WorkItemViews.Of(
+        var work = WorkItemViews.Build(
             vote.Case,
             vote.Item,
             vote.Definition,
@@ -190,7 +190,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                 return field;
             if (!isOfCell && field.Id == VoteSheetFields.Form)
                 return WithVotingMethods(field, vote.Step, context);
-            return field with { Value = field.Value ?? FieldViews.At(offer.Prefill, field.Id) };
+            return field with { Value = field.Value ?? FieldViews.GetValue(offer.Prefill, field.Id) };
         }
     }
 

@@ -12,7 +12,7 @@ internal static class VoidedForms
     /// Returns what was sent at the step of this work before an earlier step was reopened; null if nothing was.
     /// A value is left out if it is prefilled from something that may have changed since, because that may be what was wrong.
     /// </summary>
-    public static JsonElement? Of(FoundWorkItem open, Viewer viewer)
+    public static JsonElement? Find(FoundWorkItem open, Viewer viewer)
     {
         var item = open.Item;
         var isFresh = item is { Prefill: null, Pending: null, Part: null } && !open.State.Visits.ContainsKey(item.Step);

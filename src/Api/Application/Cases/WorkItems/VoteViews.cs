@@ -10,9 +10,9 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// <summary>Shows who counts in a vote that is due, and how many votes it needs.</summary>
 internal static class VoteViews
 {
-    public static VoteView Of(OfferedVote vote, ViewContext context)
+    public static VoteView Build(OfferedVote vote, ViewContext context)
     {
-        var names = vote.Base.Counted.OrderBy(voter => NameOrder.Of(voter.Name), StringComparer.Ordinal);
+        var names = vote.Base.Counted.OrderBy(voter => NameOrder.GetKey(voter.Name), StringComparer.Ordinal);
         var who = vote.Committee
             ? context.Say("tổng số ủy viên", "all members of the body")
             : context.Say("đảng viên chính thức", "full members");

@@ -148,7 +148,7 @@ public sealed class WorkItemCommands(
             || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
         )
             return [];
-        return EndedWorkView.Of(accepted, open.Case, views.Context(viewer, language), key.Item);
+        return EndedWorkView.List(accepted, open.Case, views.Context(viewer, language), key.Item);
     }
 
     /// <summary>Builds the completion request from the saved draft; null if there is no draft.</summary>
@@ -284,7 +284,7 @@ public sealed class WorkItemCommands(
     }
 
     private Sitting? SittingChangedBy(FoundWorkItem open, CompleteWorkItem completion) =>
-        Sitting.Of(open.State, views.Definition(open.State)) is { } sitting
+        Sitting.Find(open.State, views.Definition(open.State)) is { } sitting
         && sitting.IsChangedBy(open.Item, completion.Data)
             ? sitting
             : null;
@@ -327,7 +327,7 @@ public sealed class WorkItemCommands(
         )
             return CommandResult.Refused(Refusals.NotFound);
         return CaseCommands.Result(
-            await runner.RunAsync(key.Case, command(Actors.At(viewer, found.State.Organisation, context)), idempotency)
+            await runner.RunAsync(key.Case, command(Actors.FromViewer(viewer, found.State.Organisation, context)), idempotency)
         );
     }
 }

@@ -58,7 +58,7 @@ public sealed class WorkItemQueries(
             draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
         var by = Actors.For(viewer, found.State, found.Item, context);
         var offer = await dryRuns.OfferAsync(found.State, key.Item, by, draft?.Data, withExamples: demo.On);
-        if (draft is null && VoidedForms.Of(found, viewer) is { } voided)
+        if (draft is null && VoidedForms.Find(found, viewer) is { } voided)
         {
             var start = FormFields.Over(offer.Prefill, voided);
             offer = await dryRuns.OfferAsync(found.State, key.Item, by, start, withExamples: demo.On) with
@@ -79,7 +79,7 @@ public sealed class WorkItemQueries(
             draft?.Data,
             context
         );
-        var item = WorkItemViews.Of(
+        var item = WorkItemViews.Build(
             found.State,
             found.Item,
             definition,
@@ -89,9 +89,9 @@ public sealed class WorkItemQueries(
             definition.SecretSteps().Except([found.Item.Step]),
             context
         );
-        var vote = BaseChangeNotes.OpenVote.Of(found.State, found.Item, definition, offer);
+        var vote = BaseChangeNotes.OpenVote.Find(found.State, found.Item, definition, offer);
         var baseChanges = await BaseChangeNotes.LoadAsync(members, [vote], context);
-        var unitRequest = CaseRequestView.Of(found.State, views.Definition(found.State));
+        var unitRequest = CaseRequestView.From(found.State, views.Definition(found.State));
         item = item with
         {
             AskedBy = AskedBy(found.State, context),
@@ -101,14 +101,14 @@ public sealed class WorkItemQueries(
         };
         var hidesPassages = viewer.IsOfflineCopy && item.DevicePermit is { MayPrintPrivate: true };
         if (item is { Mine: true, Prints: true } && !hidesPassages)
-            item = item with { Passages = SavedPassages.Of(found) };
-        if (item.Mine && Sitting.Of(found.State, definition) is { } sitting)
+            item = item with { Passages = SavedPassages.Find(found) };
+        if (item.Mine && Sitting.Find(found.State, definition) is { } sitting)
             item = item with
             {
-                Sitting = await sittingForms.OfAsync(sitting, found.Item, draft?.Data ?? offer.Prefill, by, context),
+                Sitting = await sittingForms.BuildAsync(sitting, found.Item, draft?.Data ?? offer.Prefill, by, context),
             };
         if (!offer.Foreseen.IsEmpty)
-            item = item with { Foreseen = await impacts.OfAsync(offer.Foreseen, context) };
+            item = item with { Foreseen = await impacts.DescribeAsync(offer.Foreseen, context) };
         if (readingAgenda is null)
             return item;
         var agenda = await readingAgenda;
@@ -133,7 +133,7 @@ public sealed class WorkItemQueries(
             .Select(line => tasks.GetValueOrDefault(line.Key))
             .OfType<WorkItemView>()
             .Where(work => work is { Mine: true, State: "open" or "claimed" });
-        return (ofMeeting, [.. open.Select(AgendaLines.Of)]);
+        return (ofMeeting, [.. open.Select(AgendaLines.Build)]);
     }
 
     /// <summary>Returns the dossier lines of a task with all their photos. Only the case's history has those.</summary>
@@ -142,7 +142,7 @@ public sealed class WorkItemQueries(
         var found = await cases.FindAsync(viewer.ForReads(), WorkItemKey.Parse(item.Id, null).Case);
         if (found is null)
             return item.Dossier;
-        var scans = ScannedPapers.In(found.Entries);
+        var scans = ScannedPapers.From(found.Entries);
         return
         [
             .. item.Dossier.Select(line => line with { Scans = [.. line.Scans ?? [], .. scans.OnDossier(line.Code)] }),
@@ -334,12 +334,12 @@ public sealed class WorkItemQueries(
         var secret = rows.DistinctBy(row => row.Definition.VersionId)
             .ToDictionary(row => row.Definition.VersionId, row => row.Definition.SecretSteps());
         var votes = rows.Zip(marked, (row, offer) =>
-                BaseChangeNotes.OpenVote.Of(row.Work.State, row.Work.Item, row.Definition, offer)
+                BaseChangeNotes.OpenVote.Find(row.Work.State, row.Work.Item, row.Definition, offer)
             )
             .ToArray();
         var baseChanges = await BaseChangeNotes.LoadAsync(members, votes, context);
         WorkItemView Show(LoadedRow row, int at) =>
-            WorkItemViews.Of(
+            WorkItemViews.Build(
                 row.Work.State,
                 row.Work.Item,
                 row.Definition,

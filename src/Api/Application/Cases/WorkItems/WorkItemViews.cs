@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Cases.WorkItems;
 /// <summary>Shows a task with its form to a viewer. Pure: state, workflow, the engine's offer and the viewer's draft go in.</summary>
 public static class WorkItemViews
 {
-    public static WorkItemView Of(
+    public static WorkItemView Build(
         CaseState @case,
         WorkItem item,
         Definition definition,
@@ -69,7 +69,7 @@ public static class WorkItemViews
         var step = StepDay.AddTo(definition.Step(item.Step), definition);
         var row = Row(step, item, offer.Marks, offer.Quota, context)!;
         var own = FieldViews
-            .Of(
+            .Build(
                 [.. step.Fields.Where(field => row.Columns.Contains(field.Id) || row.Own.Contains(field.Id))],
                 new FormSources(
                     offer.Values,
@@ -95,7 +95,7 @@ public static class WorkItemViews
                     Ballot = field.Ballot,
                     Scores = field.Scores,
                 };
-            var value = FieldViews.At(offer.Values, field.Id);
+            var value = FieldViews.GetValue(offer.Values, field.Id);
             return value is null && field.Value is null ? field : field with { Value = value, ValueWords = null };
         }
         return first with
@@ -231,6 +231,6 @@ public static class WorkItemViews
             return [];
         var seesPrivateFields = PrivateFields.MaySee(context.Viewer.Person, visit.By, @case);
         var fields = PrivateFields.Visible(context.WithSafeLabels(step.Fields, @case, definition), seesPrivateFields);
-        return FieldViews.Of(fields, FormSources.None with { Values = visit.Data }, context);
+        return FieldViews.Build(fields, FormSources.None with { Values = visit.Data }, context);
     }
 }

@@ -34,7 +34,7 @@ public sealed record WrittenRoundView(
     IReadOnlyList<AskedMemberView> Members
 )
 {
-    internal static WrittenRoundView Of(WrittenRound round, PersonId viewer)
+    internal static WrittenRoundView From(WrittenRound round, PersonId viewer)
     {
         var keeps = round.IsKeptBy(viewer);
         return new(round.AskedBy.Name, round.Until, keeps, [.. round.Members.Select(ViewOf)]);

@@ -11,14 +11,14 @@ namespace Procedures.Api.Application.Designing.Bundles;
 /// <summary>Collects what a workflow needs in another installation. Shipped content is there already.</summary>
 public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore scenarios, CaseClock clock)
 {
-    public async Task<ProcedureBundle> OfAsync(WorkflowDocument document, CancellationToken cancel)
+    public async Task<ProcedureBundle> BuildAsync(WorkflowDocument document, CancellationToken cancel)
     {
         var stored = await referenceData.RefreshAsync(cancel);
         var current = new PendingOverrides(document.ToDefinition(), stored, clock.Today).Applied;
         var workflow = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
         var entries = NeededBy(workflow, current.ContextOn(clock.Today)).SelectMany(item => item.Standing);
         var office = current.Directory.NameOf(current.Directory.Root);
-        var saved = (await scenarios.OfAsync(workflow.Definition.Id, cancel)).Where(file => !file.IsShipped);
+        var saved = (await scenarios.ListAsync(workflow.Definition.Id, cancel)).Where(file => !file.IsShipped);
         return new(
             ProcedureBundle.Format,
             JsonElement.Parse(OwnFile.Write(OwnLayer.Empty.With(entries), office, clock.Today)),

@@ -145,12 +145,12 @@ public sealed class BundleImport(
         if (proposals is not { } lines)
             return null;
         var context = current.ContextOn(clock.Today);
-        var existing = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
+        var existing = (await scenarios.ListAsync(procedure, cancel)).ToDictionary(file => file.Name);
         return new(
             [.. BundledOverride.AllOf(lines, context, language)],
             [
                 .. bundle.Scenarios.Select(file =>
-                    BundledScenario.Of(file.Key, file.Value, existing.GetValueOrDefault(file.Key), language)
+                    BundledScenario.From(file.Key, file.Value, existing.GetValueOrDefault(file.Key), language)
                 ),
             ]
         );

@@ -13,10 +13,10 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
         IEnumerable<OwnProposal> lines,
         OwnLook context,
         Language language
-    ) => lines.OrderBy(line => line.From).GroupBy(IdOf).Select(item => Of([.. item], context, language));
+    ) => lines.OrderBy(line => line.From).GroupBy(IdOf).Select(item => From([.. item], context, language));
 
     /// <param name="lines">all lines about the item, by first day</param>
-    private static BundledOverride Of(OwnProposal[] lines, OwnLook context, Language language)
+    private static BundledOverride From(OwnProposal[] lines, OwnLook context, Language language)
     {
         var first = lines[0];
         var kind = OwnKinds.Find(first.Kind);
@@ -63,7 +63,7 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
             return changes;
         var after = context.Layer.With(OverrideFileReader.EntriesOf(changes, context.Layer));
         if (
-            after.At(current.Kind, current.Key, today)?.Content is not { } inForce
+            after.Find(current.Kind, current.Key, today)?.Content is not { } inForce
             || !JsonElement.DeepEquals(inForce, wanted)
         )
             changes.Add(current with { From = today });

@@ -20,14 +20,14 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
         "This scenario uses a real cell from the office that exported it, so it may fail here."
     );
 
-    public static BundledScenario Of(string name, JsonElement content, StoredScenario? existing, Language language)
+    public static BundledScenario From(string name, JsonElement content, StoredScenario? existing, Language language)
     {
         var json = JsonSerializer.Serialize(content);
         var revision = existing is null
             ? ""
             : Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(existing.Json)));
         var view = new BundleItemView($"scenario/{name}", Kind.In(language), name, revision);
-        var unknown = UnknownProperties.InScenario(content).FirstOrDefault()?.Sentence.In(language);
+        var unknown = UnknownProperties.CheckScenario(content).FirstOrDefault()?.Sentence.In(language);
         if (!StoredScenario.IsName(name) || Read(json) is not { } scenario)
             return new(view with { Fault = unknown ?? Unreadable.In(language) }, name, json);
         view = view with

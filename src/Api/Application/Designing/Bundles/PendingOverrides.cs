@@ -67,7 +67,7 @@ internal sealed class PendingOverrides
             from entry in entered
             where layer.Standing(entry.Kind, entry.Key).Any(active => active.Number == entry.Number)
             where OwnThing.Find(OwnKinds.Find(entry.Kind)!, entry.Key, current.Shipped, layerBefore) is not null
-            let earlier = layerBefore.At(entry.Kind, entry.Key, entry.From)
+            let earlier = layerBefore.Find(entry.Kind, entry.Key, entry.From)
                 ?? entry with
                 {
                     Content = null,
@@ -97,7 +97,7 @@ internal sealed class PendingOverrides
 
     /// <summary>A later draft inherits the file, and must not enter it again.</summary>
     private bool IsPublished(string procedure, JsonElement file) =>
-        VersionInForce.Of(procedure, current)?.Overrides is { } published && JsonElement.DeepEquals(published, file);
+        VersionInForce.Find(procedure, current)?.Overrides is { } published && JsonElement.DeepEquals(published, file);
 
     private Text SentenceOf(OwnEntry entry)
     {

@@ -24,7 +24,7 @@ public sealed class FileCheck
     /// <param name="today">the day of the rules that are checked, and of the rehearsal</param>
     public static FileReport Run(string path, string shipped, DateOnly today)
     {
-        var found = FoundFiles.At(path);
+        var found = FoundFiles.FromPath(path);
         var check = new FileCheck();
         check.Check(found, WorkflowsAround(path) ?? shipped, today);
         var problems = check
@@ -72,7 +72,7 @@ public sealed class FileCheck
                 problems.AddRange(trial?.Run(file) ?? []);
             }
             else if (areAllRead)
-                problems.Add(file.File.At("$.procedure", Severity.Error, $"There is no procedure “{id}”. [scenario]"));
+                problems.Add(file.File.ReportProblem("$.procedure", Severity.Error, $"There is no procedure “{id}”. [scenario]"));
         }
     }
 
@@ -105,7 +105,7 @@ public sealed class FileCheck
         }
         catch (DefinitionException exception)
         {
-            faults.Add(file.At("$", Severity.Error, exception.Problem.Sentence.En));
+            faults.Add(file.ReportProblem("$", Severity.Error, exception.Problem.Sentence.En));
         }
         return null;
     }

@@ -6,7 +6,7 @@ internal sealed record FoundFiles(string[] Procedures, string[] Scenarios)
     private static readonly EnumerationOptions AllBelow = new() { RecurseSubdirectories = true };
 
     /// <summary>A procedure's file stands for its scenarios too, and a scenario for the procedure above it.</summary>
-    public static FoundFiles At(string path)
+    public static FoundFiles FromPath(string path)
     {
         var isFolder = Directory.Exists(path);
         var folder = isFolder ? path : Path.GetDirectoryName(path)!;

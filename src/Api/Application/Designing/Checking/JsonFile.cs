@@ -37,7 +37,7 @@ public sealed partial class JsonFile
     public FileProblem? Fault { get; }
 
     /// <summary>A problem at a path. If the file has no such value, the line is that of the nearest value around it.</summary>
-    public FileProblem At(string path, Severity severity, string message)
+    public FileProblem ReportProblem(string path, Severity severity, string message)
     {
         int offset;
         while (!offsets.TryGetValue(path, out offset) && path.LastIndexOfAny(['.', '[']) is > 0 and var last)

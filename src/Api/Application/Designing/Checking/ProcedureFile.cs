@@ -35,7 +35,7 @@ internal sealed class ProcedureFile
             { Node: null } => $"$.customProperties.procedure.{problem.Path}",
             _ => $"{PathOf(problem.Node)}.{problem.Path}",
         };
-        return File.At(path, problem.Severity, $"{problem.Sentence.En} [{problem.Check}]");
+        return File.ReportProblem(path, problem.Severity, $"{problem.Sentence.En} [{problem.Check}]");
     }
 
     /// <summary>The path of a step; the root of the file if there is no such step.</summary>
@@ -51,7 +51,7 @@ internal sealed class ProcedureFile
     /// <summary>The checks have no path for what is outside the steps, such as a connection. The readers have one.</summary>
     private string? PathWhenRead(DefinitionProblem problem) =>
         Document
-            .Problems.Concat(UnknownProperties.In(Document))
+            .Problems.Concat(UnknownProperties.List(Document))
             .FirstOrDefault(read => read.Sentence == problem.Sentence && read.Node == problem.Node)
             ?.Path;
 }

@@ -25,7 +25,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         var facts = ReferenceDataCache.CheckFacts(data, office.Today);
         var ofOverrides = office
             .OverridesIn(definition)
-            .Faults.Select(fault => procedure.File.At($"$.{ProcedureBundle.Property}", Severity.Error, fault.En));
+            .Faults.Select(fault => procedure.File.ReportProblem($"$.{ProcedureBundle.Property}", Severity.Error, fault.En));
         List<FileProblem> problems =
         [
             .. ofOverrides,
@@ -33,7 +33,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         ];
         var hasErrors = problems.Exists(problem => problem.Severity == Severity.Error);
         if (!hasErrors && !IncomingDefinition.TryRead(procedure.File.Text, imported: true, out _, out var refusal))
-            problems.Add(procedure.File.At("$", Severity.Error, refusal.Sentence.En));
+            problems.Add(procedure.File.ReportProblem("$", Severity.Error, refusal.Sentence.En));
         return problems;
     }
 
@@ -44,7 +44,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             .SampleSubjects(definition, Simulations.TablesOf(data), office.Today)
             .Select(subject => new ScenarioGiven(office.Today, Subject: subject))
             .Select(given =>
-                Rehearsal.Of(definition, given, GroundOf(given), data.Definitions.PublishedOrSwitchedOff, default)
+                Rehearsal.Run(definition, given, GroundOf(given), data.Definitions.PublishedOrSwitchedOff, default)
             )
             .FirstOrDefault(opened => opened is not null);
         if (rehearsal is null)
@@ -55,9 +55,9 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             office.Catalogue.Citations
         );
         var findings =
-            from finding in rehearsal.Findings.Concat(gaps.In(rehearsal))
+            from finding in rehearsal.Findings.Concat(gaps.List(rehearsal))
             let severity = finding.Kind == FindingKind.DeadEnd ? Severity.Error : Severity.Warning
-            select procedure.File.At(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
+            select procedure.File.ReportProblem(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
         return rehearsal.IsCutShort ? findings.Append(CutShort(rehearsal)) : findings;
     }
 
@@ -73,7 +73,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
     {
         string[] outcomes = [.. Rehearsal.OutcomesOf(definition)];
         var covered = outcomes.Count(rehearsal.Reached.Contains);
-        return procedure.File.At(
+        return procedure.File.ReportProblem(
             "$.root",
             Severity.Warning,
             $"The workflow has too many paths, so the rehearsal was cut short. It covered {covered} of {outcomes.Length} outcomes. [rehearsal]"
@@ -81,7 +81,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
     }
 
     private FileProblem NotRehearsed =>
-        procedure.File.At(
+        procedure.File.ReportProblem(
             "$.customProperties.procedure.start",
             Severity.Warning,
             "Nobody in the sample organisation can open a case, so the workflow was not rehearsed. [rehearsal]"
@@ -92,12 +92,12 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         const string NeedsServer =
             "Skipped: a scenario that uses a real cell or an earlier version needs a server. [scenario]";
         if (variant.Given is not { Unit: null, Version: null })
-            return [file.File.At($"{path}.given", Severity.Warning, NeedsServer)];
+            return [file.File.ReportProblem($"{path}.given", Severity.Warning, NeedsServer)];
         ScenariosRun++;
         try
         {
             var ground = GroundOf(variant.Given);
-            var run = ScenarioRun.Of(
+            var run = ScenarioRun.Run(
                 file.Scenario!,
                 variant,
                 ground,
@@ -107,16 +107,16 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             var failures =
                 from failure in run.Failures
                 let step = $"{path}.steps[{failure.Step - 1}]"
-                select file.File.At(step, Severity.Error, $"{InEnglish(failure, run)} [scenario]");
+                select file.File.ReportProblem(step, Severity.Error, $"{InEnglish(failure, run)} [scenario]");
             var procedures = run.Province.Cases.Select(@case => @case.Definition).Distinct();
-            var unknown = UnknownProperties.InForms(variant, path, procedures);
+            var unknown = UnknownProperties.CheckForms(variant, path, procedures);
             return failures.Concat(unknown.Select(property => file.Locate(property, Severity.Warning)));
         }
         catch (Exception exception)
             when (exception is RuleFaultException or FormatException or InvalidOperationException or ArgumentException)
         {
             var reason = (exception as RuleFaultException)?.Sentence.En ?? exception.Message;
-            return [file.File.At($"{path}.given", Severity.Error, $"{reason} [scenario]")];
+            return [file.File.ReportProblem($"{path}.given", Severity.Error, $"{reason} [scenario]")];
         }
     }
 
@@ -133,5 +133,5 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
     }
 
     private ScenarioGround GroundOf(ScenarioGiven given) =>
-        ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), Simulations.TablesOf(data));
+        ScenarioGround.Create(given.Scene ?? new(), given.Subject ?? new(), Simulations.TablesOf(data));
 }

@@ -17,7 +17,7 @@ internal sealed class ScenarioFile
             Problems = [fault];
             return;
         }
-        var unknown = UnknownProperties.InScenario(JsonElement.Parse(file.Text));
+        var unknown = UnknownProperties.CheckScenario(JsonElement.Parse(file.Text));
         try
         {
             Scenario = Scenario.Read(file.Text);
@@ -40,17 +40,17 @@ internal sealed class ScenarioFile
     public IReadOnlyList<FileProblem> Problems { get; }
 
     public FileProblem Locate(DefinitionProblem unknown, Severity severity) =>
-        File.At(unknown.Path, severity, $"{unknown.Sentence.En} [unknown-property]");
+        File.ReportProblem(unknown.Path, severity, $"{unknown.Sentence.En} [unknown-property]");
 
     private FileProblem Locate(FormatException exception)
     {
         if (exception.InnerException is not JsonException { Path: { } path })
-            return File.At(
+            return File.ReportProblem(
                 exception.Data[Scenario.PathOfFault] as string ?? "$",
                 Severity.Error,
                 $"{exception.Message} [unreadable]"
             );
         const string Hint = "Check its type; dates use the format 2026-02-03.";
-        return File.At(path, Severity.Error, $"The value of {path} cannot be read. {Hint} [unreadable]");
+        return File.ReportProblem(path, Severity.Error, $"The value of {path} cannot be read. {Hint} [unreadable]");
     }
 }

@@ -15,7 +15,7 @@ public sealed class ProcedureDescriptions(
 {
     /// <param name="draft">the latest version, published or not, with its restricted steps</param>
     /// <returns>null when there is no such procedure, or the viewer may not read it</returns>
-    public async Task<ProcedureDescription?> OfAsync(
+    public async Task<ProcedureDescription?> FindAsync(
         Viewer viewer,
         string procedure,
         bool draft,
@@ -24,7 +24,7 @@ public sealed class ProcedureDescriptions(
     {
         if (draft && !viewer.Administrator)
             return null;
-        var all = await versions.OfAsync(procedure, cancel);
+        var all = await versions.ListAsync(procedure, cancel);
         var inForce = definitions.Latest(procedure)?.VersionId;
         if (
             all.FirstOrDefault(candidate => draft ? candidate.IsLatest : candidate.Id == inForce) is not { } version
@@ -73,7 +73,7 @@ public sealed class ProcedureDescriptions(
     }
 
     public Flowchart FlowchartOf(ProcedureDescription description, Viewer viewer, Language language) =>
-        Flowchart.Of(description.Visible, views.Context(viewer, language));
+        Flowchart.Build(description.Visible, views.Context(viewer, language));
 
     /// <summary>False for a retired procedure, and for one that was generated for a step of another procedure.</summary>
     public bool IsInForce(string procedure) => definitions.Published.Any(definition => definition.Id == procedure);

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Designing.Flowcharts;
 /// <summary>Marks on a flowchart the path that a case took, where it waits and for whom, and the working days used.</summary>
 internal static class CaseFlowchart
 {
-    public static Flowchart Of(
+    public static Flowchart Build(
         CaseState @case,
         IReadOnlyList<CaseEntry> entries,
         Definition definition,
@@ -20,7 +20,7 @@ internal static class CaseFlowchart
         var tokens = events.OfType<TokenPlaced>().Select(placed => placed.Token).ToArray();
         var reached = tokens.SelectMany(token => new[] { token.Via, token.Node }).ToHashSet();
         var skipped = SkippedSteps(events);
-        var progress = ProgressViews.Of(@case, entries, definition, context).ToLookup(row => row.Step);
+        var progress = ProgressViews.Build(@case, entries, definition, context).ToLookup(row => row.Step);
         return new(definition, context, NoteOf, TakenLines(tokens, events, definition));
 
         FlowchartNote NoteOf(Node node)
@@ -67,7 +67,7 @@ internal static class CaseFlowchart
         {
             "faulted" => context.Say("gặp trục trặc", "error"),
             "waiting" => context.Say("đang ở đây", "current step"),
-            "done" when times > 1 => context.Say($"đã qua {times} lần", $"completed {Plural.Of(times, "time")}"),
+            "done" when times > 1 => context.Say($"đã qua {times} lần", $"completed {Plural.Format(times, "time")}"),
             "done" => context.Say("đã qua", "completed"),
             _ => context.Say("chưa đến", "not reached"),
         };

@@ -45,7 +45,7 @@ public sealed class Flowchart
     internal IReadOnlySet<Line> Taken { get; }
 
     /// <summary>The procedure without a case.</summary>
-    internal static Flowchart Of(Definition definition, ViewContext context) =>
+    internal static Flowchart Build(Definition definition, ViewContext context) =>
         new(definition, context, node => new("ahead", "", "", context.Say(node.Label)));
 
     /// <summary>Lays the diagram out. The folded one is kept, because several requests may share a large report's chart.</summary>
@@ -61,7 +61,7 @@ public sealed class Flowchart
         Diagram LayOut() => new DiagramLayout(this, width, unfolding.Within(Tree)).Diagram;
     }
 
-    public FlowchartView ToView() => FlowchartViews.Of(this);
+    public FlowchartView ToView() => FlowchartViews.Build(this);
 
     internal bool IsUnfolded(string step, Unfolding unfolding) =>
         unfolding == Unfolding.All || unfolding.Includes(Tree.Steps[step]) || withUsedPaths.Contains(step);

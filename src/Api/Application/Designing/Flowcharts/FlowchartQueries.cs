@@ -6,10 +6,10 @@ namespace Procedures.Api.Application.Designing.Flowcharts;
 /// <summary>Reads the diagram of a case, with the path that it has taken.</summary>
 public sealed class FlowchartQueries(CaseStore cases, ViewContexts views)
 {
-    public async Task<Flowchart?> OfCaseAsync(Viewer viewer, CaseId id, Language language)
+    public async Task<Flowchart?> FindForCaseAsync(Viewer viewer, CaseId id, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        return CaseFlowchart.Of(found.State, found.Entries, found.Definition, views.Context(viewer, language));
+        return CaseFlowchart.Build(found.State, found.Entries, found.Definition, views.Context(viewer, language));
     }
 }

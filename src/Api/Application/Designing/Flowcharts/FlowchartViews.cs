@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Designing.Flowcharts;
 /// <summary>Gives a flowchart to the API: all side paths are unfolded, and a chip becomes a line.</summary>
 internal static class FlowchartViews
 {
-    public static FlowchartView Of(Flowchart chart)
+    public static FlowchartView Build(Flowchart chart)
     {
         var layout = new DiagramLayout(chart, Flowchart.Wide, Unfolding.All);
         var definedLines = chart.Definition.Lines;
@@ -18,7 +18,7 @@ internal static class FlowchartViews
                 line.Port,
                 Taken: chart.Taken.Contains(line),
                 Back: !definedLines.Contains(line),
-                layout.Routes.Of(line)
+                layout.Routes.Route(line)
             ));
         var nodes = layout.Diagram.Cards.Select(card => NodeOf(card, chart));
         return new(Left: 0, Top: 0, layout.Diagram.Width, layout.Diagram.Height, [.. nodes], [.. lines]);

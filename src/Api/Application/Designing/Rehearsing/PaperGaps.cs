@@ -19,13 +19,13 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
     private sealed record PreparedTemplate(TemplateEngine Engine, PaperField[] Fields);
 
     /// <summary>Reports each paper once.</summary>
-    public IEnumerable<RehearsalFinding> In(Rehearsal rehearsal)
+    public IEnumerable<RehearsalFinding> List(Rehearsal rehearsal)
     {
         var reported = new HashSet<PrintedPaper>();
         foreach (var moment in rehearsal.Papers.GroupBy(paper => paper.Node).SelectMany(Shortest))
         {
             var papers = SimulatedPapers
-                .Of(moment.Run.Province, citations, moment.Run.Case)
+                .List(moment.Run.Province, citations, moment.Run.Case)
                 .Where(printed => printed.Paper.Step == moment.Node);
             foreach (var (_, paper, builder) in papers.Where(printed => !reported.Contains(printed.Paper.Definition)))
             {
@@ -52,7 +52,7 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
         if (template.Fields.Length == 0)
             return [];
         var printed = template.Engine.PrintMarked(TemplateTexts.Plain, builder.Build()).Html ?? "";
-        var missing = BlankMarks.In(printed).Where(place => place is { IsBlank: true, IsExpected: false });
+        var missing = BlankMarks.List(printed).Where(place => place is { IsBlank: true, IsExpected: false });
         return [.. template.Fields.IntersectBy(missing.Select(place => place.Name), field => field.Path)];
     }
 

@@ -29,11 +29,11 @@ public sealed record FindingView(string Kind, string Node, TextView Text, JsonEl
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
     };
 
-    internal static FindingView Of(RehearsalFinding finding, ScenarioGiven given) =>
+    internal static FindingView From(RehearsalFinding finding, ScenarioGiven given) =>
         new(
             JsonNamingPolicy.KebabCaseLower.ConvertName(finding.Kind.ToString()),
             finding.Node,
-            TextView.Of(finding.Sentence),
+            TextView.From(finding.Sentence),
             JsonSerializer.SerializeToElement(new { given, finding.Steps }, Short)
         );
 }

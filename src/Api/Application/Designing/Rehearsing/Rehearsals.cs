@@ -44,7 +44,7 @@ public sealed class Rehearsals(
 
     /// <param name="place">from 0</param>
     /// <returns>null if there is no such place</returns>
-    public async Task<RehearsalView?> OfNewCaseAsync(Definition draft, int place, CancellationToken cancel)
+    public async Task<RehearsalView?> RehearseNewCaseAsync(Definition draft, int place, CancellationToken cancel)
     {
         var places = Places;
         if (place < 0 || place >= places.Length)
@@ -55,7 +55,7 @@ public sealed class Rehearsals(
         return ViewOf(draft, run, MayBlock(draft));
     }
 
-    public async Task<RehearsalView> OfMoveAsync(Definition draft, MoveRehearsal? move, CancellationToken cancel) =>
+    public async Task<RehearsalView> RehearseMoveAsync(Definition draft, MoveRehearsal? move, CancellationToken cancel) =>
         move is null
             ? ViewOf(draft, null, mayBlock: false)
             : ViewOf(draft, await RunAsync(draft, move, cancel), MayBlock(draft, move));
@@ -170,11 +170,11 @@ public sealed class Rehearsals(
             .Findings.Select(finding =>
                 finding.Kind == FindingKind.DeadEnd && !mayBlock ? finding with { Kind = FindingKind.Stop } : finding
             )
-            .Concat(new PaperGaps(draft, templates, catalogue.Citations).In(rehearsal));
+            .Concat(new PaperGaps(draft, templates, catalogue.Citations).List(rehearsal));
         return new(
             Places.Length,
             NameOf(given),
-            [.. findings.Select(finding => FindingView.Of(finding, given))],
+            [.. findings.Select(finding => FindingView.From(finding, given))],
             outcomes.Length,
             [.. outcomes.Except(rehearsal.Reached)],
             rehearsal.IsCutShort,
@@ -188,6 +188,6 @@ public sealed class Rehearsals(
             return new("tổ chức mẫu", "the built-in sample");
         var tree = referenceData.Current.Directory;
         var cell = new OrganisationId(unit);
-        return TextView.Of(tree.LabelOf(cell));
+        return TextView.From(tree.LabelOf(cell));
     }
 }

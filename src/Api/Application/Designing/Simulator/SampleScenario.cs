@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Designing.Simulator;
 internal static class SampleScenario
 {
     /// <summary>Opens a case, and then does the given steps.</summary>
-    public static Scenario Of(Definition definition, DateOnly today, params JsonObject[] steps)
+    public static Scenario Build(Definition definition, DateOnly today, params JsonObject[] steps)
     {
         var isDaily = definition.Start.Daily is not null;
         var subject = new JsonObject();

@@ -27,7 +27,7 @@ public sealed record RunAnswer(IReadOnlyList<RunItemView> Items, CoverageView Co
 /// <summary>The scenarios of a procedure: those that come with the system, and those that administrators saved.</summary>
 public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
 {
-    private static readonly Refusal NoScenario = Refusal.At(
+    private static readonly Refusal NoScenario = Refusal.ForField(
         "scenario",
         "no-scenario",
         new("Thiếu kịch bản.", "The scenario is missing.")
@@ -43,8 +43,8 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
         "A scenario name can have up to 80 characters and cannot contain a slash."
     );
 
-    public async Task<ScenarioView[]> OfAsync(string procedure, CancellationToken cancel) =>
-        [.. (await scenarios.OfAsync(procedure, cancel)).Select(ViewOf)];
+    public async Task<ScenarioView[]> ListAsync(string procedure, CancellationToken cancel) =>
+        [.. (await scenarios.ListAsync(procedure, cancel)).Select(ViewOf)];
 
     public async Task<RunAnswer> RunAllAsync(
         string procedure,
@@ -56,7 +56,7 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
         var items = new List<RunItemView>();
         var coverage = Coverage.None;
         var rulesOf = await runs.RulesAsync(cancel);
-        foreach (var file in await scenarios.OfAsync(procedure, cancel))
+        foreach (var file in await scenarios.ListAsync(procedure, cancel))
         {
             var (scenario, unreadable) = Read(procedure, JsonElement.Parse(file.Json));
             if (scenario is null)
@@ -83,7 +83,7 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
                 if (simulation is not null)
                     coverage = simulation
                         .Run.Province.Cases.Where(@case => @case.Definition == workflow.Definition)
-                        .Aggregate(coverage, (sum, @case) => sum.With(Coverage.Of(workflow.Definition, @case.Events)));
+                        .Aggregate(coverage, (sum, @case) => sum.With(Coverage.Compute(workflow.Definition, @case.Events)));
             }
         }
         return new RunAnswer(items, SimulationViews.CoverageOf(coverage));
@@ -133,10 +133,10 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, ScenarioRuns runs)
         }
         catch (FormatException exception)
         {
-            var reason = UnknownProperties.InScenario(JsonElement.Parse(fileJson)) is [var unknown, ..]
+            var reason = UnknownProperties.CheckScenario(JsonElement.Parse(fileJson)) is [var unknown, ..]
                 ? new Text($"{unknown.Sentence.Vi} ({unknown.Path})", $"{unknown.Sentence.En} ({unknown.Path})")
                 : new Text(exception.Message);
-            return Refusal.At(
+            return Refusal.ForField(
                 "scenario",
                 "unreadable-scenario",
                 new($"Kịch bản chưa đúng: {reason.Vi}", $"The scenario is not valid: {reason.En}")

@@ -40,7 +40,7 @@ public sealed class ScenarioReview(
         var rulesOf = await runs.RulesAsync(cancel);
         var count = 0;
         var failed = new List<FailedScenario>();
-        foreach (var file in await scenarios.OfAsync(definition.Id, cancel))
+        foreach (var file in await scenarios.ListAsync(definition.Id, cancel))
         {
             var review = await ReviewAsync(file, rulesOf(file), definition, cancel);
             count += review.Report.Count;
@@ -59,7 +59,7 @@ public sealed class ScenarioReview(
     {
         var rulesOf = await runs.RulesAsync(cancel);
         var updated = new Dictionary<string, string>();
-        foreach (var file in (await scenarios.OfAsync(definition.Id, cancel)).Where(file => files.Contains(file.Name)))
+        foreach (var file in (await scenarios.ListAsync(definition.Id, cancel)).Where(file => files.Contains(file.Name)))
         {
             var review = await ReviewAsync(file, rulesOf(file), definition, cancel);
             if (review.Report.Failed.Any(variant => variant.Updates.Count > 0))
@@ -94,7 +94,7 @@ public sealed class ScenarioReview(
                 new(
                     file.Name,
                     index,
-                    TextView.Of(new(variant.Name, variant.En)),
+                    TextView.From(new(variant.Name, variant.En)),
                     WithRemovedNames(explanation, baseline, definition),
                     FailedBefore: !passedBefore,
                     updates
@@ -116,7 +116,7 @@ public sealed class ScenarioReview(
         CancellationToken cancel
     )
     {
-        var all = await versions.OfAsync(definition.Id, cancel);
+        var all = await versions.ListAsync(definition.Id, cancel);
         Definition[] earlier =
         [
             .. all.Where(version => !version.IsDraft)

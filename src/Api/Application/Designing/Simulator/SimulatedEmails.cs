@@ -20,7 +20,7 @@ internal sealed class SimulatedEmails(
     private readonly ReferenceData simulatedData = new(
         Version: 0,
         province.Organisations,
-        Calendars.Of(province.Calendar),
+        Calendars.From(province.Calendar),
         province.Rules,
         province.Competence,
         DefinitionCatalogue.Empty,
@@ -32,7 +32,7 @@ internal sealed class SimulatedEmails(
     };
 
     /// <summary>One email for each recipient, who is named with their post.</summary>
-    public IEnumerable<(string To, MailContent Content)> Of(SimulatedMail mail) =>
+    public IEnumerable<(string To, MailContent Content)> List(SimulatedMail mail) =>
         mail
             .To.DistinctBy(recipient => recipient.Person)
             .Select(recipient => (NameWithPost(recipient), Write(mail, recipient)));
@@ -56,14 +56,14 @@ internal sealed class SimulatedEmails(
         var isRestricted = mail.State.Class.IsNeedToKnow();
         return mail.Event switch
         {
-            Reminded reminded => MorningPreview.Of(reminded, recipient, mailContext),
-            MeetingCalled called when isRestricted => RestrictedContent.Of(mailContext, called.On),
-            _ when isRestricted => RestrictedContent.Of(mailContext, null),
-            NoticeSent notice => NoticeContent.Of(
+            Reminded reminded => MorningPreview.Compose(reminded, recipient, mailContext),
+            MeetingCalled called when isRestricted => RestrictedContent.Compose(mailContext, called.On),
+            _ when isRestricted => RestrictedContent.Compose(mailContext, null),
+            NoticeSent notice => NoticeContent.Compose(
                 new NoticeMail(notice.Step, recipient.As, notice.Subject, notice.Body),
                 mailContext
             ),
-            MeetingCalled called => InvitationContent.Of(
+            MeetingCalled called => InvitationContent.Compose(
                 new InvitationMail(called, Sequence: 0, mail.State.OpenedAt),
                 mailContext,
                 openSteps: []

@@ -9,11 +9,11 @@ internal static class SimulatedMessages
 {
     private static readonly Text Receiver = new("Hệ thống khác", "Another system");
 
-    public static IEnumerable<SimulatedMailView> Of(SimulatedCase @case, Language language) =>
+    public static IEnumerable<SimulatedMailView> List(SimulatedCase @case, Language language) =>
         from entry in @case.Entries
         from sent in entry.Events.Only<DataSent>()
         let lines = sent.Fields.Select(field =>
-            $"{field.Label.In(language)}: {Printed(Value.At(sent.Values, field.Id))}"
+            $"{field.Label.In(language)}: {Printed(Value.GetValue(sent.Values, field.Id))}"
         )
         select new SimulatedMailView(
             entry.At.Day,

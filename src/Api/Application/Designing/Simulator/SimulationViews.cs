@@ -49,7 +49,7 @@ public sealed class SimulationViews(
             Mails =
             [
                 .. Province.Mails.SelectMany(Mails),
-                .. Province.Cases.SelectMany(simulatedCase => SimulatedMessages.Of(simulatedCase, language)),
+                .. Province.Cases.SelectMany(simulatedCase => SimulatedMessages.List(simulatedCase, language)),
             ],
             Papers = @case is null ? [] : Papers(@case, context),
             History = @case is null ? [] : HistoryOf(@case, context),
@@ -67,7 +67,7 @@ public sealed class SimulationViews(
                 ? []
                 : [.. @case.State.Tokens.Values.Select(token => new TokenView(token.Node, token.Fault))],
             Coverage = CoverageOf(
-                Coverage.Of(
+                Coverage.Compute(
                     definition,
                     Province
                         .Cases.Where(simulatedCase => simulatedCase.Definition == definition)
@@ -75,14 +75,14 @@ public sealed class SimulationViews(
                 )
             ),
             Refused = RefusalView(context),
-            Problems = [.. problems.Select(CheckView.Of)],
+            Problems = [.. problems.Select(CheckView.From)],
         };
     }
 
     private SimulatedLineView[] HistoryOf(SimulatedCase @case, ViewContext context) =>
         [
             .. History
-                .Of(
+                .Build(
                     @case.Entries,
                     @case.Definition,
                     version => version == definition.VersionId ? definition : current.Definitions.Find(version),
@@ -103,7 +103,7 @@ public sealed class SimulationViews(
         [
             .. @case
                 .State.Deadlines.Values.Where(deadline => deadline.Reminder is null)
-                .Select(deadline => DeadlineViews.Of(deadline, @case.State, @case.Definition, context))
+                .Select(deadline => DeadlineViews.Build(deadline, @case.State, @case.Definition, context))
                 .OrderBy(deadline => deadline.Due),
         ];
 
@@ -116,7 +116,7 @@ public sealed class SimulationViews(
                     interrupt.Command,
                     context.Say(interrupt.Name),
                     interrupt.Consequence is { } words ? context.Say(words) : null,
-                    FieldViews.Of(interrupt.Fields, FormSources.None, context)
+                    FieldViews.Build(interrupt.Fields, FormSources.None, context)
                 )),
         ];
 
@@ -131,7 +131,7 @@ public sealed class SimulationViews(
         };
 
     private Viewer ViewerOf(Assignee assignee) =>
-        Viewer.Of(
+        Viewer.Create(
             "",
             assignee.Person,
             userNames.GetValueOrDefault(assignee.Person, ""),
@@ -168,7 +168,7 @@ public sealed class SimulationViews(
         var by = item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
         var viewer = by is null ? administrator : ViewerOf(by);
         var offer = Province.Look(@case, item.Id, by is null ? Actor.Clock : SimulatedProvince.ActorOf(by));
-        var view = WorkItemViews.Of(
+        var view = WorkItemViews.Build(
             @case.State,
             item,
             @case.Definition,
@@ -208,7 +208,7 @@ public sealed class SimulationViews(
     }
 
     private IEnumerable<SimulatedMailView> Mails(SimulatedMail mail) =>
-        from email in new SimulatedEmails(Province, current, addresses, language).Of(mail)
+        from email in new SimulatedEmails(Province, current, addresses, language).List(mail)
         select new SimulatedMailView(
             mail.On,
             email.To,
@@ -220,7 +220,7 @@ public sealed class SimulationViews(
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {
         var printed = SimulatedPapers
-            .Of(Province, new Citations(Province.Rules), @case)
+            .List(Province, new Citations(Province.Rules), @case)
             .ToLookup(entry => (entry.Paper.Step, entry.Paper.Number, entry.Paper.Date));
         var issued = @case.State.Papers.Select(paper =>
         {

@@ -20,12 +20,12 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         "Mô phỏng mất quá nhiều thời gian nên đã dừng (tối đa 500 bước và 20 giây). Đề nghị rút ngắn kịch bản.",
         "The simulation took too long and was stopped (the limit is 500 steps and 20 seconds). Shorten the scenario."
     );
-    public static readonly Refusal NotACell = Refusal.At(
+    public static readonly Refusal NotACell = Refusal.ForField(
         "given.unit",
         "not-a-cell",
         new("Đề nghị chọn một chi bộ đang hoạt động.", "Choose a cell that is active on that date.")
     );
-    public static readonly Refusal NoMember = Refusal.At(
+    public static readonly Refusal NoMember = Refusal.ForField(
         "given.subject.person",
         "unknown-person",
         new("Đề nghị chọn đảng viên của hồ sơ trong chi bộ này.", "Choose the member the case is about.")
@@ -88,7 +88,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
 
         Simulation Play(Stage stage) =>
             new(
-                ScenarioRun.Of(scenario, variant, stage.Ground, stage.Definitions, checksReplay: false, stage.Cancel),
+                ScenarioRun.Run(scenario, variant, stage.Ground, stage.Definitions, checksReplay: false, stage.Cancel),
                 stage.UserNames
             );
     }
@@ -117,7 +117,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         {
             if (given.Unit is { } unit)
                 return await PlayInCellAsync(new OrganisationId(unit), given, definition, current, PlayOn, limit.Token);
-            var sample = ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), TablesOf(current));
+            var sample = ScenarioGround.Create(given.Scene ?? new(), given.Subject ?? new(), TablesOf(current));
             return PlayOn(sample, ImmutableDictionary<PersonId, string>.Empty);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -191,7 +191,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                 directory,
                 current.Competence,
                 current.Rules,
-                current.Calendars.Of(cell, directory, day),
+                current.Calendars.Get(cell, directory, day),
                 rows,
                 [.. userNames.Keys]
             )

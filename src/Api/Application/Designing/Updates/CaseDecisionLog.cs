@@ -56,7 +56,7 @@ public sealed class CaseDecisionLog(
     };
 
     internal Task<Refusal?> AllowMoveAsync(CorrectedProcedure procedure, string reason, Viewer by) =>
-        rule.GuardAsync(ActingUser.Of(by), async guard =>
+        rule.GuardAsync(ActingUser.From(by), async guard =>
         {
             var inForce = procedure.InForce;
             var move = new CorrectionMove(inForce.Id, inForce.VersionId, [.. procedure.Versions], reason);
@@ -81,7 +81,7 @@ public sealed class CaseDecisionLog(
         });
 
     internal Task<Refusal?> AllowUndoAsync(Lineage lineage, Definition inForce, CorrectionMove move, Viewer by) =>
-        rule.GuardAsync(ActingUser.Of(by), async guard =>
+        rule.GuardAsync(ActingUser.From(by), async guard =>
         {
             var change = await NeedsApprovalAsync(lineage, move, isUndo: true) ? UndoOf(inForce) : null;
             var refusal = by.Administrator

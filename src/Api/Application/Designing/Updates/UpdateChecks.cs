@@ -22,8 +22,8 @@ public sealed class UpdateChecks(
     {
         var current = referenceData.Current;
         var lineages = await updates.LineagesAsync(default);
-        var waiting = (await updates.InAsync(lineages, default)).Select(update =>
-            VersionInForce.Of(update.Lineage.Procedure, current)?.Name
+        var waiting = (await updates.ListAsync(lineages, default)).Select(update =>
+            VersionInForce.Find(update.Lineage.Procedure, current)?.Name
         );
         var cases = (await corrected.UnsettledAsync(lineages, default)).Select(found => found.InForce.Name);
         Text[] sentences =

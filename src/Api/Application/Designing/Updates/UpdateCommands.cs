@@ -85,7 +85,7 @@ public sealed class UpdateCommands(WaitingUpdates updates, DefinitionVersionStor
         CancellationToken cancel = default
     )
     {
-        if (await versions.OfAsync(procedure, cancel) is not [var latest, ..])
+        if (await versions.ListAsync(procedure, cancel) is not [var latest, ..])
             return DefinitionRefusals.NoSuchDefinition;
         if (await versions.UnmergedAsync(latest.Id, cancel) is not { } before)
             return NotMerged;

@@ -24,7 +24,7 @@ public sealed class UpdateQueries(
     public async Task<UpdatesView> OverviewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var lineages = await updates.LineagesAsync(cancel);
-        var waiting = await updates.InAsync(lineages, cancel);
+        var waiting = await updates.ListAsync(lineages, cancel);
         var approvals = await WaitingApprovals.ReadAsync(requests);
         var lastUpgrade = lineages.Max(lineage => lineage.Newest?.ArrivedAt.Day);
         var arrived = lineages
@@ -184,7 +184,7 @@ public sealed class UpdateQueries(
                 new(
                     language.Say(
                         $"Sửa câu chữ ở {wording.Length} chỗ.",
-                        $"Wording in {Plural.Of(wording.Length, "place")}."
+                        $"Wording in {Plural.Format(wording.Length, "place")}."
                     ),
                     null,
                     wording
@@ -227,7 +227,7 @@ public sealed class UpdateQueries(
         );
 
     private string NameOf(Lineage lineage, Language language) =>
-        VersionInForce.Of(lineage.Procedure, referenceData.Current)?.Name.In(language) ?? lineage.Versions[0].Name;
+        VersionInForce.Find(lineage.Procedure, referenceData.Current)?.Name.In(language) ?? lineage.Versions[0].Name;
 
     /// <summary>The stored edition of the papers holds the rules that the program before this one shipped.</summary>
     private async Task<List<RuleUpdateView>> ChangedRulesAsync(DateOnly today, Language language)

@@ -24,7 +24,7 @@ public sealed class WaitingUpdates(
     internal async Task<Lineage?> LineageAsync(string procedure, CancellationToken cancel) =>
         (await LineagesAsync(cancel)).FirstOrDefault(lineage => lineage.Procedure == procedure);
 
-    internal async Task<List<WaitingUpdate>> InAsync(Lineage[] lineages, CancellationToken cancel)
+    internal async Task<List<WaitingUpdate>> ListAsync(Lineage[] lineages, CancellationToken cancel)
     {
         var waiting = new List<WaitingUpdate>();
         foreach (var lineage in lineages.OrderBy(lineage => lineage.Procedure, StringComparer.Ordinal))

@@ -12,7 +12,7 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
     /// <summary>The highest number allowed; null: there is no limit.</summary>
     public Func<CountsView, int?>? Limit { get; init; }
 
-    public static IReadOnlyList<BoardColumn> Of(BoardView board, Language language)
+    public static IReadOnlyList<BoardColumn> List(BoardView board, Language language)
     {
         // "Hoàn thành" can also be the name of a grade. In that case, use another name for this column.
         var usual = language.Say("Hoàn thành", "Done");

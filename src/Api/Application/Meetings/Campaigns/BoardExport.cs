@@ -29,7 +29,7 @@ public sealed class BoardExport(CampaignQueries campaigns, CampaignCaseExport ca
             return null;
         if (board.Units.Count == 0 && !board.OfPeople)
             return await cases.OpenAsync(viewer, filter, language, cancel);
-        var columns = BoardColumn.Of(board, language);
+        var columns = BoardColumn.List(board, language);
         return new(
             new(board.Unit.Name),
             [

@@ -21,7 +21,7 @@ internal static class BoardProcedures
             ? null
             : Math.Max(0, campaign.Opens.ToList().FindIndex(opens => opens.Procedure == filter?.Procedure));
 
-    public static IReadOnlyList<BoardProcedureView> Of(
+    public static IReadOnlyList<BoardProcedureView> Build(
         Campaign campaign,
         int? shownIndex,
         DefinitionCatalogue definitions,

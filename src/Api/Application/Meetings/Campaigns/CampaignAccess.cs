@@ -32,7 +32,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         string? step = null,
         CancellationToken cancel = default
     ) =>
-        (await campaigns.OfAsync(id, cancel)).FirstOrDefault(campaign => step is null || campaign.Step == step)
+        (await campaigns.ListForCaseAsync(id, cancel)).FirstOrDefault(campaign => step is null || campaign.Step == step)
             is { } stored
             ? await VisibleAsync(viewer, stored, cancel)
             : null;

@@ -30,7 +30,7 @@ public sealed class CampaignCommands(
         var result = await cases.OpenAsync(viewer, request, idempotency);
         if (result.ExistingCase is not { } existingCase || result.Refusal?.Code == CampaignRefusals.IsCovered)
             return result;
-        var running = (await campaigns.OfAsync(existingCase, cancel)).FirstOrDefault();
+        var running = (await campaigns.ListForCaseAsync(existingCase, cancel)).FirstOrDefault();
         return running is null || await caseQueries.CaseAsync(viewer, existingCase, Language.Vietnamese) is null
             ? result
             : result with

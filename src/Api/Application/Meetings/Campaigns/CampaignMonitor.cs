@@ -67,7 +67,7 @@ public sealed class CampaignMonitor(
     {
         await adoption.RunAsync(campaign, definition, cancel);
         var directory = referenceData.Current.Directory;
-        var counts = TallySums.Of(
+        var counts = TallySums.Sum(
             await campaigns.TalliesAsync(campaign, today, cancel: cancel),
             definition,
             directory,

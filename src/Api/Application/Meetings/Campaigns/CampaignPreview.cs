@@ -99,7 +99,7 @@ public sealed class CampaignPreview(
         );
 
     /// <summary>Null when there is nothing to launch at this task, or the viewer may not see it.</summary>
-    public async Task<LaunchPreviewView?> OfAsync(
+    public async Task<LaunchPreviewView?> PreviewAsync(
         Viewer viewer,
         WorkItemKey key,
         Language language,
@@ -123,7 +123,7 @@ public sealed class CampaignPreview(
             null
         )
         {
-            By = Actors.At(viewer, found.State.Organisation, context),
+            By = Actors.FromViewer(viewer, found.State.Organisation, context),
         };
         if (item.Part == SubCases.Launching && await CoveringAsync(found.State) is { } above)
             return Troubled(above.Refusal) with { CoveredBy = above.Id.ToString() };
@@ -227,7 +227,7 @@ public sealed class CampaignPreview(
     {
         var open = new Dictionary<(int, PersonId?, OrganisationId), string>();
         foreach (var (index, opens) in campaign.Opens.Index())
-        foreach (var found in await openCases.OfProcedureAsync(opens.Procedure, cancel))
+        foreach (var found in await openCases.ListForProcedureAsync(opens.Procedure, cancel))
             open.TryAdd((index, found.Person, found.Organisation), found.Number);
         return open;
     }

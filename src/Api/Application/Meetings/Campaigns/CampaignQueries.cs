@@ -73,7 +73,7 @@ public sealed class CampaignQueries(
     internal async Task<Dictionary<OrganisationId, Tally>> BelowAsync(OrganisationId unit, CampaignListView campaign)
     {
         var reader = views.ReaderOf(unit);
-        var ofCase = await campaigns.OfAsync(new CaseId(Guid.Parse(campaign.Id)), default);
+        var ofCase = await campaigns.ListForCaseAsync(new CaseId(Guid.Parse(campaign.Id)), default);
         var stored = ofCase.FirstOrDefault(candidate => candidate.Step == campaign.Step);
         if (stored is null || access.ForUnits(stored) is not { } visible)
             return [];
@@ -148,7 +148,7 @@ public sealed class CampaignQueries(
         var page = new List<VisibleCampaign>();
         foreach (var batch in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
             if (page.Count <= SubCaseStore.Size)
-                page.AddRange(await access.VisibleAsync(viewer, await campaigns.OfAsync(batch, cancel), cancel));
+                page.AddRange(await access.VisibleAsync(viewer, await campaigns.ListWholeAsync(batch, cancel), cancel));
         var visible = page.Take(SubCaseStore.Size).ToList();
         return new(
             await CountAsync(visible, context, cancel),
@@ -183,7 +183,7 @@ public sealed class CampaignQueries(
             var own = await LimitToViewerAsync(tallies[(stored.Id, stored.Step)], hasRestrictedAccess, context, path =>
                 PartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
             );
-            var total = TallySums.Of(own.Values, context.Today);
+            var total = TallySums.Sum(own.Values, context.Today);
             items.Add(
                 new(
                     stored.Id.ToString(),
@@ -250,7 +250,7 @@ public sealed class CampaignQueries(
         var all = (await VisibleTalliesAsync(visible, context, opens, cancel))
             .Where(pair => context.Organisations.IsWithin(pair.Key, shownUnit, context.Today))
             .ToDictionary();
-        var choices = UnitChoices.Of(all.Keys, visible.Definition, context);
+        var choices = UnitChoices.List(all.Keys, visible.Definition, context);
         var milestoneIndex = filter?.MilestoneIn(visible.Definition);
         var counted = milestoneIndex is { } milestone
             ? await OfMilestoneAsync(visible, milestone, shownUnit, opens, context, cancel)
@@ -267,7 +267,7 @@ public sealed class CampaignQueries(
         var hasSums = units.Count > 0 || (filtered.Count > 0 && seesUnit);
         var total =
             isFiltered || hasSums
-                ? TallySums.Of(filtered.Values, context.Today)
+                ? TallySums.Sum(filtered.Values, context.Today)
                 : await subCases.TallyAsync(visible.Stored, unitPath, context.Today, cancel, opens);
         var isMainPage = opens is null && units.Count > 0 && !isFiltered && cursor is null;
         var path = context.Organisations.ReachAt(shownUnit, context.Today);
@@ -275,11 +275,11 @@ public sealed class CampaignQueries(
         {
             Choices = choices,
             IsRequest = visible.Definition.CollectsAnswers,
-            Procedures = BoardProcedures.Of(visible.Definition, opens, referenceData.Current.Definitions, context),
+            Procedures = BoardProcedures.Build(visible.Definition, opens, referenceData.Current.Definitions, context),
             RatingYear = BoardProcedures.RatingYearOf(visible),
             Plan =
                 isMainPage && (visible.HasRestrictedAccess || viewer.Sees(path))
-                    ? await plans.OfAsync(visible.Stored, visible.Definition, path, context, cancel)
+                    ? await plans.FindAsync(visible.Stored, visible.Definition, path, context, cancel)
                     : null,
         };
         if (opens is null || view.Units.Count == 0)
@@ -398,7 +398,7 @@ public sealed class CampaignQueries(
             [
                 .. items.Select(
                     (item, at) =>
-                        CampaignWords.Of(item, visible.Definition, work, workflows, context) with
+                        CampaignWords.Build(item, visible.Definition, work, workflows, context) with
                         {
                             Shown = tableValues?[at] ?? [],
                         }
@@ -539,7 +539,7 @@ public sealed class CampaignQueries(
                 .. ordered.Where(unit =>
                     unit.Tally.Late < late
                     || unit.Tally.Late == late
-                        && TreePosition.Of(unit.Unit, context.Organisations, context.Today).IsAfter(last)
+                        && TreePosition.Compute(unit.Unit, context.Organisations, context.Today).IsAfter(last)
                 ),
             ];
         var page = ordered.Take(UnitsOnPage).ToArray();
@@ -547,7 +547,7 @@ public sealed class CampaignQueries(
             ordered.Length > UnitsOnPage
                 ? Cursor.Write(
                     page[^1].Tally.Late,
-                    TreePosition.Write(TreePosition.Of(page[^1].Unit, context.Organisations, context.Today))
+                    TreePosition.Write(TreePosition.Compute(page[^1].Unit, context.Organisations, context.Today))
                 )
                 : null;
         return (page, next);
@@ -574,7 +574,7 @@ public sealed class CampaignQueries(
         {
             foreach (var tally in tallies.Values)
                 tally.CalculateAllowed(visible.Definition, rule =>
-                    context.Rules.At(rule, stored.Launch.Period?.End ?? context.Today)
+                    context.Rules.GetValue(rule, stored.Launch.Period?.End ?? context.Today)
                 );
             return tallies;
         }

@@ -142,7 +142,7 @@ public sealed class CampaignReminders(
                 if (current.Directory.Find(organisation) is null)
                     continue;
                 var reminders = current
-                    .Rules.At(schedule, today, current.Province)
+                    .Rules.GetValue(schedule, today, current.Province)
                     .Ladder.Reminders(due, current.CalendarOf(organisation, today))
                     .Where(reminder => reminder.On == today);
                 batch.Add(

@@ -43,7 +43,7 @@ public sealed class CampaignWeeklyEmails(
         // a campaign may open several procedures; its board and the leaders' email count the first, so this email does too
         var shown = BoardProcedures.ShownIndex(definition, filter: null);
         var tallies = await campaigns.TalliesAsync(campaign, today, shown, cancel);
-        var total = TallySums.Of(tallies.Values, today);
+        var total = TallySums.Sum(tallies.Values, today);
         ImmutableArray<CampaignWeekUnit> units =
         [
             .. TallySums

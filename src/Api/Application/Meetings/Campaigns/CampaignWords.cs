@@ -211,7 +211,7 @@ internal static class CampaignWords
         return [.. known.OrderByDescending(reason => reason.Count)];
     }
 
-    public static SubCaseView Of(
+    public static SubCaseView Build(
         ListedSubCase item,
         Campaign campaign,
         IReadOnlyDictionary<CaseId, OpenWork> work,
@@ -221,7 +221,7 @@ internal static class CampaignWords
     {
         var row = item.Row;
         var open = row.CaseId is { } id ? work.GetValueOrDefault(id) : null;
-        var definition = definitions.ElementAtOrDefault(ScopeKey.Of(row.Row).Opens);
+        var definition = definitions.ElementAtOrDefault(ScopeKey.From(row.Row).Opens);
         var (words, tone) = StatusOf(row, campaign, context);
         var name = item.Name
             ?? (row.Person is { } person ? context.BareNameOf(person) : context.Organisations.NameOf(row.Organisation));
@@ -326,7 +326,7 @@ internal static class CampaignWords
             return (
                 context.Say(
                     $"{overdue.Words}, quá hạn {overdue.Days} ngày làm việc",
-                    $"{overdue.Words}, {Plural.Of(overdue.Days, "working day")} overdue"
+                    $"{overdue.Words}, {Plural.Format(overdue.Days, "working day")} overdue"
                 ),
                 "late"
             );
@@ -353,7 +353,7 @@ internal static class CampaignWords
         return (
             daysLeft == 0
                 ? context.Say("Hạn hôm nay", "Due today")
-                : context.Say($"Còn {daysLeft} ngày làm việc", $"{Plural.Of(daysLeft, "working day")} left"),
+                : context.Say($"Còn {daysLeft} ngày làm việc", $"{Plural.Format(daysLeft, "working day")} left"),
             daysLeft <= 2 ? "soon" : ""
         );
     }

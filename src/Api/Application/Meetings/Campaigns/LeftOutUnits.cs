@@ -75,7 +75,7 @@ internal sealed class LeftOutUnits(
             .Where(value => value.Id == path);
         if (recorded.Select(value => value.Name).FirstOrDefault() is not { } name)
             return Because(context.Say("Ngoài phạm vi của kế hoạch", "Outside the scope of the plan"));
-        return values.At(OfOrganisation + path).IsEmpty
+        return values.GetValue(OfOrganisation + path).IsEmpty
             ? Because(context.Say($"Sổ chưa ghi “{name.Vi}”", $"“{name.En}” is not on record")) with
             {
                 LacksValue = path is "meetingDay" or "termUntil",

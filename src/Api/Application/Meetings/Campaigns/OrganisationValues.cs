@@ -14,7 +14,7 @@ internal sealed class OrganisationValues(
     DateOnly today
 ) : IValues
 {
-    public Value At(string path)
+    public Value GetValue(string path)
     {
         if (path == "today")
             return Value.Of(today);
@@ -44,7 +44,7 @@ internal sealed class OrganisationValues(
     }
 
     public Value Rule(string id) =>
-        referenceData.Rules.At(id, today, referenceData.Province) switch
+        referenceData.Rules.GetValue(id, today, referenceData.Province) switch
         {
             { Content: CountRule count } => Value.Of(count.Count),
             { Content: DurationRule duration } => Value.Of(duration.Duration.Amount),

@@ -13,7 +13,7 @@ public sealed class PlanQueries(SubCaseStore subCases)
 
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <returns>null if nothing was planned up to today, or if the workflow defines no plan</returns>
-    public async Task<PlanView?> OfAsync(
+    public async Task<PlanView?> FindAsync(
         StoredCampaign campaign,
         Campaign definition,
         string path,

@@ -182,7 +182,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
     private bool TakesPart(OrganisationId place, Opens opens, OrganisationId launcher, ReferenceData referenceData)
     {
         var today = clock.Today;
-        if (opens.For is RowsAt || referenceData.InUse.At(opens.Procedure, place, today))
+        if (opens.For is RowsAt || referenceData.InUse.IsInUse(opens.Procedure, place, today))
             return true;
         var directory = referenceData.Directory;
         return Switchboard.UnitOf(place, directory, today) == Switchboard.UnitOf(launcher, directory, today);
@@ -224,7 +224,7 @@ public sealed class ScopeFinder(ScopeStore scopes, AdoptionStore adoptions, Case
             foreach (var member in page)
             {
                 var values = new GivenValues(
-                    new SubjectValues(SubjectValues.Of(member), referenceData, launch.On) { Record = member },
+                    new SubjectValues(SubjectValues.ToSubject(member), referenceData, launch.On) { Record = member },
                     launch.Given
                 );
                 if (referenceData.Directory.Find(member.Cell) is not null && condition.Holds(values))

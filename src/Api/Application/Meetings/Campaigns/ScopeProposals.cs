@@ -20,9 +20,9 @@ public sealed class ScopeProposals(
     private const int MaxRows = SubCaseStore.MaxGone;
 
     /// <summary>Returns the rows for the adjusting form; null if nothing has changed. Call it only for a user who may adjust the scope.</summary>
-    public async Task<JsonElement?> OfAsync(CaseId @case, string step, CancellationToken cancel = default)
+    public async Task<JsonElement?> ProposeAsync(CaseId @case, string step, CancellationToken cancel = default)
     {
-        if ((await campaigns.OfAsync(@case, cancel)).FirstOrDefault(stored => stored.Step == step) is not { } campaign)
+        if ((await campaigns.ListForCaseAsync(@case, cancel)).FirstOrDefault(stored => stored.Step == step) is not { } campaign)
             return null;
         var today = clock.Today;
         var rows = new List<Dictionary<string, object>>();

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Meetings.Campaigns;
 internal static class TallySums
 {
     /// <summary>Returns the counts that the launching case's expressions can read.</summary>
-    public static CampaignCounts Of(
+    public static CampaignCounts Sum(
         IReadOnlyDictionary<OrganisationId, Tally> tallies,
         Campaign campaign,
         OrganisationDirectory directory,
@@ -17,7 +17,7 @@ internal static class TallySums
         DateOnly today
     )
     {
-        var total = Of(tallies.Values, today);
+        var total = Sum(tallies.Values, today);
         var counts = campaign.Results.ToImmutableSortedDictionary(
             result => result.Id,
             result => total.Results.GetValueOrDefault(result.Id)
@@ -41,7 +41,7 @@ internal static class TallySums
         };
     }
 
-    public static Tally Of(IEnumerable<Tally> tallies, DateOnly today)
+    public static Tally Sum(IEnumerable<Tally> tallies, DateOnly today)
     {
         var total = new Tally(today);
         foreach (var tally in tallies)

@@ -30,7 +30,7 @@ internal static class UnitChoices
     }
 
     /// <summary>Returns the filters that can narrow these organisations and their sub-cases.</summary>
-    internal static IReadOnlyList<ChoiceView> Of(
+    internal static IReadOnlyList<ChoiceView> List(
         IReadOnlyCollection<OrganisationId> units,
         Campaign campaign,
         ViewContext context

@@ -42,15 +42,15 @@ public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, Ref
                 return columns
                     .Select(column =>
                         column.IsOfRegister
-                            ? registerValues?.At(column.Of) ?? Value.Empty
-                            : Value.At(caseValues, column.Id)
+                            ? registerValues?.GetValue(column.Of) ?? Value.Empty
+                            : Value.GetValue(caseValues, column.Id)
                     )
                     .ToArray();
             }),
         ];
         bool IsMember(int row, UnitColumn column) =>
             column.Typed.Split('.', 2) is [var step, var field]
-            && definitions.ElementAtOrDefault(ScopeKey.Of(rows[row].Row).Opens)?.Nodes.GetValueOrDefault(step)
+            && definitions.ElementAtOrDefault(ScopeKey.From(rows[row].Row).Opens)?.Nodes.GetValueOrDefault(step)
                 is HumanStep human
             && human.Field(field)?.Type == FieldType.Member;
 

@@ -70,7 +70,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
     public static string RowsBy(string? by) => QueryValues.OneOf("by", by, Rows.Select(row => row.Id)) ?? ByUnit;
 
     /// <returns>null where the viewer sees nothing of that unit</returns>
-    public async Task<RatingFiguresView?> OfAsync(
+    public async Task<RatingFiguresView?> CountAsync(
         Viewer viewer,
         RatingQuery query,
         string by,
@@ -92,9 +92,9 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
                 .LastOrDefault(top);
         string? KeyOf(OrganisationId place) =>
             by == ByUnit ? UnitOf(place).ToString() : AttributeOf(by, place, context);
-        var rows = RatingTable.Of(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), KeyOf);
+        var rows = RatingTable.Build(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), KeyOf);
         var total = RatingTable
-            .Of(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), _ => "")
+            .Build(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), _ => "")
             .FirstOrDefault()
             ?? RatingRow.Nobody;
         return new(
@@ -118,7 +118,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
             ]
         )
         {
-            Groups = await RatingGroups.OfAsync(store, query, top, context, cancel),
+            Groups = await RatingGroups.ListAsync(store, query, top, context, cancel),
             NotInUse = !context.InUse.Within(Topic.Ratings, top, context.Today),
         };
     }
@@ -214,7 +214,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         var gradeIds = grades.Where(grade => grade.IsGrade).Select(grade => grade.Id).ToArray();
         var rated = RatingRow.Rated(row.Grades, gradeIds);
         var before = RatingRow.Rated(row.Before, gradeIds);
-        var isPartial = IsPartial(rated, before, context.Rules.At(ComparablePercent, context.Today).Count);
+        var isPartial = IsPartial(rated, before, context.Rules.GetValue(ComparablePercent, context.Today).Count);
         return new(row.Key, name, hasUnits, rated, before, [.. grades.Select(CountOf)], row.UnderReview)
         {
             IsPartial = isPartial,

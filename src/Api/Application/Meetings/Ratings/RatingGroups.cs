@@ -19,7 +19,7 @@ internal static class RatingGroups
         Grades = "rating.grades";
 
     /// <returns>none for a unit that decides no list of its own</returns>
-    public static async Task<IReadOnlyList<GroupPlacesView>> OfAsync(
+    public static async Task<IReadOnlyList<GroupPlacesView>> ListAsync(
         RatingStore store,
         RatingQuery query,
         OrganisationId committee,
@@ -43,7 +43,7 @@ internal static class RatingGroups
         )
             return [];
 
-        var rated = await store.InGroupsAsync(query.Year, query.Object, path, cancel);
+        var rated = await store.ListByGroupAsync(query.Year, query.Object, path, cancel);
         // A grade raised by a review displaces nobody. So raised ratings are ranked after all others, one by one.
         var rows = rated.Select(
             (rating, index) =>

@@ -21,7 +21,7 @@ public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewCont
         CancellationToken cancel = default
     )
     {
-        var ratings = await store.OfPersonAsync(new PersonId(page.Member.Id), cancel);
+        var ratings = await store.ListForPersonAsync(new PersonId(page.Member.Id), cancel);
         if (ratings.Count == 0)
             return page;
         var context = views.Context(viewer, language);
@@ -143,7 +143,7 @@ public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewCont
         if (isOnlySentence)
             return decided + ".";
         var points = row.Points is { } sum
-            ? context.Say($", {sum.ToString("0.##", Vietnamese.Culture)} điểm", $", {Plural.Of(sum, "point")}")
+            ? context.Say($", {sum.ToString("0.##", Vietnamese.Culture)} điểm", $", {Plural.Format(sum, "point")}")
             : "";
         var quotaNote =
             row.How == GradedVote.ByQuota

@@ -20,7 +20,7 @@ internal sealed class RatingListExport(RatingLists lists, RatingFigures figures)
         var query = RatingTableExport.QueryOf(viewer, filter);
         var grade = filter["grade"];
         var underReview = filter.Flag("underReview");
-        if (await figures.OfAsync(viewer, query, RatingFigures.ByUnit, language, cancel) is not { } table)
+        if (await figures.CountAsync(viewer, query, RatingFigures.ByUnit, language, cancel) is not { } table)
             return null;
         return new(
             new(table.Unit.Name),
@@ -34,7 +34,7 @@ internal sealed class RatingListExport(RatingLists lists, RatingFigures figures)
                 new(language.Say("Đang xem xét lại", "Under review"), 12),
             ],
             Paged
-                .AllAsync(cursor => lists.OfAsync(viewer, query, grade, underReview, cursor, language, cancel), cancel)
+                .AllAsync(cursor => lists.FindAsync(viewer, query, grade, underReview, cursor, language, cancel), cancel)
                 .Select<RatingView, SheetValue[]>(rating =>
                     [
                         rating.Name,

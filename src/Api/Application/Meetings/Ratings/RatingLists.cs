@@ -23,7 +23,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
 
     /// <param name="grade">a grade, or a reason why somebody is not rated; null: all</param>
     /// <returns>null where the viewer sees nothing of that unit</returns>
-    public async Task<Page<RatingView>?> OfAsync(
+    public async Task<Page<RatingView>?> FindAsync(
         Viewer viewer,
         RatingQuery query,
         string? grade,
@@ -76,7 +76,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
         var context = views.Context(viewer, language);
         if (await PlacesAsync(query, YearsRunning.Best, false, context, cancel) is not { } places)
             return null;
-        var needed = context.Rules.At(ConsecutiveYearsRule, new DateOnly(query.Year, 12, 31)).Count;
+        var needed = context.Rules.GetValue(ConsecutiveYearsRule, new DateOnly(query.Year, 12, 31)).Count;
         var scanned = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, MaxScanned + 1, cancel);
         var years = await store.YearsAsync(
             scanned.Take(MaxScanned).Select(rating => rating.Rating.Person).OfType<PersonId>(),
@@ -87,7 +87,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
         {
             if (scanned[index].Rating is not { Person: { } person } rating)
                 continue;
-            var streak = YearsRunning.Of(years[person].Years, years[person].LastAward, query.Year, needed);
+            var streak = YearsRunning.Count(years[person].Years, years[person].LastAward, query.Year, needed);
             if (streak.Standing == AwardStanding.No)
                 continue;
             due.Add(
@@ -195,7 +195,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
             if (placeCount == 0)
             {
                 var place = places[index++].Path;
-                var ofPlace = await store.AtAsync(
+                var ofPlace = await store.ListAsync(
                     query.Year,
                     place,
                     query.Object,
@@ -209,7 +209,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
                 continue;
             }
             string[] paths = [.. places.Skip(index).Take(placeCount).Select(place => place.Path)];
-            var ratings = await store.AtAsync(query.Year, paths, query.Object, grade, underReview, cancel);
+            var ratings = await store.ListAsync(query.Year, paths, query.Object, grade, underReview, cancel);
             found.AddRange(
                 paths.SelectMany(place =>
                     ratings[place].Where(rating => rating.Id > After(place)).Select(rating => (place, rating))

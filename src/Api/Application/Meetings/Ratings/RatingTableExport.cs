@@ -20,7 +20,7 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
     {
         var query = QueryOf(viewer, filter);
         var by = RatingFigures.RowsBy(filter["by"]);
-        if (await figures.OfAsync(viewer, query, by, language, cancel) is not { } table)
+        if (await figures.CountAsync(viewer, query, by, language, cancel) is not { } table)
             return null;
         string Share(string name) => $"{name} (%)";
         return new(

@@ -44,7 +44,7 @@ public sealed class AgendaItemCommands(
         ViewContext context
     )
     {
-        var day = Value.At(form, MeetingFields.MeetingDate).Day!.Value;
+        var day = Value.GetValue(form, MeetingFields.MeetingDate).Day!.Value;
         var seat = sitting.SeatOn(day, context.Organisations);
         var states = await votes.CasesOfAsync(sitting, seat);
         var open = votes.StillOpenIn(states);
@@ -124,14 +124,14 @@ public sealed class AgendaItemCommands(
             return new AgendaItemCommand(item.IsVoted ? item : item with { Result = ItemResult.Gone });
         var decision = await dryRun.TryAsync(voted, follow);
         if (decision is Accepted { State.Visits: var visits })
-            return new AgendaItemCommand(item with { Result = ItemResult.Of(visits[follow.Step]) })
+            return new AgendaItemCommand(item with { Result = ItemResult.From(visits[follow.Step]) })
             {
                 FollowUp = follow,
             };
         var refusal = ((Refused)decision).Refusal;
         if (FollowUpRefusals.MeansNoRecord(refusal))
             return new AgendaItemCommand(item);
-        return FollowUpRefusals.Of(voted, views.Definition(voted).Step(follow.Step).Label, refusal);
+        return FollowUpRefusals.ToRefusal(voted, views.Definition(voted).Step(follow.Step).Label, refusal);
     }
 
     /// <summary>Returns the results as they would be now. Nothing is stored.</summary>
@@ -192,7 +192,7 @@ public sealed class AgendaItemCommands(
     {
         var answer = await runCommand(item.Case, command);
         if (answer is not RunResult.Done entered)
-            return ItemResult.Of(CaseCommands.Result(answer).Refusal!);
+            return ItemResult.From(CaseCommands.Result(answer).Refusal!);
         var result = ResultOf(entered.Answer);
         if (
             entered.Case.WorkItems.GetValueOrDefault(item.WorkItem)
@@ -219,7 +219,7 @@ public sealed class AgendaItemCommands(
     }
 
     private static ItemResult ResultOf(Decision decision) =>
-        decision is Accepted accepted ? ResultOf(accepted.Answer) : ItemResult.Of(((Refused)decision).Refusal);
+        decision is Accepted accepted ? ResultOf(accepted.Answer) : ItemResult.From(((Refused)decision).Refusal);
 
     private static ItemResult ResultOf(Answer answer) =>
         answer.AtSitting
@@ -242,7 +242,7 @@ public sealed class AgendaItemCommands(
         [
             .. calls.Select(call =>
                 call.Command is not null && answers.Dequeue() is { } refusal
-                    ? new AgendaItemCommand(call.Item with { Result = ItemResult.Of(refusal) })
+                    ? new AgendaItemCommand(call.Item with { Result = ItemResult.From(refusal) })
                     : call
             ),
         ];

@@ -14,7 +14,7 @@ internal static class FollowUpRefusals
         || refusal.Code == Refusal.CaseClosed.Code
         || refusal.Code == Refusal.NoSuchCase.Code;
 
-    public static Refusal Of(CaseState other, Text step, Refusal refusal)
+    public static Refusal ToRefusal(CaseState other, Text step, Refusal refusal)
     {
         var name = $"{other.Number} ({other.Name})";
         if (refusal.Code == CorrectStep.Decides && refusal.Errors.IsEmpty)

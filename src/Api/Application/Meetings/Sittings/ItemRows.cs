@@ -11,10 +11,10 @@ internal static class ItemRows
     public static WorkItemKey Key(this AgendaItem item) => new(item.Case, item.WorkItem);
 
     /// <summary>Returns the rows in order. A row without a task gets the default key, which is on no agenda.</summary>
-    public static OrderedDictionary<WorkItemKey, JsonElement> In(JsonElement? form)
+    public static OrderedDictionary<WorkItemKey, JsonElement> List(JsonElement? form)
     {
         var rows = new OrderedDictionary<WorkItemKey, JsonElement>();
-        foreach (var value in Value.At(form ?? CaseJson.Empty, SittingFields.Items).Items)
+        foreach (var value in Value.GetValue(form ?? CaseJson.Empty, SittingFields.Items).Items)
         {
             var row = (value as ObjectValue)?.Json ?? CaseJson.Empty;
             rows.TryAdd(WorkItemKey.TryParse(Value.TextAt(row, SittingFields.Item), out var key) ? key : default, row);
@@ -28,7 +28,7 @@ internal static class ItemRows
 
     /// <summary>Returns the tasks of the rows that were put to the meeting.</summary>
     public static WorkItemKey[] CalledIn(JsonElement form) =>
-        [.. In(form).Where(row => WayOf(row.Value) != ItemWays.NotCalled).Select(row => row.Key)];
+        [.. List(form).Where(row => WayOf(row.Value) != ItemWays.NotCalled).Select(row => row.Key)];
 
     /// <summary>Adds the sitting's day to an item's entry. That day determines the rules for the item.</summary>
     public static JsonElement OnDay(JsonElement? entry, DateOnly day)
@@ -43,7 +43,7 @@ internal static class ItemRows
     /// <summary>Returns the rows with nothing but their tasks and their counts; null if the form has no rows.</summary>
     public static JsonElement? CountsIn(JsonElement form)
     {
-        var rows = In(form)
+        var rows = List(form)
             .Select(row =>
                 row.Value.EnumerateObject()
                     .Where(field => field.Name == SittingFields.Item || SittingFields.Counts.Contains(field.Name))

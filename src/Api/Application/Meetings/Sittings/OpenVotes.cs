@@ -32,7 +32,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
         var scope = views.ReaderOf(committee).ForReads();
         var states = await cases.StatesAsync(scope, [.. await store.WaitingAsync(scope, committee)]);
         var votes = await WithSeatsAsync(
-            In(states.Values).Where(vote => !vote.IsRestricted && WaitingVote.IsAt(vote.Step))
+            List(states.Values).Where(vote => !vote.IsRestricted && WaitingVote.IsAt(vote.Step))
         );
         return [.. votes.Where(vote => vote.Seat.Organisation == committee)];
     }
@@ -51,7 +51,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
 
     /// <summary>The ordinary votes that are open in these cases.</summary>
     internal Dictionary<WorkItemKey, OpenVote> StillOpenIn(IReadOnlyDictionary<CaseId, CaseState> states) =>
-        In(states.Values).Where(vote => !vote.IsRestricted).ToDictionary(vote => vote.Key);
+        List(states.Values).Where(vote => !vote.IsRestricted).ToDictionary(vote => vote.Key);
 
     /// <summary>Returns the restricted cases that the viewer may know and that may concern the sitting.</summary>
     internal async Task<IEnumerable<CaseState>> RestrictedCasesAsync(Viewer viewer, Seat seat, DateOnly day)
@@ -63,7 +63,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     /// <summary>The restricted votes of a body that are the viewer's work and not yet at this sitting.</summary>
     internal async Task<IReadOnlyList<OpenVote>> RestrictedAsync(Viewer viewer, Sitting sitting, Seat seat)
     {
-        var own = In(await RestrictedCasesAsync(viewer, seat, viewer.Today))
+        var own = List(await RestrictedCasesAsync(viewer, seat, viewer.Today))
             .Where(vote => vote.IsRestricted && vote.Item.Sitting?.Case != sitting.Case.Id)
             .Where(vote => vote.Item.Assignees.Any(assignee => assignee.Person == viewer.Person));
         return [.. (await WithSeatsAsync(own)).Where(found => found.Seat == seat).Select(found => found.Vote)];
@@ -75,10 +75,10 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
         if (ids.Count == 0)
             return [];
         var states = await cases.StatesAsync(views.ReaderOf(organisation).ForReads(), [.. ids]);
-        return await WithSeatsAsync(In(states.Values).Where(vote => vote is { Step: Vote, IsRestricted: false }));
+        return await WithSeatsAsync(List(states.Values).Where(vote => vote is { Step: Vote, IsRestricted: false }));
     }
 
-    private IEnumerable<OpenVote> In(IEnumerable<CaseState> states) =>
+    private IEnumerable<OpenVote> List(IEnumerable<CaseState> states) =>
         states
             .OrderBy(state => state.Procedure, StringComparer.Ordinal)
             .ThenBy(state => state.Number, StringComparer.Ordinal)

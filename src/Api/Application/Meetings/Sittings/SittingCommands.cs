@@ -27,7 +27,7 @@ public sealed class SittingCommands(
     ViewContexts views
 )
 {
-    private static readonly Refusal NotWaiting = Refusal.At(
+    private static readonly Refusal NotWaiting = Refusal.ForField(
         SittingFields.Items,
         "not-waiting",
         new(
@@ -56,7 +56,7 @@ public sealed class SittingCommands(
         /// <summary>The sitting's own form, as the engine has read it.</summary>
         public JsonElement Form { get; private init; }
 
-        public static Plan Of(Result<AgendaItemCommand[]> calls, bool writes, JsonElement form) =>
+        public static Plan Create(Result<AgendaItemCommand[]> calls, bool writes, JsonElement form) =>
             new(calls.Value, writes, calls.Refusal) { Form = form };
     }
 
@@ -133,7 +133,7 @@ public sealed class SittingCommands(
         var items = await itemCommands.TryAsync(plan.Calls ?? [], context);
         var results = items.Select(
             (item, index) =>
-                SittingItemView.Of(item, context).With(item.Result, context) with
+                SittingItemView.From(item, context).With(item.Result, context) with
                 {
                     Position = item.PlaceAt(index),
                 }
@@ -166,7 +166,7 @@ public sealed class SittingCommands(
         var commands = new List<(CaseId, Command)>();
         if (added.Length > 0)
         {
-            var by = Actors.At(viewer, seat.Organisation, context);
+            var by = Actors.FromViewer(viewer, seat.Organisation, context);
             var change = new ChangeAgenda(sitting.Case.Version, [.. sitting.Items, .. added], request.Reason)
             {
                 By = by,
@@ -191,7 +191,7 @@ public sealed class SittingCommands(
         if (decision is not Accepted accepted)
             return new(Refusal: ((Refused)decision).Refusal);
         var after = sitting with { Case = accepted.State };
-        var rows = ItemRows.In(command.Data);
+        var rows = ItemRows.List(command.Data);
 
         if (work.Step == sitting.Step.AgendaStep)
         {
@@ -206,7 +206,7 @@ public sealed class SittingCommands(
         if (work != sitting.Holding || !(isWritten || after.HasResults))
             return new();
         if (work.Pending is { } pending)
-            return Plan.Of(
+            return Plan.Create(
                 await itemCommands.PlanAsync(sitting, after.Form, TypistOf(pending), pending.Passages, context),
                 isWritten,
                 after.Form
@@ -216,7 +216,7 @@ public sealed class SittingCommands(
         if (sitting.Step.TakesVotes)
         {
             var called = ItemRows.CalledIn(command.Data);
-            if (called.Length > 0 && Value.At(after.Form, MeetingFields.SecondPerson).IsEmpty)
+            if (called.Length > 0 && Value.GetValue(after.Form, MeetingFields.SecondPerson).IsEmpty)
                 return new(Refusal: NoSecondPerson);
             if (await ChooseAsync(after, after.SeatOn(context.Today, context.Organisations), called) is not { } taken)
                 return new(Refusal: NotWaiting);
@@ -233,7 +233,7 @@ public sealed class SittingCommands(
             return new(Refusal: NotWaiting);
         if (
             rows.Values.Any(row => ItemRows.WayOf(row) == ItemWays.Block)
-            && Value.At(after.Form, SittingFields.NoObjection).YesNo != true
+            && Value.GetValue(after.Form, SittingFields.NoObjection).YesNo != true
         )
             return new(Refusal: UnanimityNotConfirmed);
         var entered = sitting.Case with
@@ -243,7 +243,7 @@ public sealed class SittingCommands(
                 .. items.Select(item => item with { Entry = rows.TryGetValue(item.Key(), out var row) ? row : null }),
             ],
         };
-        return Plan.Of(
+        return Plan.Create(
             await itemCommands.PlanAsync(
                 sitting with
                 {

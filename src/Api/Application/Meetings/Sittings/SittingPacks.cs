@@ -12,7 +12,7 @@ public sealed record PackedItem(SittingItemView Item, DecisionView? Facts);
 public sealed class SittingPacks(SittingQueries sittings, ContentQueries contents, ViewContexts views)
 {
     /// <summary>The pack goes to all members, so it contains nothing restricted.</summary>
-    public async Task<SittingPackView?> OfAsync(Viewer viewer, CaseId id)
+    public async Task<SittingPackView?> FindAsync(Viewer viewer, CaseId id)
     {
         if (await sittings.AgendaAsync(viewer, id, Language.Vietnamese) is not { IsSitting: true } agenda)
             return null;

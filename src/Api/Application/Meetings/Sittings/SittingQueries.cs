@@ -22,7 +22,7 @@ public sealed class SittingQueries(
     /// <summary>Finds a sitting. Null if the viewer sees no such case, or if the case is not a sitting.</summary>
     internal async Task<Sitting?> FindAsync(Viewer viewer, CaseId id) =>
         (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id) is { } state
-            ? Sitting.Of(state, views.Definition(state))
+            ? Sitting.Find(state, views.Definition(state))
             : null;
 
     public async Task<SittingAgendaView?> AgendaAsync(Viewer viewer, CaseId id, Language language)
@@ -72,7 +72,7 @@ public sealed class SittingQueries(
                 ? context.Say($"Bổ sung: {reason}", $"Added late: {reason}")
                 : null;
             var name = current.GetValueOrDefault(item.Case)?.Name ?? item.Name;
-            var view = SittingItemView.Of(item with { Name = name }, context) with
+            var view = SittingItemView.From(item with { Name = name }, context) with
             {
                 Position = item.PlaceAt(index),
                 Note = typed.GetValueOrDefault(item.Key()) ?? late,
@@ -112,14 +112,14 @@ public sealed class SittingQueries(
         if (sitting.Step.TakesVotes)
         {
             var own = await votes.WaitingForAsync(sitting, sitting.SeatOn(context.Today, tree));
-            return [.. own.Select(vote => SittingItemView.Of(vote.ToAgendaItem(), context))];
+            return [.. own.Select(vote => SittingItemView.From(vote.ToAgendaItem(), context))];
         }
         var bodiesOf = tree.Bodies.All.ToLookup(body => sitting.SeatOn(context.Today, tree, body));
         var waiting = await votes.WaitingAsync(sitting.SeatOn(context.Today, tree).Organisation);
         return
         [
             .. waiting.Select(found =>
-                SittingItemView.Of(found.Vote.ToAgendaItem(), context) with
+                SittingItemView.From(found.Vote.ToAgendaItem(), context) with
                 {
                     Bodies = [.. bodiesOf[found.Seat]],
                     Note = NoteOf(found.Vote, context),
@@ -157,7 +157,7 @@ public sealed class SittingQueries(
                         Members = await members.NamesAsync(context.Viewer.ForReads(), unnamed),
                     };
             var filled = FieldViews
-                .Of(fields, FormSources.None with { Values = entry }, withNames)
+                .Build(fields, FormSources.None with { Values = entry }, withNames)
                 .Where(field => field.ValueWords is { Length: > 0 });
             typed[item.Key()] = string.Join("; ", filled.Select(field => $"{field.Label}: {field.ValueWords}"));
         }
@@ -166,7 +166,7 @@ public sealed class SittingQueries(
 
     private async Task<bool> MayChangeAgendaAsync(Sitting sitting, ViewContext context)
     {
-        var by = Actors.At(context.Viewer, sitting.Case.Organisation, context);
+        var by = Actors.FromViewer(context.Viewer, sitting.Case.Organisation, context);
         return await dryRun.RefusalOfAsync(
             sitting.Case,
             new ChangeAgenda(sitting.Case.Version, sitting.Items) { By = by }

@@ -31,7 +31,7 @@ public sealed record SittingItemView(WorkItemKey Id, string Number, string Matte
     [JsonIgnore]
     public bool IsProposed { get; init; }
 
-    internal static SittingItemView Of(AgendaItem item, ViewContext context) =>
+    internal static SittingItemView From(AgendaItem item, ViewContext context) =>
         new(item.Key(), item.Number, context.Say(item.Matter), context.Names().InCaseName(item.Subject, item.Name));
 
     internal SittingItemView With(ItemResult? result, ViewContext context) =>

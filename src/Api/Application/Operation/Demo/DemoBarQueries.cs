@@ -23,14 +23,14 @@ public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, Dem
 {
     /// <param name="isFollowed">the demo signed the viewer in for this case, so the viewer may continue even where no work is visible</param>
     /// <returns>null if there is nothing to show this viewer</returns>
-    public async Task<DemoBarView?> OfAsync(Viewer viewer, CaseId id, bool isFollowed, Language language)
+    public async Task<DemoBarView?> FindAsync(Viewer viewer, CaseId id, bool isFollowed, Language language)
     {
         var visibleState = (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id);
         if (visibleState is not null && await VisibleAsync(viewer, visibleState, language) is { } visible)
             return visible;
         if (!isFollowed || (await openCases.StatesAsync([id])).GetValueOrDefault(id) is not { } fullState)
             return null;
-        if (await logins.OfNextWorkAsync(fullState, language) is var (_, login))
+        if (await logins.FindForNextWorkAsync(fullState, language) is var (_, login))
             return new(id, DemoWait.Circle, login);
         return visibleState is { Status: CaseStatus.Running } ? new(id, DemoWait.LaterDay) : null;
     }
@@ -39,7 +39,7 @@ public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, Dem
     {
         if (visibleState.IsClosed)
             return new(visibleState.Id, DemoWait.Ended);
-        if (await logins.OfNextWorkAsync(visibleState, language, preferred: viewer.Person) is not var (_, login))
+        if (await logins.FindForNextWorkAsync(visibleState, language, preferred: viewer.Person) is not var (_, login))
             return null;
         return new(visibleState.Id, login.UserName == viewer.UserName ? DemoWait.Viewer : DemoWait.Colleague, login);
     }

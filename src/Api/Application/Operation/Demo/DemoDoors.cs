@@ -81,7 +81,7 @@ public sealed class DemoDoors(
         );
 
         Task<DemoLogin?> AtProvinceAsync(string role, string address) =>
-            logins.OfPostAsync(role, referenceData.Current.Directory.Root, address, language);
+            logins.FindForPostAsync(role, referenceData.Current.Directory.Root, address, language);
     }
 
     private async Task<DemoDoorView> ViewAsync(DemoShowcase showcase, Language language)
@@ -92,7 +92,7 @@ public sealed class DemoDoors(
             .Select(id => states[id])
             .OrderByDescending(state => state.Subject.Name == showcase.Subject);
         foreach (var state in showcaseFirst)
-            if (await logins.OfNextWorkAsync(state, language) is var (item, login))
+            if (await logins.FindForNextWorkAsync(state, language) is var (item, login))
                 return Waiting(showcase.Door, state, item, login, language);
         return new(showcase.Door, await StarterAsync(showcase, language));
     }
@@ -119,9 +119,9 @@ public sealed class DemoDoors(
         {
             var group = current.Definitions.LatestEvenIfOff(showcase.Procedure)?.Topic;
             var address = group is null ? "/administration/rollout" : $"/administration/rollout/groups/{group.Id}";
-            return logins.OfPostAsync(Roles.Administrator, directory.Root, address, language);
+            return logins.FindForPostAsync(Roles.Administrator, directory.Root, address, language);
         }
         var place = directory.Place(who.Of!, DemoScene.MainCell, logins.Today) ?? DemoScene.MainCell;
-        return logins.OfPostAsync(role, place, $"/cases/start/{showcase.Procedure}", language);
+        return logins.FindForPostAsync(role, place, $"/cases/start/{showcase.Procedure}", language);
     }
 }

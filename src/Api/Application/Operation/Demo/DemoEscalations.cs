@@ -61,7 +61,7 @@ public sealed class DemoEscalations(
     private async Task<IEnumerable<CaseState>> AdmissionsAsync()
     {
         var procedure = showcases.Single(showcase => showcase.Door == DemoDoor.Admission).Procedure;
-        var open = await openCases.OfProcedureAsync(procedure, CancellationToken.None);
+        var open = await openCases.ListForProcedureAsync(procedure, CancellationToken.None);
         var running = new List<CaseId>();
         foreach (var cell in open.Select(@case => @case.Organisation).Distinct())
             running.AddRange(await openCases.RunningAtAsync(procedure, cell));

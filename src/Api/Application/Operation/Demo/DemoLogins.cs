@@ -19,16 +19,16 @@ public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referen
 {
     internal DateOnly Today => clock.Today;
 
-    internal async Task<DemoLogin?> OfPostAsync(string role, OrganisationId place, string address, Language language)
+    internal async Task<DemoLogin?> FindForPostAsync(string role, OrganisationId place, string address, Language language)
     {
         foreach (var holder in referenceData.Current.Directory.Holders(role, place, Today))
-            if (await accounts.OfAsync(holder.Person) is { Enabled: true } account)
+            if (await accounts.FindByPersonAsync(holder.Person) is { Enabled: true } account)
                 return new(account.UserName, account.Name, PostWords(role, language), address);
         return null;
     }
 
     /// <summary>The oldest open task of a case whose assignee has an account. The preferred person's own work comes first.</summary>
-    internal async Task<(WorkItem Item, DemoLogin Seat)?> OfNextWorkAsync(
+    internal async Task<(WorkItem Item, DemoLogin Seat)?> FindForNextWorkAsync(
         CaseState state,
         Language language,
         PersonId? preferred = null
@@ -42,7 +42,7 @@ public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referen
             select (item, assignee);
         foreach (var (item, assignee) in candidates)
         {
-            if (await accounts.OfAsync(assignee.Person) is not { Enabled: true } account)
+            if (await accounts.FindByPersonAsync(assignee.Person) is not { Enabled: true } account)
                 continue;
             var post = PostWords(assignee.Role, language);
             return (item, new(account.UserName, account.Name, post, AddressOf(state, item)) { Case = state.Id });

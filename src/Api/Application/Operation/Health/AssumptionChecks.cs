@@ -22,7 +22,7 @@ public sealed class AssumptionChecks(Assumptions assumptions) : IHealthChecks
 
         var state = new Text(
             $"{waiting} giá trị giả định đang quyết định kết quả mà chưa ai chấp nhận",
-            $"Nobody has accepted {Plural.Of(waiting, "assumed value")} on which outcomes depend"
+            $"Nobody has accepted {Plural.Format(waiting, "assumed value")} on which outcomes depend"
         );
         return
         [

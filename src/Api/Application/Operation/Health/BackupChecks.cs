@@ -25,7 +25,7 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
         if (age <= MaxBackupAge)
             return Check.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was made in the last 24 hours");
         Text state = age is { Days: var days }
-            ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {Plural.Of(days, "day")} old")
+            ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {Plural.Format(days, "day")} old")
             : new("Chưa sao lưu lần nào", "No backup has been made yet");
         return new(Backup, Urgency.Now, state)
         {
@@ -48,7 +48,7 @@ internal sealed class BackupChecks(HealthStore store, DemoMode demo) : IHealthCh
         Text state = age is { Days: var days }
             ? new(
                 $"Đã {days} ngày chưa mở thử bản sao lưu",
-                $"No backup has been verified for {Plural.Of(days, "day")}"
+                $"No backup has been verified for {Plural.Format(days, "day")}"
             )
             : new("Chưa mở thử bản sao lưu nào", "No backup has been verified yet");
         return new(Verification, Urgency.Now, state)

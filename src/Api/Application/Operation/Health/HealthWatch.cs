@@ -40,7 +40,7 @@ public sealed class HealthWatch(
         var administrators = referenceData
             .Current.Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today))
             .Select(post => post.Person);
-        var recipients = (await accounts.OfAsync([.. administrators.Distinct()])).Values.Where(account =>
+        var recipients = (await accounts.ListByPeopleAsync([.. administrators.Distinct()])).Values.Where(account =>
             account.Enabled
         );
         var content = new HealthMail([.. newlyFailed.Select(check => new HealthMailLine(check.State, check.Remedy))]);

@@ -40,7 +40,7 @@ internal sealed class SafetyChecks(
 
     private Check CheckAddress()
     {
-        var address = PublicAddress.Of(configuration);
+        var address = PublicAddress.Read(configuration);
         if (address is { Scheme: "https", IsLoopback: false })
             return Check.Fine(Address, $"Địa chỉ là {address}", $"The address is {address}");
         Text state = address is { IsLoopback: true }
@@ -62,7 +62,7 @@ internal sealed class SafetyChecks(
             );
         var end = DateOnly.FromDateTime(own.NotAfter).Print();
         var left = own.NotAfter - time.GetUtcNow();
-        var fits = PublicAddress.Of(configuration) is not { } address || own.MatchesHostname(address.IdnHost);
+        var fits = PublicAddress.Read(configuration) is not { } address || own.MatchesHostname(address.IdnHost);
         if (fits && left > SiteCertificate.RenewalTime)
             return Check.Fine(
                 Certificate,

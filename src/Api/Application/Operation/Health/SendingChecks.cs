@@ -47,7 +47,7 @@ internal sealed class SendingChecks(
             Urgency.ThisWeek,
             new(
                 $"{emails} thư không gửi được vì người nhận chưa có địa chỉ",
-                $"{Plural.Of(emails, "email")} not sent because the recipient has no address"
+                $"{Plural.Format(emails, "email")} not sent because the recipient has no address"
             )
         )
         {
@@ -66,7 +66,7 @@ internal sealed class SendingChecks(
         {
             var state = new Text(
                 $"{users} người dùng chưa có địa chỉ thư",
-                $"{Plural.Of(users, "user has", "users have")} no email address"
+                $"{Plural.Format(users, "user has", "users have")} no email address"
             );
             return new(Addresses, Urgency.ThisWeek, state)
             {
@@ -104,7 +104,7 @@ internal sealed class SendingChecks(
         return new(
             Mail,
             isRefusing ? Urgency.Now : Urgency.ThisWeek,
-            new($"{stuck} thư chưa gửi được", $"{Plural.Of(stuck, "email")} could not be sent")
+            new($"{stuck} thư chưa gửi được", $"{Plural.Format(stuck, "email")} could not be sent")
         )
         {
             Remedy = new(

@@ -59,7 +59,7 @@ public sealed class AccountSteps(
     /// <summary>Names those who still have a one-time password. Null if accounts are missing too.</summary>
     private async Task<string?> WithoutPasswordAsync(IEnumerable<Position> posts, int active)
     {
-        var given = await accounts.OfAsync([.. posts.Select(post => post.Person)]);
+        var given = await accounts.ListByPeopleAsync([.. posts.Select(post => post.Person)]);
         string[] names =
         [
             .. given
@@ -112,7 +112,7 @@ public sealed class AccountSteps(
             blocking > 0
                 ? context.Say(
                     $"{blocking} chỗ thiếu sẽ làm hồ sơ dừng lại",
-                    $"{Plural.Of(blocking, "gap")} would block cases"
+                    $"{Plural.Format(blocking, "gap")} would block cases"
                 )
                 : context.Say("Những gì quy trình cần ở từng đơn vị", "What the procedures need in each unit"),
             Done: hasMembers && blocking == 0,
@@ -141,7 +141,7 @@ public sealed class AccountSteps(
             context.Say("Thư điện tử của cán bộ", "Officials' email addresses"),
             context.Say(
                 $"{people} người dùng chưa có địa chỉ nhận thư nhắc việc",
-                $"{Plural.Of(people, "user has", "users have")} no email address for reminders"
+                $"{Plural.Format(people, "user has", "users have")} no email address for reminders"
             ),
             Done: false,
             ContactQueries.MissingPage,
@@ -155,7 +155,7 @@ public sealed class AccountSteps(
             context.Say("Xác nhận tài khoản", "Account confirmation"),
             context.Say(
                 $"{people} người chưa mở được hồ sơ hạn chế",
-                $"{Plural.Of(people, "person", "people")} cannot open restricted cases yet"
+                $"{Plural.Format(people, "person", "people")} cannot open restricted cases yet"
             ),
             Done: false,
             $"/administration/posts?state={PostQueries.Unconfirmed}",

@@ -16,7 +16,7 @@ public sealed class GapQueries(ReferenceDataCache referenceData, AccountStore ac
         (_, day, current) =>
         {
             var inUse = current.InUse;
-            return NeedsOf((definition, place) => inUse.At(definition.Id, place, day), current, day);
+            return NeedsOf((definition, place) => inUse.IsInUse(definition.Id, place, day), current, day);
         }
     );
 

@@ -78,7 +78,7 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
         if (ofProvince < TwoPersonRule.ApproversNeeded && await rule.IsInForceAsync())
             return ProvinceNotReady;
 
-        var seen = OrganisationProfile.Of(directory.Get(committee), by.Today);
+        var seen = OrganisationProfile.From(directory.Get(committee), by.Today);
         var flags = OrganisationProfile.Joined(
             OrganisationProfile.Split(seen.Flags).Remove(OrganisationFlags.Standalone)
         );
@@ -104,12 +104,12 @@ public sealed class OfficeCommands(RegisterCommands register, ReferenceDataCache
 
     private async Task<Refusal?> NameProvinceAsync(Viewer by, string name, OrganisationDirectory directory)
     {
-        var seen = OrganisationProfile.Of(directory.Get(directory.Root), by.Today);
+        var seen = OrganisationProfile.From(directory.Get(directory.Root), by.Today);
         if (seen.Name == name)
             return null;
         var wanted = seen with { Name = name, NameEn = name };
         var act = new EditOrganisation(directory.Root, seen, wanted, From: null, Reason: "Ghi tên tỉnh");
         var refusal = (await register.DoAsync(by, act)).Refusal;
-        return refusal is null ? null : Refusal.At("province", refusal.Code, refusal.Sentence);
+        return refusal is null ? null : Refusal.ForField("province", refusal.Code, refusal.Sentence);
     }
 }

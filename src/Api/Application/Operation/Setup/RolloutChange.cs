@@ -58,7 +58,7 @@ public sealed record RolloutChange(
     private Refusal? CheckCells(OrganisationDirectory directory, DateOnly today)
     {
         if (Cells is null or [])
-            return Refusal.At(
+            return Refusal.ForField(
                 "cells",
                 "missing",
                 new("Đề nghị chọn ít nhất một nhóm quy trình.", "Choose at least one group of procedures.")
@@ -66,7 +66,7 @@ public sealed record RolloutChange(
         if (Cells.Any(cell => Topic.All.All(group => group.Id != cell?.Group)))
             return Refusal.Invalid("cells", "Không có nhóm quy trình này.", "Group not found.");
         if (Cells.Any(cell => cell is { Units: [], LaterUnits: false }))
-            return Refusal.At("units", "missing", new("Đề nghị chọn ít nhất một đơn vị.", "Choose at least one unit."));
+            return Refusal.ForField("units", "missing", new("Đề nghị chọn ít nhất một đơn vị.", "Choose at least one unit."));
         var known = Switchboard.UnitsOn(today, directory).Select(unit => unit.Value);
         if (Cells.SelectMany(cell => cell.Units ?? []).Except(known).Any())
             return Refusal.Invalid(

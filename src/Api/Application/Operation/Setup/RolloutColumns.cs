@@ -13,7 +13,7 @@ internal sealed class RolloutColumns(
 {
     /// <summary>Returns the province's own column, then the units that are set apart, then the others with the smallest column first.</summary>
     /// <param name="units">the province's own offices come first</param>
-    public RolloutColumnView[] Of(IReadOnlyList<RolloutUnit> units, IReadOnlyCollection<int> apart)
+    public RolloutColumnView[] Build(IReadOnlyList<RolloutUnit> units, IReadOnlyCollection<int> apart)
     {
         var below = units.Skip(1).ToLookup(unit => apart.Contains(unit.Id));
         var others = GroupIntoColumns(below[false]).OrderBy(column => column.Units.Count).ToList();
@@ -39,7 +39,7 @@ internal sealed class RolloutColumns(
 
     private RolloutCellView CellOf(RolloutGroupView group, OrganisationId unit)
     {
-        var unitSwitch = SwitchesOf(group).Of(unit).AsOf(today);
+        var unitSwitch = SwitchesOf(group).Get(unit).AsOf(today);
         if (!unitSwitch.IsOn)
             return new(group.Id, RolloutStates.Off, From: null, LacksFirstDay: false);
         var opening = group.Procedures.Where(procedure => procedure is { OpensByItself: true, AwaitsOrder: false });
@@ -58,7 +58,7 @@ internal sealed class RolloutColumns(
     private bool HasDefaultSwitches(RolloutColumnView column) =>
         groups
             .Select(SwitchesOf)
-            .All(switches => switches.Of(new(column.Units[0])).AsOf(today) == switches.Usual.AsOf(today));
+            .All(switches => switches.Get(new(column.Units[0])).AsOf(today) == switches.Usual.AsOf(today));
 
     private RolloutColumnView AsDefaultColumn(RolloutColumnView column, bool isAll)
     {
@@ -73,5 +73,5 @@ internal sealed class RolloutColumns(
             ? first.Name
             : new Text($"{first.Name} và {others} nơi khác", $"{first.Name} and {others} more").In(language);
 
-    private GroupSwitches SwitchesOf(RolloutGroupView group) => current.Switchboard.Of(Topic.Of(group.Id));
+    private GroupSwitches SwitchesOf(RolloutGroupView group) => current.Switchboard.Get(Topic.Find(group.Id));
 }

@@ -105,7 +105,7 @@ public sealed class RolloutCommands(
         }
 
         var after = plan.After;
-        var withdrawn = suggested.Where(place => !after.At(place.Procedure, place.Organisation, now.Day));
+        var withdrawn = suggested.Where(place => !after.IsInUse(place.Procedure, place.Organisation, now.Day));
         var entries = plan.Moves.Select(move => (Act, EntryOf(move, current.Directory, now.Day)));
         await transaction.CommitAsync([
             .. accepting,

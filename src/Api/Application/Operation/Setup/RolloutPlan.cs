@@ -70,9 +70,9 @@ internal sealed class RolloutPlan
 
     private void Apply(GroupChange move)
     {
-        var switches = board.Of(move.Group);
+        var switches = board.Get(move.Group);
         var changesDefault = move.LaterUnits && switches.Usual.AsOf(today) != move.To;
-        var hasChanged = changesDefault || move.Units.Any(unit => switches.Of(unit).AsOf(today) != move.To);
+        var hasChanged = changesDefault || move.Units.Any(unit => switches.Get(unit).AsOf(today) != move.To);
         foreach (var definition in before.Definitions.Published.Where(definition => definition.Topic == move.Group))
             hasChanged |= MoveFirstDay(definition, move);
         if (!hasChanged)
@@ -107,7 +107,7 @@ internal sealed class RolloutPlan
         // A unit that already opens these cases keeps its first day, and so keeps the running period.
         bool IsAlreadyOpening(OrganisationId unit) =>
             move.To == UnitSwitch.On
-            && before.InUse.At(definition.Id, unit, today)
+            && before.InUse.IsInUse(definition.Id, unit, today)
             && old?.Opens(unit, period: null, before.Directory, today) == true;
     }
 

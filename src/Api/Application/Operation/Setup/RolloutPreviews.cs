@@ -19,7 +19,7 @@ public sealed class RolloutPreviews(
     CaseClock clock
 )
 {
-    public async Task<Result<RolloutPreviewView>> OfAsync(RolloutChange change, Language language)
+    public async Task<Result<RolloutPreviewView>> PreviewAsync(RolloutChange change, Language language)
     {
         var current = referenceData.Current;
         var today = clock.Today;
@@ -51,7 +51,7 @@ public sealed class RolloutPreviews(
             .ToLookup(definition => current.Definitions.IsOff(definition.Id));
         var beginning = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
         var withoutOfficer = units.Where(unit => LacksOfficer(unit, directory, day));
-        var assumed = await assumptions.OfAsync(byAwaitsOrder[false].Select(definition => definition.Id), language);
+        var assumed = await assumptions.ListAsync(byAwaitsOrder[false].Select(definition => definition.Id), language);
         return new(
             day,
             Procedures: byAwaitsOrder[false].Count(),
@@ -114,7 +114,7 @@ public sealed class RolloutPreviews(
         );
 
         bool IsStopping(string procedure, OrganisationId place) =>
-            before.At(procedure, place, today) && !after.At(procedure, place, today);
+            before.IsInUse(procedure, place, today) && !after.IsInUse(procedure, place, today);
     }
 
     private static int CountOfficials(OrganisationId[] units, OrganisationDirectory directory, DateOnly day)

@@ -26,7 +26,7 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
             groups = Array.ConvertAll(groups, group =>
                 group.Id == Topic.Ratings.Id ? group with { IsInFirstSet = true } : group
             );
-        return new(current.InUse.IsNewInstallation, groups, columns.Of(Units(language), apart));
+        return new(current.InUse.IsNewInstallation, groups, columns.Build(Units(language), apart));
     }
 
     /// <summary>The province's own offices come first.</summary>

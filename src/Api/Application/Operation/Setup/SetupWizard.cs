@@ -111,9 +111,9 @@ public sealed class SetupWizard(
             directlyBelow == 0
                 ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
                 : context.Say(
-                    $"{Numbers.Of(directlyBelow).Vi} đảng bộ trực thuộc, {Numbers.Of(grassroots).Vi} tổ chức cơ sở đảng",
-                    $"{Plural.Of(directlyBelow, "committee")} directly under the province, "
-                        + Plural.Of(grassroots, "grassroots organisation")
+                    $"{Numbers.Format(directlyBelow).Vi} đảng bộ trực thuộc, {Numbers.Format(grassroots).Vi} tổ chức cơ sở đảng",
+                    $"{Plural.Format(directlyBelow, "committee")} directly under the province, "
+                        + Plural.Format(grassroots, "grassroots organisation")
                 ),
             directlyBelow > 0,
             "/members/import?kind=organisations",
@@ -131,7 +131,7 @@ public sealed class SetupWizard(
                     "Một tệp Excel có cột chi bộ và chức vụ",
                     "One Excel list with each member's cell and post"
                 )
-                : context.Say($"{Numbers.Of(count).Vi} đảng viên", Plural.Of(count, "member")),
+                : context.Say($"{Numbers.Format(count).Vi} đảng viên", Plural.Format(count, "member")),
             count > 0,
             "/members/import",
             context.Say("Nhập đảng viên", "Import members"),

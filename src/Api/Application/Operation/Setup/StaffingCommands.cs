@@ -57,7 +57,7 @@ public sealed class StaffingCommands(
             faults.Add(($"name-{missing.Place}-{missing.Role}", BothApprovers));
         return faults.ToRefusal() is { } refusal
             ? HandingOutResult.Refused(refusal)
-            : await handOuts.HandOutAsync(ActingUser.Of(viewer), method, rows, keepsAnApprover: true);
+            : await handOuts.HandOutAsync(ActingUser.From(viewer), method, rows, keepsAnApprover: true);
     }
 
     /// <summary>Nobody is above a standalone committee. If its first approver began alone, nobody could confirm the second.</summary>
@@ -88,7 +88,7 @@ public sealed class StaffingCommands(
         Language language
     )
     {
-        if (Folded.Of(name).Length == 0)
+        if (Folded.Fold(name).Length == 0)
             return (Choices.None, false);
         var local = await search.PeopleAsync(viewer, new(place, name), language);
         if (local.Items.Count == 0)
@@ -114,7 +114,7 @@ public sealed class StaffingCommands(
             );
 
         var act = new GivePost(post.Person, post.Role, post.Organisation, viewer.Today);
-        var preview = await users.PreviewAsync(ActingUser.Of(viewer), act);
+        var preview = await users.PreviewAsync(ActingUser.From(viewer), act);
         return (post, preview.Refusal?.Sentence);
     }
 
@@ -129,7 +129,7 @@ public sealed class StaffingCommands(
     /// <summary>Accents are optional, but those that were typed must be right: Hùng is not Hưng.</summary>
     private static bool IsSameName(string typed, string name) =>
         Ascii.IsValid(typed)
-            ? Folded.Of(typed) == Folded.Of(name)
+            ? Folded.Fold(typed) == Folded.Fold(name)
             : typed.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     private static bool HaveConflictingEmails(PostHolder first, PostHolder second) =>

@@ -57,7 +57,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
     public async Task<IReadOnlyList<StaffingGroup>> ApproversAsync(Viewer viewer, Language language)
     {
         var office = views.Context(viewer, language).Organisations.OfficeAt(viewer.Today);
-        var top = (await OfAsync(viewer, office, language))[0];
+        var top = (await ListAsync(viewer, office, language))[0];
         return [top with { Rows = [.. top.Rows.Where(row => GuardedPosts.Approves(row.Role))] }];
     }
 
@@ -74,11 +74,11 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         return isStaffed ? viewer.Today : StartOfTerm(unit) ?? StartOfTerm(directory.Root);
 
         DateOnly? StartOfTerm(OrganisationId place) =>
-            OrganisationProfile.Of(directory.Get(place), viewer.Today).Term?.From;
+            OrganisationProfile.From(directory.Get(place), viewer.Today).Term?.From;
     }
 
     /// <summary>The unit comes first. Empty if there is no such unit.</summary>
-    public async Task<IReadOnlyList<StaffingGroup>> OfAsync(Viewer viewer, OrganisationId unit, Language language)
+    public async Task<IReadOnlyList<StaffingGroup>> ListAsync(Viewer viewer, OrganisationId unit, Language language)
     {
         var context = views.Context(viewer, language);
         var directory = context.Organisations;
@@ -86,12 +86,12 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
             return [];
         var found = await posts.RowsAsync(unit.Value, context, withLower: unit != directory.Root);
         var listed = found.ConvertAll(row => PostQueries.ViewOf(row, context));
-        var contactOf = await contacts.OfAsync(listed.Select(row => new PersonId(row.Person ?? 0)));
+        var contactOf = await contacts.ListAsync(listed.Select(row => new PersonId(row.Person ?? 0)));
 
         var groups = new List<StaffingGroup>();
         foreach (var place in listed.GroupBy(row => new OrganisationId(row.Organisation.Id)))
         {
-            var roles = directory.Roles.At(directory.TypeAt(place.Key, viewer.Today)).Remove(Roles.Administrator);
+            var roles = directory.Roles.ListForType(directory.TypeAt(place.Key, viewer.Today)).Remove(Roles.Administrator);
             StaffingRow[] rows = [.. roles.SelectMany(role => RowsOf(role, place))];
             var needsNames = rows.Any(row => row is { Holder: null, IsOptional: false });
             var members = needsNames ? await search.PeopleAsync(viewer, new(place.Key), language) : Choices.None;

@@ -52,7 +52,7 @@ public sealed class SwitchCommands(
         {
             if (!definitions.Switches.TryGetValue(definition.Id, out var order))
                 continue;
-            var assumed = await assumptions.OfAsync([definition.Id], language);
+            var assumed = await assumptions.ListAsync([definition.Id], language);
             var name = definition.Name.In(language);
             views.Add(new(definition.Id, name, order?.Number, order?.Date, definition.About?.In(language), assumed));
         }
@@ -72,7 +72,7 @@ public sealed class SwitchCommands(
         if (!by.Administrator)
             return Refusal.NotAllowed;
         if (procedures.Count == 0)
-            return Refusal.At(
+            return Refusal.ForField(
                 "procedures",
                 "missing",
                 new("Đề nghị chọn quy trình cần bật.", "Choose the procedures to switch on.")
@@ -128,7 +128,7 @@ public sealed class SwitchCommands(
             if (storage.RefusalOf(definition) is { } noKey)
                 return noKey;
             if (existing is not null)
-                return Refusal.At(
+                return Refusal.ForField(
                     "procedures",
                     "already-on",
                     new(

@@ -19,7 +19,7 @@ public sealed class TestEmail(
 {
     public bool IsConfigured => transport.IsConfigured;
 
-    public async Task<string?> AddressOfAsync(Viewer viewer) => (await accounts.OfAsync(viewer.Person))?.Email;
+    public async Task<string?> AddressOfAsync(Viewer viewer) => (await accounts.FindByPersonAsync(viewer.Person))?.Email;
 
     /// <param name="address">the viewer's own address, which is saved if it is new; null: use the stored address</param>
     public async Task<Result<MailTrialView>> SendAsync(Viewer viewer, string? address, Language language)
@@ -30,7 +30,7 @@ public sealed class TestEmail(
                 "Chưa có máy chủ thư. Đề nghị đặt Smtp:Host trong cấu hình của máy chủ.",
                 "No mail server is set up. Set Smtp:Host in the server configuration."
             );
-        if (await accounts.OfAsync(viewer.Person) is not { } account)
+        if (await accounts.FindByPersonAsync(viewer.Person) is not { } account)
             return Refusal.NotAllowed;
         var to = string.IsNullOrWhiteSpace(address) ? account.Email : address.Trim();
         if (!Mailbox.IsAddress(to))
@@ -40,7 +40,7 @@ public sealed class TestEmail(
                 "Enter your email address, such as binh@tinhuy.example."
             );
         if (await contacts.SetAsync(viewer, new ContactChange(viewer.Person, to)) is { } refusal)
-            return Refusal.At("address", refusal.Code, refusal.Sentence);
+            return Refusal.ForField("address", refusal.Code, refusal.Sentence);
         var answer = await mails.SendTestAsync(to!, viewer.Name, language);
         return new MailTrialView(to!, answer.Verdict == MailVerdict.Accepted, answer.Answer);
     }

@@ -75,7 +75,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
         {
             By = new Actor(null, $"{account.Name} (hệ thống khác)"),
         };
-        var idempotency = Idempotency.Of(
+        var idempotency = Idempotency.Create(
             default,
             AnswerFromSystem.How,
             $"{id}",

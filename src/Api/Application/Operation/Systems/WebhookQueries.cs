@@ -71,11 +71,11 @@ public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections
         return views;
     }
 
-    public async Task<IReadOnlyList<WebhookView>> OfCaseAsync(Viewer viewer, CaseId id, Language language)
+    public async Task<IReadOnlyList<WebhookView>> ListForCaseAsync(Viewer viewer, CaseId id, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return [];
-        var known = (await outbox.OfCaseAsync(id)).Where(message => found.Message(message.Id) is not null);
+        var known = (await outbox.ListForCaseAsync(id)).Where(message => found.Message(message.Id) is not null);
         return [.. known.Select(message => ViewOf(message, found, language))];
     }
 

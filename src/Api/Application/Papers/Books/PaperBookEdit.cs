@@ -92,16 +92,16 @@ internal sealed class PaperBookEdit(
 
     public void Audit(AuditAct act, IReadOnlyCollection<BookNumber> numbers, string? detail, string? reason)
     {
-        AffectedNumbers.AddRange(numbers.Select(number => number.In(ledger.Book.Series)));
+        AffectedNumbers.AddRange(numbers.Select(number => number.Format(ledger.Book.Series)));
         var all = numbers.All(number => number.Letter.Length == 0)
-            ? NumberRange.Written(NumberRange.Of(numbers.Select(number => number.Serial)))
+            ? NumberRange.Written(NumberRange.List(numbers.Select(number => number.Serial)))
             : string.Join(", ", AffectedNumbers);
         audit = (act, numbers.Count == 1 ? AffectedNumbers[0] : $"{all} ({ledger.Book.Series})", detail, reason);
     }
 
     public void Audit(AuditAct act, string number, string? detail, string? reason)
     {
-        AffectedNumbers.Add(PaperNumbers.InFull(number, ledger.Book.Series));
+        AffectedNumbers.Add(PaperNumbers.FormatInFull(number, ledger.Book.Series));
         audit = (act, AffectedNumbers[^1], detail, reason);
     }
 

@@ -147,7 +147,7 @@ public sealed partial class PaperCommands(
             var number = new BookNumber(book.Ledger.Next);
             var until = DeadlineArithmetic.Due(
                 book.Today,
-                ((DurationRule)current.Rules.At(HoldRule, book.Today, current.Province).Content).Duration,
+                ((DurationRule)current.Rules.GetValue(HoldRule, book.Today, current.Province).Content).Duration,
                 current.CalendarOf(place.Issuer, book.Today)
             );
             var row = NewRow(book, place, number) with
@@ -249,7 +249,7 @@ public sealed partial class PaperCommands(
                 KeptAt = Tidy(correction.KeptAt),
             };
             if (corrected.About is null && row.About is not null)
-                return Refusal.At(
+                return Refusal.ForField(
                     "about",
                     "required",
                     new("Đề nghị ghi trích yếu.", "Enter the subject of the paper.")
@@ -292,8 +292,8 @@ public sealed partial class PaperCommands(
                     "Đề nghị ghi đủ số, ký hiệu của văn bản bãi bỏ đã có trong sổ, ví dụ 31-QĐ/ĐU.",
                     "Enter the full number of the revoking paper as it appears in the register, such as 31-QĐ/ĐU."
                 );
-            var revoked = PaperNumbers.InFull(row.Number, row.Series);
-            var revoking = PaperNumbers.InFull(other.Number, other.Series);
+            var revoked = PaperNumbers.FormatInFull(row.Number, row.Series);
+            var revoking = PaperNumbers.FormatInFull(other.Number, other.Series);
             book.Add([
                 PaperLedgerStore.Changing(row with { RevokedBy = revoking, Entry = book.Entry }),
                 PaperLedgerStore.Changing(other with { Revokes = revoked, Entry = book.Entry }),
@@ -380,7 +380,7 @@ public sealed partial class PaperCommands(
             Issuer = place.Issuer,
             Series = place.Series,
             Book = book.Ledger.Book.Begins,
-            Number = number.In(place.Series),
+            Number = number.Format(place.Series),
             Serial = number.Serial,
             Code = "",
             Step = "",

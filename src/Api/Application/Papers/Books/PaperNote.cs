@@ -85,12 +85,12 @@ internal static class PaperLineInput
 
     public static Refusal? TooLong(params (string Path, string? Text)[] typed) =>
         typed.FirstOrDefault(entry => entry.Text?.Length > MaxTextLength) is { Path: { } path }
-            ? Refusal.At(
+            ? Refusal.ForField(
                 path,
                 "invalid",
                 new(
                     $"Dài quá {MaxTextLength} chữ. Đề nghị viết gọn lại.",
-                    $"Use {Plural.Of(MaxTextLength, "character")} or fewer."
+                    $"Use {Plural.Format(MaxTextLength, "character")} or fewer."
                 )
             )
             : null;

@@ -195,7 +195,7 @@ public sealed class PaperRegisterQueries(
             return null;
         var entries = line.IsRestricted
             ? []
-            : await users.PaperActsAsync(book.Issuer, PaperNumbers.InFull(number, book.Series), cancel);
+            : await users.PaperActsAsync(book.Issuer, PaperNumbers.FormatInFull(number, book.Series), cancel);
         var view = View(line, await LedgerAsync(book, cancel), viewer.Today, language);
         return (
             view with
@@ -206,7 +206,7 @@ public sealed class PaperRegisterQueries(
                 .. entries.Select(row => new PaperEntryView(
                     row.At.Day,
                     row.ByName,
-                    AuditActs.Of(row.Act).Title.In(language),
+                    AuditActs.Find(row.Act).Title.In(language),
                     row.Detail,
                     row.Reason
                 )),
@@ -273,7 +273,7 @@ public sealed class PaperRegisterQueries(
             return new(issuer, first.Series, first.Begins);
         // an office whose procedures number no papers starts with the series for decisions
         var directory = referenceData.Current.Directory;
-        return await CurrentBookAsync(issuer, PaperSeries.At("QĐ/ĐU", issuer, directory, viewer.Today), cancel);
+        return await CurrentBookAsync(issuer, PaperSeries.Resolve("QĐ/ĐU", issuer, directory, viewer.Today), cancel);
     }
 
     /// <summary>Returns the book into which papers dated today go. Nothing is written.</summary>
@@ -300,7 +300,7 @@ public sealed class PaperRegisterQueries(
             id.Value,
             language == Language.English
                 ? referenceData.Current.Directory.LabelOf(id).En
-                : CommitteeNames.Of(referenceData.Current.Directory.NameOf(id))
+                : CommitteeNames.GetName(referenceData.Current.Directory.NameOf(id))
         );
 
     /// <summary>The names of the issuer's former terms and of its present one, by <see cref="PaperBook.Begins"/>.</summary>
@@ -308,7 +308,7 @@ public sealed class PaperRegisterQueries(
     {
         var terms = await lines.TermsAsync(issuer, cancel);
         if (referenceData.Current.Directory.Get(issuer).Term is { } term)
-            terms[PaperBook.Of(term.From)] = term.Name;
+            terms[PaperBook.ForTerm(term.From)] = term.Name;
         return terms;
     }
 
@@ -339,7 +339,7 @@ public sealed class PaperRegisterQueries(
     private static PaperLineView View(BookLine line, PaperLedger ledger, DateOnly today, Language language)
     {
         var row = line.Row;
-        var written = PaperNumbers.InFull(line.Row.Number, line.Row.Series);
+        var written = PaperNumbers.FormatInFull(line.Row.Number, line.Row.Series);
         if (line.IsRestricted)
             return new(
                 row.Number,

@@ -63,7 +63,7 @@ public sealed class PaperSummaries(
         if (await cases.FindAsync(provinceReader.ForReads(), pending.Case, cancel) is not { } found)
             return null;
         var casePaper = CasePapers
-            .Of(found.Entries, found.Definition, views.Context(provinceReader, Language.Vietnamese))
+            .List(found.Entries, found.Definition, views.Context(provinceReader, Language.Vietnamese))
             .LastOrDefault(paper =>
                 paper.Number == pending.Number
                 && paper.Definition.Code == pending.Code
@@ -76,7 +76,7 @@ public sealed class PaperSummaries(
                 is not { } printed
         )
             return null;
-        var summary = PaperSummary.Of(printed.Html);
+        var summary = PaperSummary.From(printed.Html);
         return new PaperRow
         {
             Issuer = pending.Book.Issuer,

@@ -56,7 +56,7 @@ public sealed class IssueQueries(
             );
             var review = withGaps ? await blanks.ReviewAsync(viewer, key) : PaperReview.Empty;
             issued.AddRange(
-                from paper in CasePapers.Of(found.Entries, found.Definition, context)
+                from paper in CasePapers.List(found.Entries, found.Definition, context)
                 where paper.Entry == completion?.Number && paper.Number is not null
                 select new NumberedPaperView(
                     key.Case.ToString(),
@@ -83,11 +83,11 @@ public sealed class IssueQueries(
     private async Task<WaitingPaperView> LineAsync(Viewer viewer, WaitingDocument document, Language language)
     {
         var (ready, refusal) = await waiting.TryAsync(viewer, document.Keys[0]);
-        var preview = ready is null ? StepPreview.Empty : await previews.OfAsync(viewer, ready, language);
+        var preview = ready is null ? StepPreview.Empty : await previews.PreviewAsync(viewer, ready, language);
         return new(document.Keys[0].ToString(), document.Work[0].Number, document.Name.In(language), document.Subject)
         {
             Obstacle = refusal is null ? null : PaperObstacles.ReasonOf(refusal).In(language),
-            Approval = ready is null ? null : await approvals.OfAsync(viewer, ready, document.Keys, language),
+            Approval = ready is null ? null : await approvals.FindAsync(viewer, ready, document.Keys, language),
             Sheet = document.Sheet?.ToString(),
             Warning = WarningOf(preview, language),
             Blanks = [.. preview.Blanks.Where(blank => blank.IsOpen).Select(blank => blank.Label)],

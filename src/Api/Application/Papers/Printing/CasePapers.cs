@@ -84,7 +84,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     /// <summary>The entry that stands for an unfinished form. It has no event for the paper that its step would issue.</summary>
     private int? SketchEntry { get; init; }
 
-    public static ImmutableList<CasePaper> Of(
+    public static ImmutableList<CasePaper> List(
         IEnumerable<CaseEntry> entries,
         Definition definition,
         ViewContext context,
@@ -207,7 +207,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         {
             if (!paperDefinition.HasContentIn(data))
                 continue;
-            var dateValue = paperDefinition.DateField is { } field ? FieldViews.At(data, field) : null;
+            var dateValue = paperDefinition.DateField is { } field ? FieldViews.GetValue(data, field) : null;
             var date = dateValue is { } value ? Value.From(value).Day ?? on : on;
             var recordedIssuer = definition.IsHandledAt(step, paperDefinition.Issuer) ? handler : null;
             var issuer = IssuerOf(paperDefinition, entry, date, body, recordedIssuer);
@@ -256,7 +256,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
             return;
         }
         var before = previous?.DateAfter ?? minutes.Date;
-        var typed = minutes.Definition.DateField is { } field ? Value.At(corrected.Data, field).Day : null;
+        var typed = minutes.Definition.DateField is { } field ? Value.GetValue(corrected.Data, field).Day : null;
         AddCorrection(
             entry,
             number: null,

@@ -11,7 +11,7 @@ public sealed partial class Citations(RuleBook rules)
 {
     /// <summary>Returns the texts that a legal basis names, without the remarks that are meant for the screen.</summary>
     /// <param name="on">the day whose texts are cited; null: the texts that the basis names</param>
-    public IEnumerable<string> Of(string basis, DateOnly? on)
+    public IEnumerable<string> List(string basis, DateOnly? on)
     {
         var texts = NextText()
             .Split(Remark().Replace(basis, ""))

@@ -33,7 +33,7 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         if (ListMinutes.IsListMinutes(paper, found.Definition))
             foreach (var (was, renamed, _) in corrected.Where(details => named.Chosen.Contains(details.Was.Id)))
                 if (HasWholeName(text, PersonNames.Written(renamed?.Record.Name ?? was.Name)))
-                    text += $"\n{names.Of(was.Id, PersonNames.Written(was.Name))}.";
+                    text += $"\n{names.GetName(was.Id, PersonNames.Written(was.Name))}.";
         return [.. corrected.SelectMany(details => StatedIn(text, details, names, named.Subjects))];
     }
 
@@ -139,7 +139,7 @@ public sealed class CorrectedPeople(ListedCases listed, PersonStore register, Me
         var (was, renamed, redated) = details;
         var isSubject = subjects.Contains(was.Id);
         var name = PersonNames.Written(was.Name);
-        var withNote = names.Of(was.Id, name);
+        var withNote = names.GetName(was.Id, name);
         var hasNote = withNote != name && CorrectedWords.ContainsWords(text, withNote);
         // a namesake has no note beside their date of birth
         if (!hasNote && !((withNote == name || isSubject) && HasWholeName(text, name)))

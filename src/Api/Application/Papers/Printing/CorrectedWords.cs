@@ -13,7 +13,7 @@ internal sealed record CorrectedWords(string Wrong, string Right)
 
     private const string Colon = ": ";
 
-    public static CorrectedWords Of(IReadOnlyList<FormChange> changes) =>
+    public static CorrectedWords From(IReadOnlyList<FormChange> changes) =>
         new(
             string.Join('\n', changes.Select(change => change.Label + Colon + change.Was)),
             string.Join('\n', changes.Select(change => change.Label + Colon + change.Now))

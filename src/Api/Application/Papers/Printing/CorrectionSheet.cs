@@ -48,7 +48,7 @@ internal static class CorrectionSheet
             paper.Correction.InRegister ?? ChangesOf(paper.Correction, definition, context, revision)
         ).ToList();
         if (paper.Correction.Joined is { Step: var results })
-            changes.AddRange(FormChanges.OfItems(results, context));
+            changes.AddRange(FormChanges.CompareItems(results, context));
         var dateNote = "";
         if (revision >= MergeFieldRevision.Namesakes && paper.Correction is { DateBefore: { } was, DateAfter: { } now })
         {
@@ -87,7 +87,7 @@ internal static class CorrectionSheet
     {
         var written = original.Number;
         if (written is not null && revision >= MergeFieldRevision.OneIdentity)
-            written = PaperNumbers.InFull(written, original.Definition.Series);
+            written = PaperNumbers.FormatInFull(written, original.Definition.Series);
         var number = written is null ? "" : $" số {written}";
         var name = $"{original.Definition.Name.Vi}{number} ngày {original.Date.Print()}";
         var namesStep = revision > MergeFieldRevision.First && original.Definition.Of.Length > 1;
@@ -105,8 +105,8 @@ internal static class CorrectionSheet
     ) =>
         (correction.Amendment, revision) switch
         {
-            (null, MergeFieldRevision.First) => FormChanges.OfWholeRows(correction.Step!, definition, context),
-            (null, _) => FormChanges.Of(correction.Step!, definition, seesPrivate: false, context),
+            (null, MergeFieldRevision.First) => FormChanges.CompareWholeRows(correction.Step!, definition, context),
+            (null, _) => FormChanges.Describe(correction.Step!, definition, seesPrivate: false, context),
             ({ } words, MergeFieldRevision.First) => [new(CorrectedWords.Unlabelled, words.Wrong, words.Right)],
             ({ } words, _) => new CorrectedWords(words.Wrong, words.Right).Rows(),
         };

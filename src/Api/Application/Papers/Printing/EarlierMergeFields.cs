@@ -70,7 +70,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
 
     private void RestorePaper(Dictionary<string, object?> mergeFields, PaperHead head)
     {
-        var committee = CommitteeNames.Of(NameOf(paper.Issuer));
+        var committee = CommitteeNames.GetName(NameOf(paper.Issuer));
         Set(mergeFields, "series", paper.Definition.Series);
         Set(mergeFields, "above", head.Above?.ToUpperInvariant());
         mergeFields["issuer"] = committee.ToUpperInvariant();
@@ -110,7 +110,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
     {
         foreach (var path in step.Paths.Where(path => path.Type is RecordPath.Text or RecordPath.Number))
             if (mergeFields.ContainsKey(path.Path) && step.Field(path.Path) is null)
-                Set(mergeFields, path.Path, Value.At(record, path.Path).Print());
+                Set(mergeFields, path.Path, Value.GetValue(record, path.Path).Print());
     }
 
     private static void RestoreGrade(Dictionary<string, object?> row, ListedCase listed)
@@ -137,7 +137,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
                 {
                     ["grade"] = total.Key,
                     ["count"] = total.Value,
-                    ["share"] = Percent.Of(total.Value, rows.Count),
+                    ["share"] = Percent.Format(total.Value, rows.Count),
                 }),
         ];
 
@@ -180,7 +180,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
     private string NameOf(OrganisationId id) =>
         Organisations.Find(id)?.Named(context.Now).Name ?? Organisations.NameOf(id);
 
-    private static string GradeOf(Visit visit) => visit.Found is { } found ? Value.At(found, "gradeName").Print() : "";
+    private static string GradeOf(Visit visit) => visit.Found is { } found ? Value.GetValue(found, "gradeName").Print() : "";
 
     private static string LongDay(DateOnly day) =>
         day.ToString(

@@ -65,7 +65,7 @@ internal sealed record FreeParagraph(string Id, int Start, int End, string Start
 /// </summary>
 internal static partial class FreePassages
 {
-    public static IEnumerable<FreeParagraph> In(string html, CasePaper paper)
+    public static IEnumerable<FreeParagraph> List(string html, CasePaper paper)
     {
         // one text cannot be right for each of several papers, or for all cases of a list
         if (paper.Definition.Rows is not null || paper.Definition.List)

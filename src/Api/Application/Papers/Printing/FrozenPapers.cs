@@ -166,7 +166,7 @@ public sealed partial class FrozenPapers(
         if (frozen is null)
             return null;
         var content = JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options)!;
-        return content with { Edition = content.Edition ?? editions.At(frozen.At) };
+        return content with { Edition = content.Edition ?? editions.GetNumber(frozen.At) };
     }
 
     /// <summary>Finds a paper in another view of its case. A register's sheet is wherever its original is.</summary>
@@ -178,7 +178,7 @@ public sealed partial class FrozenPapers(
     }
 
     private ImmutableList<CasePaper> PapersOf(FoundCase found) =>
-        CasePapers.Of(found.Entries, found.Definition, views.Context(views.ProvinceReader(), Language.Vietnamese));
+        CasePapers.List(found.Entries, found.Definition, views.Context(views.ProvinceReader(), Language.Vietnamese));
 
     /// <summary>A list without a number is a working sheet and is not final. It grows with every case that reaches its step.</summary>
     private static bool IsFinal(CasePaper paper) => paper.Number is not null || !paper.Definition.List;

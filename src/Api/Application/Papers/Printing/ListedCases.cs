@@ -19,7 +19,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 public sealed record ListedCase(CaseState State, Definition Definition, string Step)
 {
     /// <summary>Returns the row of the paper's own case, as it was when the paper was made.</summary>
-    internal static ListedCase Of(FoundCase found, CasePaper paper) =>
+    internal static ListedCase From(FoundCase found, CasePaper paper) =>
         new(PaperPrinter.AsOf(found.Entries, paper.Entry), found.Definition, paper.Step);
 }
 
@@ -93,7 +93,7 @@ public sealed class ListedCases(
                     ? StepsOn(paper, state, definition).Select(step => new ListedCase(state, definition, step))
                     : []
             );
-        return InOrder(rows.Concat(await LaterOwnRowsAsync(paper, @case, definitions, viewer)), paper.Date, context);
+        return Sort(rows.Concat(await LaterOwnRowsAsync(paper, @case, definitions, viewer)), paper.Date, context);
     }
 
     /// <summary>A case may have two votes on the same minutes. Those of the first vote also list the second.</summary>
@@ -156,11 +156,11 @@ public sealed class ListedCases(
     /// <summary>Outside a campaign, the first revision listed only the paper's own case. Such a paper stays as it was issued.</summary>
     private async Task<bool> WasIssuedAloneAsync(CasePaper paper, CaseState @case) =>
         @case.Written.GetValueOrDefault(paper.Step) is { } visit
-        && await editions.RevisionOfAsync(editions.At(visit.At)) == MergeFieldRevision.First;
+        && await editions.RevisionOfAsync(editions.GetNumber(visit.At)) == MergeFieldRevision.First;
 
     /// <summary>By organisation, then by post, then by name.</summary>
     /// <param name="context">at the time of the paper, so that a later change of a name does not move its rows</param>
-    internal static ImmutableArray<ListedCase> InOrder(
+    internal static ImmutableArray<ListedCase> Sort(
         IEnumerable<ListedCase> rows,
         DateOnly on,
         ViewContext context
@@ -171,7 +171,7 @@ public sealed class ListedCases(
                     StringComparer.Ordinal
                 )
                 .ThenBy(row => Rank(row.State, on, context.Organisations))
-                .ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal)
+                .ThenBy(row => NameOrder.GetKey(row.State.Subject.Name), StringComparer.Ordinal)
                 .ThenBy(row => row.State.Number, StringComparer.Ordinal),
         ];
 
@@ -205,7 +205,7 @@ public sealed class ListedCases(
             .ToArray();
         OfferedQuota[] found =
         [
-            .. (await dryRuns.DecidedAsync(counted, Actors.At(viewer, @case.Organisation, vietnamese)))
+            .. (await dryRuns.DecidedAsync(counted, Actors.FromViewer(viewer, @case.Organisation, vietnamese)))
                 .Select(row => row.Quota)
                 .OfType<OfferedQuota>(),
         ];

@@ -47,11 +47,11 @@ internal static class ListedGrades
         row["grade"] = last is null ? null : GradeOf(last);
         if (last?.Found is { } result)
         {
-            var voters = Value.At(result, "base").Print();
-            row["votes"] = $"{Value.At(result, "sum").Print()}/{voters}";
+            var voters = Value.GetValue(result, "base").Print();
+            row["votes"] = $"{Value.GetValue(result, "sum").Print()}/{voters}";
             row[Ballot] = new BallotMeeting(
                 last.EventDate,
-                Value.At(last.Data, VoteSheetFields.Present).Print(),
+                Value.GetValue(last.Data, VoteSheetFields.Present).Print(),
                 voters
             );
         }
@@ -127,7 +127,7 @@ internal static class ListedGrades
     private sealed record BallotMeeting(DateOnly Day, string Present, string Base);
 
     private static string GradeOf(Visit ballot) =>
-        ballot.Found is { } found && Value.At(found, "gradeName") is { IsEmpty: false } grade
+        ballot.Found is { } found && Value.GetValue(found, "gradeName") is { IsEmpty: false } grade
             ? grade.Print()
             : NotGraded;
 }

@@ -117,7 +117,7 @@ public sealed class MergeFieldBuilder(
             from step in state.Written
             from field in FieldsAt(step.Key)
             where field.Prefill is not PathTerm { Path: "subject.person" }
-            where FormMembers.In([field], step.Value.Data).Contains(person)
+            where FormMembers.ListIds([field], step.Value.Data).Contains(person)
             from id in field.Fields.Select(column => column.Id).Append(field.Id)
             select id;
         var ids = chosen.ToHashSet();
@@ -131,7 +131,7 @@ public sealed class MergeFieldBuilder(
     {
         foreach (var (step, visit) in state.Written)
         {
-            var mergeFields = OfVisit(step, visit);
+            var mergeFields = BuildVisit(step, visit);
             // a form field named "comment" takes precedence
             if (Comments.TryGetValue(step, out var remark))
                 mergeFields.TryAdd("comment", remark);
@@ -152,14 +152,14 @@ public sealed class MergeFieldBuilder(
             .Select(field => MergeFields(("label", field.Vi), ("words", field.Words)))
             .ToList();
         if (paper.Row is { } row && RepeatField(paper.Definition.Rows) is { } repeat)
-            root["row"] = OfRow(repeat.Fields, row);
+            root["row"] = BuildRow(repeat.Fields, row);
         root["from"] = state.Visits.GetValueOrDefault(paper.Step)?.From is { } from ? MergeFields((from, true)) : [];
         root["grounds"] = Citations.Joined(
             Grounds()
                 .Where(ground => ground.Cited is not null)
-                .SelectMany(ground => citations.Of(ground.Cited!, IsOfAnotherDay(ground.Rule) ? null : paper.Date))
+                .SelectMany(ground => citations.List(ground.Cited!, IsOfAnotherDay(ground.Rule) ? null : paper.Date))
         );
-        var paperFields = OfPaper();
+        var paperFields = BuildPaper();
         paperFields["listed"] = ListedGrades.Subjects(List);
         paperFields["listsLeadership"] = ListedGrades.HasLeadership(List) ? true : null;
         root["paper"] = paperFields;
@@ -179,7 +179,7 @@ public sealed class MergeFieldBuilder(
             ("lastDecision", LastDecision()),
             ("openedOn", state.OpenedAt.Day.Print())
         );
-        root["subject"] = OfSubject();
+        root["subject"] = BuildSubject();
         root["list"] = List;
         root["quotas"] = Quotas;
         root["missing"] = Missing
@@ -209,12 +209,12 @@ public sealed class MergeFieldBuilder(
     public Dictionary<string, object?> AsRow(int number)
     {
         foreach (var (step, visit) in state.Written)
-            root[step] = OfVisit(step, visit);
+            root[step] = BuildVisit(step, visit);
         root["step"] = root.GetValueOrDefault(paper.Step);
         root["no"] = number;
         root["cell"] = Name(state.Organisation);
         ListedGrades.AddTo(root, state, definition, paper.Step, SubjectName());
-        root["subject"] = OfSubject();
+        root["subject"] = BuildSubject();
         return root;
     }
 
@@ -292,10 +292,10 @@ public sealed class MergeFieldBuilder(
         // any of the issuer's posts may sign
         var people = organisations.AllPostsAt(paper.Issuer).Select(post => post.Person).ToHashSet();
         if (paper.Correction?.Step is { } corrected)
-            people.UnionWith(FormMembers.In(FieldsOf(definition, corrected.Step), corrected.Before));
+            people.UnionWith(FormMembers.ListIds(FieldsOf(definition, corrected.Step), corrected.Before));
         foreach (var (step, visit) in state.Written)
         {
-            people.UnionWith(FormMembers.In(FieldsOf(definition, step), visit.Data));
+            people.UnionWith(FormMembers.ListIds(FieldsOf(definition, step), visit.Data));
             people.UnionWith(visit.Vote?.Excluded.Select(voter => voter.Person) ?? []);
         }
         if (state.Subject.Facts.Helper is { } helper)
@@ -323,7 +323,7 @@ public sealed class MergeFieldBuilder(
             : TypedNumber(Signer.Series) ?? NumberInCongress(Signer.Series);
 
     private string InFull(string number, string series) =>
-        HasOneIdentity ? PaperNumbers.InFull(number, series) : number;
+        HasOneIdentity ? PaperNumbers.FormatInFull(number, series) : number;
 
     private string NumberOf(IssuedPaper numbered)
     {
@@ -336,7 +336,7 @@ public sealed class MergeFieldBuilder(
 
     private string BodyName(PaperSigner signer) => $"{signer.Body} {Committee(paper.Issuer)}".Trim();
 
-    private Dictionary<string, object?> OfPaper()
+    private Dictionary<string, object?> BuildPaper()
     {
         var signer = Signer;
         var committee = Committee(paper.Issuer);
@@ -355,7 +355,7 @@ public sealed class MergeFieldBuilder(
             ("date", LongDay(paper.Date)),
             ("place", Head.Place),
             ("above", (organ is null ? above : committee)?.ToUpperInvariant()),
-            ("aboveName", CommitteeNames.Of(above ?? AboveProvince)),
+            ("aboveName", CommitteeNames.GetName(above ?? AboveProvince)),
             ("issuer", (organ ?? committee).ToUpperInvariant()),
             ("congress", signer.IsOfCongress ? $"Đại hội {Name(paper.Issuer)}".ToUpperInvariant() : null),
             ("issuerName", $"{organ} {committee}".Trim()),
@@ -381,7 +381,7 @@ public sealed class MergeFieldBuilder(
 
     private string? TypedNumber(string series) =>
         paper.Definition.NumberField is { } field && TypedText(paper.Step, field) is { } number
-            ? PaperNumbers.InFull(number, series)
+            ? PaperNumbers.FormatInFull(number, series)
             : null;
 
     private string AboveProvince =>
@@ -394,7 +394,7 @@ public sealed class MergeFieldBuilder(
 
     /// <summary>Returns a text as it was typed at a step; null if it is empty.</summary>
     private string? TypedText(string step, string field) =>
-        state.Visits.TryGetValue(step, out var visit) && Value.At(visit.Data, field) is { IsEmpty: false } typed
+        state.Visits.TryGetValue(step, out var visit) && Value.GetValue(visit.Data, field) is { IsEmpty: false } typed
             ? typed.Print()
             : null;
 
@@ -415,13 +415,13 @@ public sealed class MergeFieldBuilder(
         var name = PersonNames.Written(state.Subject.Name);
         if (!MarksAllNamesakes || state.Subject.Person is not { } person)
             return name;
-        return GivesBirthDate ? Namesakes.BesideBirthDate(person, name) : Namesakes.Of(person, name);
+        return GivesBirthDate ? Namesakes.BesideBirthDate(person, name) : Namesakes.GetName(person, name);
     }
 
     private string ShareOf(decimal part, decimal whole) =>
-        RoundsShares ? Percent.Rounded(part, whole) : Percent.Of(part, whole);
+        RoundsShares ? Percent.Rounded(part, whole) : Percent.Format(part, whole);
 
-    private Dictionary<string, object?> OfSubject()
+    private Dictionary<string, object?> BuildSubject()
     {
         var facts = state.Subject.Facts;
         var offices = new PartyOffices(vietnamese.Organisations, Name);
@@ -430,7 +430,7 @@ public sealed class MergeFieldBuilder(
             ("birthDate", facts.Born?.ToString()),
             // a paper has more readers than the details in the register, so a step asks for it
             ("nativePlace", TypedText(paper.Step, PaperField.NativePlace) ?? LastTypedText(PaperField.NativePlace)),
-            ("offices", state.Subject.Person is { } person ? offices.Of(person, paper.Date) : null),
+            ("offices", state.Subject.Person is { } person ? offices.Describe(person, paper.Date) : null),
             ("joinDate", facts.Joined?.ToString()),
             ("probationEnd", facts.ProbationEnd.Print()),
             ("officialDate", facts.OfficialDate.Print()),
@@ -440,9 +440,9 @@ public sealed class MergeFieldBuilder(
         );
     }
 
-    private Dictionary<string, object?> OfVisit(string step, Visit visit)
+    private Dictionary<string, object?> BuildVisit(string step, Visit visit)
     {
-        var mergeFields = OfRow(FieldsAt(step), visit.Data);
+        var mergeFields = BuildRow(FieldsAt(step), visit.Data);
         mergeFields["eventDate"] = visit.EventDate.Print();
         mergeFields["times"] = visit.Count;
         if (visit.Lapsed)
@@ -473,7 +473,7 @@ public sealed class MergeFieldBuilder(
             minutes.AddElection(state, definition, MarksAllNamesakes ? DistinctName : Name);
             if (visit.Vote is { } vote)
             {
-                mergeFields["vote"] = OfVote(vote, visit);
+                mergeFields["vote"] = BuildVote(vote, visit);
                 minutes.AddVote(vote, SubjectName(), WrittenVotes.GetValueOrDefault(step));
             }
             if (visit.Found is { } record)
@@ -501,7 +501,7 @@ public sealed class MergeFieldBuilder(
     {
         foreach (var path in paths)
         {
-            if (Value.At(record, path.Path) is not { IsEmpty: false } value)
+            if (Value.GetValue(record, path.Path) is not { IsEmpty: false } value)
                 continue;
             if (path.Columns.IsEmpty)
                 Put(mergeFields, path.Path, PrintValue(path, path.Read(value), record));
@@ -545,12 +545,12 @@ public sealed class MergeFieldBuilder(
     /// <summary>A row keeps the name of a member beside its id, or the name of a case beside its subject.</summary>
     private string NameInRow(string name, JsonElement row)
     {
-        if (Value.At(row, "member").Whole is { } member)
-            return Namesakes.Of(new PersonId(member), name);
-        return Value.At(row, "subject").Whole is { } subject ? Namesakes.InCaseName(new PersonId(subject), name) : name;
+        if (Value.GetValue(row, "member").Whole is { } member)
+            return Namesakes.GetName(new PersonId(member), name);
+        return Value.GetValue(row, "subject").Whole is { } subject ? Namesakes.InCaseName(new PersonId(subject), name) : name;
     }
 
-    private Dictionary<string, object?> OfVote(VoteRecord vote, Visit visit)
+    private Dictionary<string, object?> BuildVote(VoteRecord vote, Visit visit)
     {
         int? Count(string id) =>
             visit.Data.TryGetProperty(id, out var value) && Value.From(value).Number is { } number ? (int)number : null;
@@ -577,7 +577,7 @@ public sealed class MergeFieldBuilder(
             ("invalid", Count(VoteSheetFields.Collected) - Count(VoteSheetFields.Valid)),
             ("threshold", Rule(vote.Rule)),
             ("quorum", Rule(vote.Quorum)),
-            ("words", ResultPhrases.OfVote(vote, visit.Outcome))
+            ("words", ResultPhrases.DescribeVote(vote, visit.Outcome))
         );
         if (visit.Outcome == Vote.Reached)
             mergeFields["reached"] = true;
@@ -608,19 +608,19 @@ public sealed class MergeFieldBuilder(
 
     private string WithSource(RuleValue rule)
     {
-        var phrase = ResultPhrases.OfRule(rule.Vi);
+        var phrase = ResultPhrases.DescribeRule(rule.Vi);
         var day = IsOfAnotherDay(rule.Id) ? (DateOnly?)null : paper.Date;
-        var source = rule.Basis is { } basis ? citations.Of(basis.InFull, day).FirstOrDefault() : null;
+        var source = rule.Basis is { } basis ? citations.List(basis.InFull, day).FirstOrDefault() : null;
         return source is null ? phrase : $"{phrase}, theo {source}";
     }
 
-    private Dictionary<string, object?> OfRow(ImmutableArray<Field> fields, JsonElement data)
+    private Dictionary<string, object?> BuildRow(ImmutableArray<Field> fields, JsonElement data)
     {
         var mergeFields = new Dictionary<string, object?>();
         if (data.ValueKind != JsonValueKind.Object)
             return mergeFields;
         foreach (
-            var (field, view) in fields.Zip(FieldViews.Of(fields, FormSources.None with { Values = data }, vietnamese))
+            var (field, view) in fields.Zip(FieldViews.Build(fields, FormSources.None with { Values = data }, vietnamese))
         )
         {
             if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } text)
@@ -631,10 +631,10 @@ public sealed class MergeFieldBuilder(
                 FieldType.Organisation when Value.From(value).Whole is { } id => Name(new OrganisationId(id)),
                 FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value
                     .EnumerateArray()
-                    .Select(row => OfRow(field.Fields, row))
+                    .Select(row => BuildRow(field.Fields, row))
                     .Select(WithRowNumber)
                     .ToList(),
-                FieldType.Scores when value.ValueKind == JsonValueKind.Object => ScoreMergeFields.Of(
+                FieldType.Scores when value.ValueKind == JsonValueKind.Object => ScoreMergeFields.Build(
                     field.Scores!,
                     value,
                     vietnamese.Rules,
@@ -650,22 +650,22 @@ public sealed class MergeFieldBuilder(
             )
                 mergeFields[field.Id + PaperWords.ByName] = value
                     .EnumerateArray()
-                    .Select(row => OfRow(field.Fields, row))
+                    .Select(row => BuildRow(field.Fields, row))
                     .OrderBy(
-                        row => NameOrder.Of(row.GetValueOrDefault(memberColumn.Id) as string ?? ""),
+                        row => NameOrder.GetKey(row.GetValueOrDefault(memberColumn.Id) as string ?? ""),
                         StringComparer.Ordinal
                     )
                     .Select(WithRowNumber)
                     .ToList();
             if (field.Type == FieldType.Organisation && mergeFields[field.Id] is string organisation)
-                mergeFields[field.Id + PaperWords.Committee] = CommitteeNames.Of(organisation);
+                mergeFields[field.Id + PaperWords.Committee] = CommitteeNames.GetName(organisation);
             AddAmounts(mergeFields, field, value);
             if (field.Type == FieldType.YesNo && value.ValueKind == JsonValueKind.True)
                 mergeFields[$"{field.Id}-yes"] = true;
             if (field.Type == FieldType.Choice && value.ValueKind == JsonValueKind.String)
                 mergeFields[$"{field.Id}-{value.GetString()}"] = true;
             if (ChosenRow(field, value) is var (fieldsThere, row))
-                mergeFields[field.Id] = OfRow(fieldsThere, row);
+                mergeFields[field.Id] = BuildRow(fieldsThere, row);
         }
         return mergeFields;
     }
@@ -674,12 +674,12 @@ public sealed class MergeFieldBuilder(
     private void AddAmounts(Dictionary<string, object?> mergeFields, Field field, JsonElement value)
     {
         if (field.Type == FieldType.Money && Value.From(value).Number is { } amount)
-            mergeFields[field.Id + PaperWords.InWords] = MoneyInWords.Of((long)amount);
+            mergeFields[field.Id + PaperWords.InWords] = MoneyInWords.Format((long)amount);
         foreach (var column in field.Fields.Where(column => column.HasTotal))
         {
             var total = column with { Id = PaperWords.TotalOf(field.Id, column), ReadOnly = false };
-            var data = new Dictionary<string, JsonElement> { [total.Id] = ColumnTotals.Of(column, value) };
-            foreach (var (name, printed) in OfRow([total], JsonSerializer.SerializeToElement(data)))
+            var data = new Dictionary<string, JsonElement> { [total.Id] = ColumnTotals.Sum(column, value) };
+            foreach (var (name, printed) in BuildRow([total], JsonSerializer.SerializeToElement(data)))
                 mergeFields[name] = printed;
         }
     }
@@ -731,12 +731,12 @@ public sealed class MergeFieldBuilder(
 
     private string Name(PersonId id) => PersonNames.Written(people.GetValueOrDefault(id) ?? vietnamese.BareNameOf(id));
 
-    private string DistinctName(PersonId id) => Namesakes.Of(id, Name(id));
+    private string DistinctName(PersonId id) => Namesakes.GetName(id, Name(id));
 
     private bool HasCommittee(OrganisationId id) =>
         vietnamese.Organisations.Find(id) is not null && !vietnamese.Organisations.Committee(id, paper.Date).IsEmpty;
 
-    private string Committee(OrganisationId id) => CommitteeNames.Of(Name(id));
+    private string Committee(OrganisationId id) => CommitteeNames.GetName(Name(id));
 
     private string? ParentName(OrganisationId id) =>
         vietnamese.Organisations.Find(id) is not null

@@ -30,8 +30,8 @@ public enum MergeFieldRevision
 
 internal static class MergeFieldRevisions
 {
-    public static MergeFieldRevision Of(Shipped files) =>
-        files.In("templates", ".txt").FirstOrDefault(file => file.Name == "revision").Text is { } number
+    public static MergeFieldRevision Detect(Shipped files) =>
+        files.ReadFolder("templates", ".txt").FirstOrDefault(file => file.Name == "revision").Text is { } number
             ? (MergeFieldRevision)int.Parse(number, CultureInfo.InvariantCulture)
             : MergeFieldRevision.First;
 }

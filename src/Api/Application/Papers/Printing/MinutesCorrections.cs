@@ -18,7 +18,7 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
     private const int MaxRows = 200;
 
     /// <summary>Oldest first.</summary>
-    internal async Task<List<MinutesChange>> OfAsync(CasePaper paper, FoundCase found, Viewer reader)
+    internal async Task<List<MinutesChange>> ListAsync(CasePaper paper, FoundCase found, Viewer reader)
     {
         if (paper.LapsedOn is not null || !ListMinutes.IsListMinutes(paper, found.Definition))
             return [];
@@ -29,13 +29,13 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
         {
             var ofRow = row.State.Id == found.State.Id ? found : await cases.FindAsync(reader.ForReads(), row.State.Id);
             if (ofRow is not null)
-                changes.AddRange(await OfRowAsync(row, ofRow, context));
+                changes.AddRange(await ListForRowAsync(row, ofRow, context));
         }
         return [.. changes.Distinct().OrderBy(change => change.On)];
     }
 
     /// <summary>Returns the corrections of the step that an entry has finished.</summary>
-    internal static IEnumerable<(DateOnly On, StepCorrected Correction)> In(
+    internal static IEnumerable<(DateOnly On, StepCorrected Correction)> ListOfStep(
         FoundCase found,
         string step,
         int finishedIn
@@ -45,17 +45,17 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
         where correction.Step == step && correction.Entry == finishedIn
         select (entry.At.Day, correction);
 
-    private async Task<List<MinutesChange>> OfRowAsync(ListedCase row, FoundCase found, ViewContext context)
+    private async Task<List<MinutesChange>> ListForRowAsync(ListedCase row, FoundCase found, ViewContext context)
     {
         var step = row.Definition.Step(row.Step);
         var header = step.Fields.Where(field => step.Together?.CommonFields.Contains(field.Id) == true).ToArray();
         var subject = context.Names().OfSubject(row.State.Subject);
         var changes = new List<MinutesChange>();
-        foreach (var (day, correction) in In(found, row.Step, row.State.Written[row.Step].Number))
+        foreach (var (day, correction) in ListOfStep(found, row.Step, row.State.Written[row.Step].Number))
         {
             var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, row.Definition, context));
             var withNames = context with { Members = names };
-            foreach (var change in FormChanges.Of(correction, row.Definition, seesPrivate: false, withNames))
+            foreach (var change in FormChanges.Describe(correction, row.Definition, seesPrivate: false, withNames))
             {
                 var isOfMeeting = header.Any(field =>
                     change.Label.StartsWith(field.Label.Vi, StringComparison.Ordinal)

@@ -20,7 +20,7 @@ internal sealed class MinutesMergeFields(
 
     private static readonly HashSet<string> VoteFieldIds =
     [
-        .. VoteSheetFields.Of(new(VotingBody.FullCommittee, null)).Select(field => field.Id),
+        .. VoteSheetFields.Build(new(VotingBody.FullCommittee, null)).Select(field => field.Id),
     ];
 
     private static readonly string[] Counts = [VoteSheetFields.For, VoteSheetFields.Against, VoteSheetFields.NoOpinion];
@@ -53,15 +53,15 @@ internal sealed class MinutesMergeFields(
             AddHours();
         if (visit.Found is not { } record)
             return;
-        Put("minutes.officials", Value.At(record, "officials").Print());
-        Put("minutes.probationers", Value.At(record, "probationers").Print());
+        Put("minutes.officials", Value.GetValue(record, "officials").Print());
+        Put("minutes.probationers", Value.GetValue(record, "probationers").Print());
         Put("minutes.exempt", FormValue(MeetingFields.Roll).Items.OfType<ObjectValue>().Count(IsExempt));
         Put("minutes.rollChanges", RollChanges(record));
         if (visit.Outcome != Meeting.Held)
             return;
         var motions = meeting
             .MotionsIn(visit.Data)
-            .ToLookup(motion => motion.IsOwn, motion => OfMotion(motion, record));
+            .ToLookup(motion => motion.IsOwn, motion => BuildMotion(motion, record));
         Put("minutes.motions", motions[false].OfType<object>().ToList());
         Put("minutes.ownMotions", motions[true].OfType<object>().ToList());
     }
@@ -72,7 +72,7 @@ internal sealed class MinutesMergeFields(
         if (step.Kind == "poll")
             AddTally(PollFields.Counts, PollFields.Member, PollFields.Votes, FormValue(PollFields.Summoned).Whole);
         else if (step is GradedVote && visit.Found is { } record)
-            AddTally(GradedFields.Votes, GradedFields.Grade, GradedFields.Count, Value.At(record, "base").Whole);
+            AddTally(GradedFields.Votes, GradedFields.Grade, GradedFields.Count, Value.GetValue(record, "base").Whole);
     }
 
     public void AddSanction()
@@ -80,7 +80,7 @@ internal sealed class MinutesMergeFields(
         if (
             step is GradedVote
             && visit.Found is { } record
-            && Value.At(record, GradedFields.Grade).Print() == Sanctions.Removal
+            && Value.GetValue(record, GradedFields.Grade).Print() == Sanctions.Removal
         )
             Put("minutes.removal", true);
     }
@@ -97,11 +97,11 @@ internal sealed class MinutesMergeFields(
             return;
         if (definition.Nodes.GetValueOrDefault(election.Meeting) is Meeting { Rows: null, Body.IsCell: false })
             Put("minutes.byCommittee", true);
-        if (Value.At(meetingVisit.Data, MeetingFields.Chair).Whole is not { } chair)
+        if (Value.GetValue(meetingVisit.Data, MeetingFields.Chair).Whole is not { } chair)
             return;
         Put("minutes.chair", nameOf(new PersonId(chair)));
-        var elected = Value.At(visit.Found ?? CaseJson.Empty, "elected").Items.OfType<ObjectValue>();
-        if (elected.Any(row => Value.At(row.Json, MeetingFields.Member).Whole == chair))
+        var elected = Value.GetValue(visit.Found ?? CaseJson.Empty, "elected").Items.OfType<ObjectValue>();
+        if (elected.Any(row => Value.GetValue(row.Json, MeetingFields.Member).Whole == chair))
             Put("minutes.chairElected", true);
     }
 
@@ -136,7 +136,7 @@ internal sealed class MinutesMergeFields(
     private void AddTally(string repeat, string nameColumn, string votesColumn, int? all)
     {
         var printedRows = mergeFields.GetValueOrDefault(repeat) as List<Dictionary<string, object?>> ?? [];
-        var counts = FormValue(repeat).Items.OfType<ObjectValue>().Select(row => Value.At(row.Json, votesColumn).Whole);
+        var counts = FormValue(repeat).Items.OfType<ObjectValue>().Select(row => Value.GetValue(row.Json, votesColumn).Whole);
         var tally = printedRows.Zip(counts, (row, votes) => new Dictionary<string, object?>(row)
             {
                 ["name"] = row.GetValueOrDefault(nameColumn),
@@ -162,7 +162,7 @@ internal sealed class MinutesMergeFields(
     /// <summary>Names each arrival and departure by the case that was voted on next, because minutes do not number their cases.</summary>
     private List<Dictionary<string, object?>> RollChanges(JsonElement record)
     {
-        var items = Value.At(record, SittingFields.Items).Items.OfType<ObjectValue>().Select(item => item.Json);
+        var items = Value.GetValue(record, SittingFields.Items).Items.OfType<ObjectValue>().Select(item => item.Json);
         var printed =
             mergeFields.GetValueOrDefault(SittingFields.RollChanges) as List<Dictionary<string, object?>> ?? [];
         var typed = FormValue(SittingFields.RollChanges).Items.OfType<ObjectValue>();
@@ -175,7 +175,7 @@ internal sealed class MinutesMergeFields(
 
         string? NextCase(JsonElement change) =>
             items
-                .Where(item => Value.At(item, "no").Whole >= Value.At(change, SittingFields.Before).Whole)
+                .Where(item => Value.GetValue(item, "no").Whole >= Value.GetValue(change, SittingFields.Before).Whole)
                 .Select(item => Value.TextAt(item, "number"))
                 .FirstOrDefault();
     }
@@ -194,17 +194,17 @@ internal sealed class MinutesMergeFields(
     }
 
     /// <summary>Null if the motion was not put.</summary>
-    private Dictionary<string, object?>? OfMotion(Motion motion, JsonElement record)
+    private Dictionary<string, object?>? BuildMotion(Motion motion, JsonElement record)
     {
-        if (Value.At(record, $"motions.{motion.Id}") is not ObjectValue { Json: var counted })
+        if (Value.GetValue(record, $"motions.{motion.Id}") is not ObjectValue { Json: var counted })
             return null;
         return new()
         {
             ["name"] = motion.Label.Vi,
-            ["for"] = Value.At(counted, "for").Print(),
-            ["against"] = Value.At(counted, "against").Print(),
-            ["noOpinion"] = Value.At(counted, "noOpinion").Whole is > 0 and var silent ? silent : null,
-            ["adopted"] = Value.At(counted, "adopted").YesNo == true,
+            ["for"] = Value.GetValue(counted, "for").Print(),
+            ["against"] = Value.GetValue(counted, "against").Print(),
+            ["noOpinion"] = Value.GetValue(counted, "noOpinion").Whole is > 0 and var silent ? silent : null,
+            ["adopted"] = Value.GetValue(counted, "adopted").YesNo == true,
             ["entered"] = motion.HasCount(visit.Data),
         };
     }
@@ -220,7 +220,7 @@ internal sealed class MinutesMergeFields(
         ];
 
     private static bool IsExempt(ObjectValue row) =>
-        Value.At(row.Json, MeetingFields.State).Print() == RollStates.Exempt;
+        Value.GetValue(row.Json, MeetingFields.State).Print() == RollStates.Exempt;
 
     private string? Share(int? count, int? whole) =>
         count is null || whole is null or 0 ? null : shareOf(count.Value, whole.Value);
@@ -228,7 +228,7 @@ internal sealed class MinutesMergeFields(
     private static string Hour(TimeOnly time) =>
         time.ToString(time.Minute == 0 ? "H' giờ'" : "H' giờ 'mm", CultureInfo.InvariantCulture);
 
-    private Value FormValue(string field) => Value.At(visit.Data, field);
+    private Value FormValue(string field) => Value.GetValue(visit.Data, field);
 
     private void Put(string path, object? value)
     {

@@ -38,5 +38,5 @@ internal sealed class PaperAddressees(CasePaper paper, OrganisationId home, Orga
 
     private bool IsGrassroots(OrganisationId id) => OrganisationTypes.IsGrassroots(tree.TypeAt(id, paper.Date));
 
-    private string Committee(OrganisationId id) => CommitteeNames.Of(tree.Get(id).Named(madeAt).Name);
+    private string Committee(OrganisationId id) => CommitteeNames.GetName(tree.Get(id).Named(madeAt).Name);
 }

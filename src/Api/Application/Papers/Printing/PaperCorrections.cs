@@ -27,7 +27,7 @@ public sealed class PaperCorrections(
 )
 {
     /// <summary>Oldest first.</summary>
-    public async Task<List<PaperInCase>> OfAsync(PaperInCase corrected, Viewer reader, ViewContext context)
+    public async Task<List<PaperInCase>> ListAsync(PaperInCase corrected, Viewer reader, ViewContext context)
     {
         var (paper, found, all) = corrected;
         var corrections = new List<PaperInCase>();
@@ -36,7 +36,7 @@ public sealed class PaperCorrections(
                 corrections.Add(new(later, found, all));
         foreach (var other in await OtherCasesOfListAsync(paper, found, reader, context))
         {
-            var papersThere = CasePapers.Of(other.Entries, other.Definition, context);
+            var papersThere = CasePapers.List(other.Entries, other.Definition, context);
             corrections.AddRange(
                 from later in papersThere
                 where later.Correction is { Original: var original } && IsSameList(original, paper)
@@ -69,7 +69,7 @@ public sealed class PaperCorrections(
             )
                 continue;
             var names = await members.NamesAsync(FormChanges.UnnamedMembers(step, found.Definition, context));
-            var changes = FormChanges.Of(step, found.Definition, seesPrivate: false, context with { Members = names });
+            var changes = FormChanges.Describe(step, found.Definition, seesPrivate: false, context with { Members = names });
             var stated = changes.Where(difference.States).DefaultIfEmpty();
             corrections.AddRange(stated.Select(change => new LaterCorrection(entry.At.Day, change)));
         }

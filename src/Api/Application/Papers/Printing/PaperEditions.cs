@@ -21,7 +21,7 @@ public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue cat
     public int Current => store.Current.Number;
 
     /// <summary>Returns the number of the edition that was in use at that time.</summary>
-    public int At(Instant time) => store.At(time).Number;
+    public int GetNumber(Instant time) => store.Find(time).Number;
 
     internal async Task<OpenEdition> OpenAsync(int number, ReferenceData data)
     {
@@ -29,7 +29,7 @@ public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue cat
         if (edition.Name == store.Current.Name)
             return new(edition, catalogue, data);
         var loaded = await LoadAsync(edition);
-        return new(edition, loaded.Catalogue, loaded.In(data));
+        return new(edition, loaded.Catalogue, loaded.ApplyTo(data));
     }
 
     internal async Task<MergeFieldRevision> RevisionOfAsync(int number) =>
@@ -47,9 +47,9 @@ public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue cat
 
         public TemplateCatalogue Catalogue { get; } = new(files);
 
-        public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Of(files);
+        public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Detect(files);
 
-        public ReferenceData In(ReferenceData data) => dataCache.GetValue(data, WithOwnRules);
+        public ReferenceData ApplyTo(ReferenceData data) => dataCache.GetValue(data, WithOwnRules);
 
         private ReferenceData WithOwnRules(ReferenceData data) =>
             data with

@@ -23,7 +23,7 @@ internal static partial class PaperParties
             .Replace(printed, signature =>
             {
                 var html = signature.Value;
-                foreach (var place in BlankMarks.In(html).Reverse())
+                foreach (var place in BlankMarks.List(html).Reverse())
                 {
                     if (fields.Contains(place.Name.Split('.')[^1]) && FreePassages.PlainText(place.Html) == name)
                         html = html[..place.Start] + ByHand + html[place.End..];
@@ -33,7 +33,7 @@ internal static partial class PaperParties
 
     private static string Without(string line, string sender)
     {
-        foreach (var place in BlankMarks.In(line).Where(place => FreePassages.PlainText(place.Html) == sender))
+        foreach (var place in BlankMarks.List(line).Where(place => FreePassages.PlainText(place.Html) == sender))
         {
             var before = line[..place.Start];
             var after = line[place.End..];

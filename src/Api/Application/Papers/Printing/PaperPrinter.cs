@@ -150,7 +150,7 @@ public sealed class PaperPrinter(
     }
 
     /// <summary>Returns the number of the edition that was in use when the paper was made.</summary>
-    public int EditionOf(CasePaper paper, FoundCase found) => editions.At(EntryOf(paper, found).At);
+    public int EditionOf(CasePaper paper, FoundCase found) => editions.GetNumber(EntryOf(paper, found).At);
 
     /// <summary>Returns the merge fields that a template of today may use.</summary>
     public async Task<Dictionary<string, object?>> MergeFieldsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
@@ -205,7 +205,7 @@ public sealed class PaperPrinter(
         var definition = found.Definition;
         var paperEntry = EntryOf(paper, found);
         var dataAtEntry = referenceData.Current.AsEnteredUntil(paperEntry.At);
-        var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(paperEntry.At);
+        var number = isTrial ? editions.Current : stored?.Edition ?? editions.GetNumber(paperEntry.At);
         var (edition, catalogue, editionData) = await editions.OpenAsync(number, dataAtEntry);
         var templates = catalogue
             .On(editionData.Overrides, paper.Date)
@@ -227,7 +227,7 @@ public sealed class PaperPrinter(
         // the other rows of such minutes have their corrections, so this case's row gets them too
         if (areMinutes)
             state = MinutesCorrections
-                .In(found, paper.Step, paper.Entry)
+                .ListOfStep(found, paper.Step, paper.Entry)
                 .Aggregate(state, (corrected, later) => later.Correction.ApplyTo(corrected));
         var rows = paper.Definition.List
             ? draftRows ?? await listed.OnAsync(paper, state, found.Definitions, reader, context)
@@ -251,7 +251,7 @@ public sealed class PaperPrinter(
             context = context with { Members = people };
         }
         if (draftRows is null && rows.Length > 1)
-            rows = ListedCases.InOrder(await WithNamesAtAsync(rows, paperEntry.At), paper.Date, context);
+            rows = ListedCases.Sort(await WithNamesAtAsync(rows, paperEntry.At), paper.Date, context);
         // a corrected name does not move its row, whose number an earlier print has
         if (namedAt != paperEntry.At)
             rows = await WithNamesAtAsync(rows, namedAt);
@@ -267,12 +267,12 @@ public sealed class PaperPrinter(
         var builder = new MergeFieldBuilder(paper, state, paperEntry, definition, context, people, citations)
         {
             Comments = MergeFieldBuilder.CommentsIn(found.Entries, paper.Entry),
-            WrittenVotes = WrittenVoteRequest.In(found.Entries, paper.Entry),
+            WrittenVotes = WrittenVoteRequest.ListByStep(found.Entries, paper.Entry),
             Revision = revision,
             Namesakes = distinct,
             GivesBirthDate = templates.Contains(paper.Definition.Template, "{{subject.birthDate}}"),
             Amended = paper.Definition.List
-                ? VoidRows.AmendedBy(paper, CasePapers.Of(found.Entries, definition, context), rows)
+                ? VoidRows.AmendedBy(paper, CasePapers.List(found.Entries, definition, context), rows)
                 : null,
             Competence = await dryRuns.CompetenceOfPaperAsync(state, paper.Date, forEngine),
             List = [.. rows.Select(RowOf)],
@@ -372,7 +372,7 @@ public sealed class PaperPrinter(
             .Select(VersionAfter)
             .LastOrDefault(id => id is not null);
         var definition = version is null ? null : referenceData.Current.Definitions.Find(version);
-        var earlierPaper = definition is null ? null : paper.Definition.In(definition);
+        var earlierPaper = definition is null ? null : paper.Definition.FindInVersion(definition);
         return earlierPaper is null
             ? paper.Definition
             : paper.Definition with

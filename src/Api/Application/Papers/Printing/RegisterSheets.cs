@@ -26,7 +26,7 @@ public sealed class RegisterSheets(CorrectedPeople people, FrozenPapers frozen)
 
     /// <summary>Oldest first.</summary>
     /// <param name="otherSheets">the texts of the sheets that corrections of the case have given the paper</param>
-    internal async Task<List<CasePaper>> OfAsync(
+    internal async Task<List<CasePaper>> ListAsync(
         PaperInCase wanted,
         PaperContent content,
         IEnumerable<string> otherSheets,

@@ -14,7 +14,7 @@ internal static partial class ResultPhrases
 {
     private const string NoMeeting = "hội nghị không đủ điều kiện tiến hành";
 
-    public static string OfVote(VoteRecord vote, string outcome) =>
+    public static string DescribeVote(VoteRecord vote, string outcome) =>
         outcome switch
         {
             Vote.Reached => $"{vote.For}/{vote.Base} đồng chí tán thành, đạt tỷ lệ quy định",
@@ -37,7 +37,7 @@ internal static partial class ResultPhrases
         if (fields.GetValueOrDefault("threshold") is string threshold)
             fields["threshold"] = citeRule(threshold);
         if (fields.GetValueOrDefault("words") is string recorded)
-            fields["words"] = (ballot.Elects ? OfElection(record, names) : OfGrades(record, outcome))
+            fields["words"] = (ballot.Elects ? DescribeElection(record, names) : DescribeGrades(record, outcome))
                 ?? recorded.TrimEnd('.');
         if (fields.GetValueOrDefault("held") is List<Dictionary<string, object?>> rounds && names != DistinctNames.None)
             RewordRounds(rounds, record, names);
@@ -48,17 +48,17 @@ internal static partial class ResultPhrases
     {
         var course = record.GetProperty("course").Deserialize<ElectionCourse>(CaseJson.Options)!;
         foreach (var (row, round) in rounds.Zip(course.Rounds))
-            row["words"] = ElectionWords.Of(round, names.Of);
+            row["words"] = ElectionWords.Describe(round, names.GetName);
     }
 
     /// <summary>"Kết nạp: ít nhất 2/3 …" becomes "ít nhất 2/3 …".</summary>
-    public static string OfRule(string rule) => Label().Replace(rule, "").LowerFirst();
+    public static string DescribeRule(string rule) => Label().Replace(rule, "").LowerFirst();
 
-    private static string OfGrades(JsonElement record, string outcome)
+    private static string DescribeGrades(JsonElement record, string outcome)
     {
-        var votes = $"{Value.At(record, "sum").Print()}/{Value.At(record, "base").Print()}";
-        var grade = Value.At(record, "gradeName").Print().LowerFirst();
-        return (outcome, Value.At(record, "how").Print()) switch
+        var votes = $"{Value.GetValue(record, "sum").Print()}/{Value.GetValue(record, "base").Print()}";
+        var grade = Value.GetValue(record, "gradeName").Print().LowerFirst();
+        return (outcome, Value.GetValue(record, "how").Print()) switch
         {
             (GradedVote.NoMeeting, _) => NoMeeting,
             (GradedVote.NoneReached, _) => "không mức nào đạt số phiếu quy định",
@@ -71,21 +71,21 @@ internal static partial class ResultPhrases
     }
 
     /// <summary>Describes an election's result. Null if no ballot was held; the record then says why.</summary>
-    private static string? OfElection(JsonElement record, DistinctNames names)
+    private static string? DescribeElection(JsonElement record, DistinctNames names)
     {
         var elected = Value
-            .At(record, "elected")
+            .GetValue(record, "elected")
             .Items.OfType<ObjectValue>()
-            .Select(row => $"{NameIn(row.Json)} ({Value.At(row.Json, "votes").Print()} phiếu)")
+            .Select(row => $"{NameIn(row.Json)} ({Value.GetValue(row.Json, "votes").Print()} phiếu)")
             .ToList();
         if (elected.Count == 0)
-            return Value.At(record, "round").IsEmpty ? null : "chưa có đồng chí nào trúng cử";
+            return Value.GetValue(record, "round").IsEmpty ? null : "chưa có đồng chí nào trúng cử";
         var title = elected.Count == 1 ? "đồng chí" : "các đồng chí";
-        var open = Value.At(record, "open").Whole is > 0 and var seats ? $"; còn khuyết {seats} người" : "";
+        var open = Value.GetValue(record, "open").Whole is > 0 and var seats ? $"; còn khuyết {seats} người" : "";
         return $"{title} {string.Join(", ", elected)} trúng cử{open}";
 
         string NameIn(JsonElement row) =>
-            names.Of(new(Value.At(row, "member").Whole ?? 0), PersonNames.Written(Value.At(row, "name").Print()));
+            names.GetName(new(Value.GetValue(row, "member").Whole ?? 0), PersonNames.Written(Value.GetValue(row, "name").Print()));
     }
 
     [GeneratedRegex(@"^[^\d:]+: ")]

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 internal static class ScoreMergeFields
 {
     /// <param name="on">the day whose rules name the grades</param>
-    public static Dictionary<string, object?> Of(Scores scores, JsonElement recorded, RuleBook rules, DateOnly on)
+    public static Dictionary<string, object?> Build(Scores scores, JsonElement recorded, RuleBook rules, DateOnly on)
     {
         var mergeFields = new Dictionary<string, object?>();
         foreach (var part in recorded.EnumerateObject())
@@ -19,8 +19,8 @@ internal static class ScoreMergeFields
                     .Value.EnumerateArray()
                     .Select(row => new Dictionary<string, object?>
                     {
-                        [Scores.Grade] = GradeName(Value.At(row, Scores.Grade).Print()),
-                        ["why"] = Value.At(row, "vi").Print(),
+                        [Scores.Grade] = GradeName(Value.GetValue(row, Scores.Grade).Print()),
+                        ["why"] = Value.GetValue(row, "vi").Print(),
                     })
                     .ToList(),
                 Scores.Differs => part.Value.ValueKind == JsonValueKind.True ? (object?)true : null,
@@ -32,7 +32,7 @@ internal static class ScoreMergeFields
         if (recorded.TryGetProperty(Scores.Blocked, out var blocked))
             mergeFields[Scores.Shut] = blocked
                 .EnumerateArray()
-                .ToDictionary(row => Value.At(row, Scores.Grade).Print(), _ => (object?)true);
+                .ToDictionary(row => Value.GetValue(row, Scores.Grade).Print(), _ => (object?)true);
         return mergeFields;
 
         string GradeName(string id) =>

@@ -43,7 +43,7 @@ public sealed class TemplateCatalogue
         // the same overrides give the same templates on any day, so they are the cache key
         var cacheKey = string.Join(
             ' ',
-            layer.Keys(TemplateKind.Kind).Select(key => layer.At(TemplateKind.Kind, key, day)?.Number).OfType<int>()
+            layer.Keys(TemplateKind.Kind).Select(key => layer.Find(TemplateKind.Kind, key, day)?.Number).OfType<int>()
         );
         if (cacheKey.Length == 0)
             return shippedTemplates;

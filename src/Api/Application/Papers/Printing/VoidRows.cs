@@ -13,7 +13,7 @@ internal sealed record VoidRow(string Name, DateOnly Since, CasePaper? ReplacedB
 public sealed class VoidRows(ListedCases listed, CaseStore cases, ViewContexts views)
 {
     /// <summary>Returns only rows that the reader may see. Empty if no row is left, because the paper is then void as a whole.</summary>
-    internal async Task<List<VoidRow>> OfAsync(PaperInCase wanted, ViewContext context)
+    internal async Task<List<VoidRow>> ListAsync(PaperInCase wanted, ViewContext context)
     {
         var (paper, found, _) = wanted;
         // a list without a number is printed anew, so it has no void row of another case
@@ -31,11 +31,11 @@ public sealed class VoidRows(ListedCases listed, CaseStore cases, ViewContexts v
         {
             if (await cases.FindAsync(context.Viewer.ForReads(), state.Id) is not { } other)
                 continue;
-            var papers = CasePapers.Of(other.Entries, other.Definition, context);
+            var papers = CasePapers.List(other.Entries, other.Definition, context);
             if (papers.FindLast(copy => PaperCorrections.IsSameList(copy, paper)) is { } itsCopy)
                 rows.Add(RowOf(new(itsCopy, other, papers), context));
         }
-        return [.. rows.OfType<VoidRow>().OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal)];
+        return [.. rows.OfType<VoidRow>().OrderBy(row => NameOrder.GetKey(row.Name), StringComparer.Ordinal)];
 
         bool IsOnList(CaseState state) =>
             found.Definitions.Find(state.DefinitionVersion) is { } definition

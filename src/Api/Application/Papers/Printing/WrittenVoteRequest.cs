@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Papers.Printing;
 public sealed record WrittenVoteRequest(DateOnly SentOn, int Asked)
 {
     /// <summary>Returns the request that led to each step's last completion, up to an entry.</summary>
-    public static IReadOnlyDictionary<string, WrittenVoteRequest> In(IEnumerable<CaseEntry> entries, int upTo)
+    public static IReadOnlyDictionary<string, WrittenVoteRequest> ListByStep(IEnumerable<CaseEntry> entries, int upTo)
     {
         var open = new HashSet<int>();
         var ofWorkItem = new Dictionary<int, WrittenVoteRequest>();

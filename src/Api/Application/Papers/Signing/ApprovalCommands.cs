@@ -30,21 +30,21 @@ public sealed class ApprovalCommands(
         "A paper that has been changed or returned must be read and approved individually."
     );
 
-    private static readonly Refusal NeedsReason = Refusal.At(
+    private static readonly Refusal NeedsReason = Refusal.ForField(
         "reason",
         "invalid",
         new(
             $"Đề nghị ghi lý do trả lại, trong {MaxReasonLength} ký tự.",
-            $"Enter your reason for returning it (up to {Plural.Of(MaxReasonLength, "character")})."
+            $"Enter your reason for returning it (up to {Plural.Format(MaxReasonLength, "character")})."
         )
     );
 
-    private static readonly Refusal NeedsReasonToAccept = Refusal.At(
+    private static readonly Refusal NeedsReasonToAccept = Refusal.ForField(
         "reason",
         "invalid",
         new(
             $"Đề nghị ghi lý do chấp nhận bản ký số này, trong {MaxReasonLength} ký tự.",
-            $"Enter your reason for accepting this signed file (up to {Plural.Of(MaxReasonLength, "character")})."
+            $"Enter your reason for accepting this signed file (up to {Plural.Format(MaxReasonLength, "character")})."
         )
     );
 
@@ -137,7 +137,7 @@ public sealed class ApprovalCommands(
             var states = await cases.StatesAsync(viewer.ForReads(), [.. work.Select(key => key.Case)]);
             foreach (var key in work)
                 if (states.TryGetValue(key.Case, out var @case) && @case.WorkItems.TryGetValue(key.Item, out var item))
-                    commands.AddRange(remarks.At(@case, item.Step, viewer, text));
+                    commands.AddRange(remarks.CreateCommands(@case, item.Step, viewer, text));
         }
         return commands;
     }

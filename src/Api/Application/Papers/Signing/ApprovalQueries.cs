@@ -39,14 +39,14 @@ public sealed class ApprovalQueries(
     }
 
     /// <summary>Returns the approval state of the viewer's saved form. Null if it needs no approval or issues nothing yet.</summary>
-    public async Task<PaperApprovalView?> OfAsync(Viewer viewer, WorkItemKey key, Language language)
+    public async Task<PaperApprovalView?> FindAsync(Viewer viewer, WorkItemKey key, Language language)
     {
         if ((await signing.IssuersAsync()).Count == 0)
             return null;
         var (ready, _) = await waiting.TryAsync(viewer, key);
         return ready is null
             ? await national.NoteAsync(viewer, key, ready: null, language)
-            : await OfAsync(viewer, ready, [key], language);
+            : await FindAsync(viewer, ready, [key], language);
     }
 
     /// <summary>The file from the national system that waits for the viewer's answer. Null: there is none.</summary>
@@ -57,23 +57,23 @@ public sealed class ApprovalQueries(
             : null;
 
     /// <param name="work">all tasks of the paper. A list that has gained a case counts as changed</param>
-    internal async Task<PaperApprovalView?> OfAsync(
+    internal async Task<PaperApprovalView?> FindAsync(
         Viewer viewer,
         ReadyDocument ready,
         IReadOnlyList<WorkItemKey> work,
         Language language
     )
     {
-        if (await drafts.OfAsync(viewer, ready) is not { } draft)
+        if (await drafts.FindAsync(viewer, ready) is not { } draft)
             return await national.NoteAsync(viewer, ready.Work, ready, language);
         var items = await signing.ItemsAsync(work.Select(key => key.Case));
         var submitted = items.GetValueOrDefault(ready.Work);
         var request = submitted is null ? null : await signing.FindAsync(submitted.Request);
-        var state = ApprovalStates.Of(draft, submitted);
+        var state = ApprovalStates.Determine(draft, submitted);
         if (state is SigningStates.Waiting or SigningStates.Approved && !work.All(items.ContainsKey))
             state = ApprovalStates.Changed;
         var reason = state == SigningStates.Returned ? request?.Draft.Reason : null;
-        return new(state, ApprovalStates.InWords(state, draft.Signer.Name).In(language), reason);
+        return new(state, ApprovalStates.Describe(state, draft.Signer.Name).In(language), reason);
     }
 
     /// <summary>Returns the requests that wait for the viewer, in cases that the viewer may still see.</summary>

@@ -25,7 +25,7 @@ internal static class ApprovalStates
         "This paper is issued here. Get its number from the national system and enter it in this step."
     );
 
-    public static string Of(PaperDraft draft, SubmittedItem? submitted) =>
+    public static string Determine(PaperDraft draft, SubmittedItem? submitted) =>
         submitted switch
         {
             null => NotSubmitted,
@@ -33,7 +33,7 @@ internal static class ApprovalStates
             _ => submitted.State,
         };
 
-    public static Text InWords(string state, string signer) =>
+    public static Text Describe(string state, string signer) =>
         state switch
         {
             SigningStates.Approved => new($"Đồng chí {signer} đã duyệt.", $"Approved by {signer}."),

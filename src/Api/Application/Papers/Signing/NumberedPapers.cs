@@ -55,7 +55,7 @@ public sealed class NumberedPapers(
         // a file from the national system is the original, and gets no further signature
         var nationalKey = NationalFiles.KeyOf(digests, paper.Issuer, paper.Definition.Code, paper.Number!, paper.Date);
         var isNational = await SignedFileStore.AnyAsync(database, nationalKey);
-        var filesKey = isNational ? nationalKey : digests.Of(paper.Issuer.ToString(), paper.Number!, printed.Html);
+        var filesKey = isNational ? nationalKey : digests.Compute(paper.Issuer.ToString(), paper.Number!, printed.Html);
         var takesSignatures =
             readsAll
             && !isNational
@@ -78,7 +78,7 @@ public sealed class NumberedPapers(
 
     private CasePaper? NumberedIn(FoundCase visibleCase, string paperId, Viewer viewer) =>
         CasePapers
-            .Of(visibleCase.Entries, visibleCase.Definition, views.Context(viewer, Language.Vietnamese))
+            .List(visibleCase.Entries, visibleCase.Definition, views.Context(viewer, Language.Vietnamese))
             .Find(paper => paper.Number is not null && paper.Id == paperId);
 
     private async Task<Text?> WhyNotInForceAsync(CasePaper paper, PaperNotice? partlyVoid)

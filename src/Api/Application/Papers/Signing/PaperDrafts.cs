@@ -35,7 +35,7 @@ public sealed class PaperDrafts(
 )
 {
     /// <summary>Returns the draft that needs approval; null if the viewer may issue the paper without approval.</summary>
-    public async Task<PaperDraft?> OfAsync(Viewer viewer, ReadyDocument ready)
+    public async Task<PaperDraft?> FindAsync(Viewer viewer, ReadyDocument ready)
     {
         var issuer = ready.Paper.Issuer;
         if (!(await signing.IssuersAsync()).Contains(issuer) || await signing.IssuesNationallyAsync(issuer))
@@ -43,25 +43,25 @@ public sealed class PaperDrafts(
 
         var context = views.Context(viewer, Language.Vietnamese);
         var (after, papers) = AsIssued(ready, context);
-        var row = ListedCase.Of(after, papers[0]);
+        var row = ListedCase.From(after, papers[0]);
         var signer = new PaperSigner(papers[0], row.State, context.Organisations).Holder;
         if (signer is null || signer.Person == viewer.Person || !await CanApproveAsync(signer.Person, ready, context))
             return null;
 
         var texts = await PrintAsync(viewer, after, papers, [row]);
-        return new(ready, after, papers, signer, digests.Of([signer.Person.ToString(), .. texts]));
+        return new(ready, after, papers, signer, digests.Compute([signer.Person.ToString(), .. texts]));
     }
 
     /// <param name="drafts">one draft, or the drafts of all cases of a list</param>
     public Task<List<string>> PrintAsync(Viewer viewer, IReadOnlyList<PaperDraft> drafts)
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        var rows = drafts.Select(draft => ListedCase.Of(draft.Case, draft.Papers[0]));
+        var rows = drafts.Select(draft => ListedCase.From(draft.Case, draft.Papers[0]));
         return PrintAsync(
             viewer,
             drafts[0].Case,
             drafts[0].Papers,
-            ListedCases.InOrder(rows, drafts[0].Papers[0].Date, context)
+            ListedCases.Sort(rows, drafts[0].Papers[0].Date, context)
         );
     }
 
@@ -83,9 +83,9 @@ public sealed class PaperDrafts(
     {
         var context = views.Context(viewer, Language.Vietnamese);
         var issued = ofCases.Select(ready => AsIssued(ready, context)).ToList();
-        var rows = issued.Select(row => ListedCase.Of(row.After, row.Papers[0]));
+        var rows = issued.Select(row => ListedCase.From(row.After, row.Papers[0]));
         var (after, papers) = issued[0];
-        return printer.PrintDraftAsync(papers[0], after, viewer, ListedCases.InOrder(rows, papers[0].Date, context));
+        return printer.PrintDraftAsync(papers[0], after, viewer, ListedCases.Sort(rows, papers[0].Date, context));
     }
 
     /// <summary>Returns who accepts a differing file: the signer if they can do so in the system, otherwise the viewer.</summary>
@@ -93,7 +93,7 @@ public sealed class PaperDrafts(
     {
         var context = views.Context(viewer, Language.Vietnamese);
         var (after, papers) = AsIssued(ready, context);
-        var signer = new PaperSigner(papers[0], ListedCase.Of(after, papers[0]).State, context.Organisations).Holder;
+        var signer = new PaperSigner(papers[0], ListedCase.From(after, papers[0]).State, context.Organisations).Holder;
         return signer is not null && await CanApproveAsync(signer.Person, ready, context)
             ? signer.Person
             : viewer.Person;
@@ -139,7 +139,7 @@ public sealed class PaperDrafts(
         var isRestricted = Projection.ClassOf(ready.Step.Id, state.Class, ready.Case.Definition).IsNeedToKnow();
         if (isOwnCase || isRestricted || (await accounts.UserNamesAsync([signer])).Count == 0)
             return false;
-        var scope = ReadScope.Of(signer, context.Organisations, context.Today);
+        var scope = ReadScope.Create(signer, context.Organisations, context.Today);
         return scope.Covers(ready.Case.UnitPath) || (await cases.VisibilityAsync(scope, [state.Id])).Visible.Count > 0;
     }
 
@@ -153,7 +153,7 @@ public sealed class PaperDrafts(
                 }
                 : @event
         );
-        var tried = TriedStep.Of(ready.Case, ready.Command.By, [.. events], isSketch: false, context);
+        var tried = TriedStep.From(ready.Case, ready.Command.By, [.. events], isSketch: false, context);
         return (tried.Case, [.. tried.Papers.Where(paper => paper.Number is not null)]);
     }
 }

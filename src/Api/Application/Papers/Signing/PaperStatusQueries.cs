@@ -33,7 +33,7 @@ public sealed class PaperStatusQueries(
     private static readonly Text InForce = new("Văn bản còn hiệu lực.", "This paper is in force.");
 
     /// <summary>Null: the case has no such numbered paper for the viewer.</summary>
-    public async Task<PaperStatusView?> OfAsync(Viewer viewer, CaseId id, string paperId, Language language)
+    public async Task<PaperStatusView?> FindAsync(Viewer viewer, CaseId id, string paperId, Language language)
     {
         if (await papers.FindAsync(viewer, id, paperId) is not { } found)
             return null;
@@ -48,7 +48,7 @@ public sealed class PaperStatusQueries(
         )
         {
             Corrections = [.. found.Printed.Corrections.Select(correction => correction.Paper)],
-            Notices = [.. found.Printed.Notices.Select(notice => notice.In(language))],
+            Notices = [.. found.Printed.Notices.Select(notice => notice.GetText(language))],
             SignedFiles = signed,
             MayUpload = found.MayUpload,
             MayAccept = found.MayAccept,

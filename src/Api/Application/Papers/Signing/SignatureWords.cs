@@ -93,9 +93,9 @@ internal static class SignatureWords
     private static PaperSignatureView ViewOf(CertificateHolder holder, NumberedPaper paper, Language language)
     {
         var issuer = paper.Printed.Paper.Issuer;
-        if (IsNamed(PaperSummary.Of(paper.Printed.Html).Signer))
+        if (IsNamed(PaperSummary.From(paper.Printed.Html).Signer))
             return View("signer", new("Trùng tên người ký ghi trên văn bản.", "The name matches the paper's signer."));
-        if (IsNamed(issuer) || IsNamed(CommitteeNames.Of(issuer)))
+        if (IsNamed(issuer) || IsNamed(CommitteeNames.GetName(issuer)))
             return View("issuer", new("Trùng tên cơ quan ban hành.", "The name matches the issuing body."));
         return View(
             PaperSignatureView.Other,
@@ -106,7 +106,7 @@ internal static class SignatureWords
             name is not null
             && (
                 SameWords.Are(holder.Name, name)
-                || Ascii.IsValid(holder.Name) && Folded.Of(holder.Name) == Folded.Of(name)
+                || Ascii.IsValid(holder.Name) && Folded.Fold(holder.Name) == Folded.Fold(name)
             );
 
         PaperSignatureView View(string whose, Text words) => new(holder, whose, words.In(language));
@@ -115,5 +115,5 @@ internal static class SignatureWords
     private static string? DayOfRevocation(CertificateHolder? holder) =>
         holder?.RevokedAt is { } time ? Instant.From(time).Day.Print() : null;
 
-    private static Refusal Refuse(string code, string vi, string en) => Refusal.At("file", code, new(vi, en));
+    private static Refusal Refuse(string code, string vi, string en) => Refusal.ForField("file", code, new(vi, en));
 }

@@ -87,7 +87,7 @@ public sealed class SignedFiles(
         var acceptedKey = SignedFileStore.AcceptedKey(key);
         var content = JsonSerializer.SerializeToUtf8Bytes(acceptance, CaseJson.Options);
         var batch = new ManyCommands(
-            [.. remarks.At(found.Case, found.Paper.Step, viewer, remark)],
+            [.. remarks.CreateCommands(found.Case, found.Paper.Step, viewer, remark)],
             [files.Adding(acceptedKey, file, id, report: null, content)]
         );
         return await runner.RunUnlessAnyRefusedAsync(async transaction =>
@@ -112,7 +112,7 @@ public sealed class SignedFiles(
         var names = string.Join(", ", holders.Select(holder => holder.Name));
         var remark = $"Lưu bản ký số của văn bản số {found.Paper.Number}. Chữ ký số của: {names}.";
         var batch = new ManyCommands(
-            [.. remarks.At(found.Case, found.Paper.Step, viewer, remark)],
+            [.. remarks.CreateCommands(found.Case, found.Paper.Step, viewer, remark)],
             [files.Adding(found.FilesKey!, id, found.Case.Id, report, content)]
         );
         return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));

@@ -18,7 +18,7 @@ public sealed class SigningOriginals(NumberedPapers numbered, PaperPdfs pdfs, Si
         )
             return null;
         var content = await files.ContentAsync(key, SignedFileStore.Original)
-            ?? await files.AddOriginalAsync(key, id, pdfs.Of([found.Printed], found.Printed.FileName));
+            ?? await files.AddOriginalAsync(key, id, pdfs.Render([found.Printed], found.Printed.FileName));
         return new(found.Printed.FileName, content);
     }
 }

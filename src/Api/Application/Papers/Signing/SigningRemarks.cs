@@ -9,12 +9,12 @@ namespace Procedures.Api.Application.Papers.Signing;
 public sealed class SigningRemarks(ViewContexts views)
 {
     /// <summary>A restricted step of an ordinary case gets no remark, because everybody who sees the case reads its remarks.</summary>
-    public IEnumerable<(CaseId, Command)> At(CaseState @case, string step, Viewer by, string text)
+    public IEnumerable<(CaseId, Command)> CreateCommands(CaseState @case, string step, Viewer by, string text)
     {
         var isSecretStep = Projection.ClassOf(step, @case.Class, views.Definition(@case)).IsNeedToKnow();
         if (isSecretStep && !@case.Class.IsNeedToKnow())
             return [];
-        var actor = Actors.At(by, @case.Organisation, views.Context(by, Language.Vietnamese));
+        var actor = Actors.FromViewer(by, @case.Organisation, views.Context(by, Language.Vietnamese));
         return [(@case.Id, new AddComment(text) { By = actor })];
     }
 }

@@ -51,7 +51,7 @@ public sealed class SigningRoots
     public IEnumerable<(string File, RevocationList List)> CurrentLists()
     {
         var known = parsedLists;
-        var versions = (listsPath is null ? [] : FilesAt(listsPath)).Select(FileVersion.Of).OfType<FileVersion>();
+        var versions = (listsPath is null ? [] : FilesAt(listsPath)).Select(FileVersion.Read).OfType<FileVersion>();
         var files = versions.ToDictionary(file => file, ListsIn);
         parsedLists = files;
         return files.SelectMany(file => file.Value.Select(list => (file.Key.Path, list)));
@@ -90,7 +90,7 @@ public sealed class SigningRoots
     {
         try
         {
-            if (RevocationList.In(File.ReadAllBytes(file)) is { Count: > 0 } lists)
+            if (RevocationList.Read(File.ReadAllBytes(file)) is { Count: > 0 } lists)
                 return lists;
             log.Log(levelOfFault, "Skipped {File}: it does not contain a revocation list.", file);
         }
@@ -109,7 +109,7 @@ public sealed class SigningRoots
     private sealed record FileVersion(string Path, long Length, DateTime WrittenAt)
     {
         /// <summary>Null: the file is gone.</summary>
-        public static FileVersion? Of(string path)
+        public static FileVersion? Read(string path)
         {
             var link = new FileInfo(path);
             var file = link.LinkTarget is null

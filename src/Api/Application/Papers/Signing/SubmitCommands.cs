@@ -54,7 +54,7 @@ public sealed class SubmitCommands(
         {
             var (ready, refusal) = await waiting.TryAsync(viewer, key);
             firstRefusal ??= refusal;
-            if (ready is not null && await drafts.OfAsync(viewer, ready) is { } draft)
+            if (ready is not null && await drafts.FindAsync(viewer, ready) is { } draft)
                 found.Add(draft);
         }
         return (found.FindAll(draft => draft.Signer.Person == found[0].Signer.Person), firstRefusal);
@@ -67,7 +67,7 @@ public sealed class SubmitCommands(
     )
     {
         var items = await signing.ItemsAsync(document.Keys.Select(key => key.Case));
-        var states = caseDrafts.Select(draft => ApprovalStates.Of(draft, items.GetValueOrDefault(draft.Ready.Work)));
+        var states = caseDrafts.Select(draft => ApprovalStates.Determine(draft, items.GetValueOrDefault(draft.Ready.Work)));
         if (states.All(state => state is SigningStates.Waiting or SigningStates.Approved))
             return [];
 

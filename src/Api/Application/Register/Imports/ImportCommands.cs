@@ -286,7 +286,7 @@ public sealed class ImportCommands(
         var reasons = new Dictionary<LinePlace, string>();
         for (int? after = 0; after is { } last; )
         {
-            (var lines, after) = await ImportLineStore.OfAsync(database, number, RowState.Error, last, 500, cancel);
+            (var lines, after) = await ImportLineStore.ListAsync(database, number, RowState.Error, last, 500, cancel);
             foreach (var line in lines)
                 reasons[line.At] = line.Remarks.Reason?.In(language) ?? "";
         }
@@ -311,7 +311,7 @@ public sealed class ImportCommands(
 
     /// <summary>Runs one transaction under the two-person rule. Also returns whether open work must be re-routed.</summary>
     private Task<Result<bool>> GuardedAsync(Viewer viewer, Func<ITransaction, AccessGuard, Task<Result<bool>>> write) =>
-        rule.GuardAsync(ActingUser.Of(viewer), guard => database.RunAsync(
+        rule.GuardAsync(ActingUser.From(viewer), guard => database.RunAsync(
                 async transaction =>
                 {
                     await guard.BeginAsync(transaction);
@@ -336,7 +336,7 @@ public sealed class ImportCommands(
             .DistinctBy(address => address.Person)
             .Select(address => address with { Former = known[address.Person].FirstOrDefault() });
         var change = RegisterAccess.ChangeOf(title, guard.Directory, written.After, guard, [.. changed]);
-        var ofTree = VoteBaseChange.OfTree(guard.Directory, written.After ?? guard.Directory);
+        var ofTree = VoteBaseChange.ListForTree(guard.Directory, written.After ?? guard.Directory);
         return await guard.CheckAsync(transaction, act, change, new(title, [.. written.Bases, .. ofTree]));
     }
 
@@ -352,7 +352,7 @@ public sealed class ImportCommands(
             ReferenceDataCache.ReadingVersion(read => version = read),
             ImportStore.Reading(number, found => import = found)
         );
-        return (act, import!, (await referenceData.AtAsync(version, transaction.ReadAsync)).Directory);
+        return (act, import!, (await referenceData.GetAsync(version, transaction.ReadAsync)).Directory);
     }
 
     private Task<Call> AuditCallAsync(ITransaction transaction, Viewer by, AuditAct act, Import import, Text detail)

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Register.Imports;
 internal static class ImportHeads
 {
     /// <summary>Converts the reader's summary of a file (sheets, notes and questions) to its stored form.</summary>
-    public static ImportHead Of(ReadHead head) =>
+    public static ImportHead Convert(ReadHead head) =>
         new(
             head.Refusal is { } refusal ? new(refusal.Code, refusal.Sentence) : null,
             head.Sheets,

@@ -136,7 +136,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         var after = int.TryParse(position, NumberStyles.None, CultureInfo.InvariantCulture, out var last) ? last : 0;
         var rowState = RowStates.Find(QueryValues.OneOf("state", state, RowStates.All.Select(RowStates.Id)))
             ?? RowState.New;
-        var (lines, next) = await ImportLineStore.OfAsync(database, number, rowState, after, size);
+        var (lines, next) = await ImportLineStore.ListAsync(database, number, rowState, after, size);
         var context = views.Context(viewer, language);
         var directory = TreeOf(import, context);
         return new(
@@ -174,7 +174,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             return ([], 0);
         var difference = await imports.NewMembersAsync(number);
         foreach (
-            var change in (await ImportLineStore.OfAsync(database, number, RowState.Changed, 0, MaxMoves))
+            var change in (await ImportLineStore.ListAsync(database, number, RowState.Changed, 0, MaxMoves))
                 .Lines.SelectMany(line => line.Remarks.Changes)
                 .Where(change => change.Field == Comparison.Cell)
         )

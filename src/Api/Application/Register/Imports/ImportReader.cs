@@ -118,7 +118,7 @@ public sealed class ImportReader(
         var today = clock.Today;
         if (file.Outline.Refusal is not null)
         {
-            await RefuseAsync(import, ImportHeads.Of(file.Head), cancel);
+            await RefuseAsync(import, ImportHeads.Convert(file.Head), cancel);
             return;
         }
         var asOf = file.Outline.AsOf is { } day && day < today ? day : today;
@@ -142,7 +142,7 @@ public sealed class ImportReader(
         )
             return;
         if (file.Head.Refusal is not null)
-            await RefuseAsync(import, ImportHeads.Of(file.Head), cancel);
+            await RefuseAsync(import, ImportHeads.Convert(file.Head), cancel);
         else
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, memberCounts, memberHead, seen, cancel);
     }

@@ -9,16 +9,16 @@ internal static class ImportWords
 {
     public static Text Written(ListKind kind, int written, ImportCounts counts) =>
         new(
-            $"Ghi {Numbers.Of(written).Vi} {VietnameseNoun(kind)}: mới {Numbers.Of(counts.New).Vi}, "
-                + $"thay đổi {Numbers.Of(counts.Changed).Vi}",
-            $"Imported {Plural.Of(written, EnglishNoun(kind))}: {Numbers.Of(counts.New).En} new, "
-                + $"{Numbers.Of(counts.Changed).En} changed"
+            $"Ghi {Numbers.Format(written).Vi} {VietnameseNoun(kind)}: mới {Numbers.Format(counts.New).Vi}, "
+                + $"thay đổi {Numbers.Format(counts.Changed).Vi}",
+            $"Imported {Plural.Format(written, EnglishNoun(kind))}: {Numbers.Format(counts.New).En} new, "
+                + $"{Numbers.Format(counts.Changed).En} changed"
         );
 
     public static Text Undone(ListKind kind, ImportOutcome outcome) =>
         new(
-            $"Hoàn tác {Numbers.Of(outcome.TakenBack).Vi} {VietnameseNoun(kind)}, giữ lại {Numbers.Of(outcome.KeptCount).Vi}",
-            $"Undid changes to {Plural.Of(outcome.TakenBack, EnglishNoun(kind))}, kept {Numbers.Of(outcome.KeptCount).En}"
+            $"Hoàn tác {Numbers.Format(outcome.TakenBack).Vi} {VietnameseNoun(kind)}, giữ lại {Numbers.Format(outcome.KeptCount).Vi}",
+            $"Undid changes to {Plural.Format(outcome.TakenBack, EnglishNoun(kind))}, kept {Numbers.Format(outcome.KeptCount).En}"
         );
 
     public static Text Field(string field, ListKind kind) =>

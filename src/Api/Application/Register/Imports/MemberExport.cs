@@ -125,7 +125,7 @@ public sealed class MemberExport(
         await foreach (var member in Paged.AllAsync(ReadPageAsync, cancel))
         {
             if (!cells.TryGetValue(member.Record.Cell, out var cell))
-                cells.Add(member.Record.Cell, cell = ListedCell.Of(member.Record.Cell, directory, today));
+                cells.Add(member.Record.Cell, cell = ListedCell.From(member.Record.Cell, directory, today));
             Fill(row, member, cell, withCards, directory, today);
             for (var at = 0; at < details.Length; at++)
                 row[row.Length - details.Length + at] = member.Record.Details[details[at]];
@@ -138,7 +138,7 @@ public sealed class MemberExport(
             var first = cursor is null ? 0 : int.Parse(cursor, CultureInfo.InvariantCulture);
             var end = Math.Min(first + ListedMemberStore.MaxAtOnce, people.Length);
             return new(
-                await listed.OfAsync(people[first..end], today, cancel),
+                await listed.ListAsync(people[first..end], today, cancel),
                 end < people.Length ? end.ToString(CultureInfo.InvariantCulture) : null
             );
         }
@@ -232,7 +232,7 @@ public sealed class MemberExport(
 
     private sealed record ListedCell(string? Code, string? Name, OrganisationId? Above)
     {
-        public static ListedCell Of(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
+        public static ListedCell From(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
             directory.Find(id) is { } cell
                 ? new(cell.Code, directory.NameOf(id), directory.ParentAt(id, today))
                 : new(null, null, null);

@@ -119,7 +119,7 @@ internal sealed class MemberLineMatcher(
             line.CardNumber,
             line.MemberNumber,
             line.Email,
-            DetailValues.Of(line.Details)
+            DetailValues.From(line.Details)
         );
         // A duplicate row is not looked up again.
         var found = line.Skipped is SkipReasons.Twice or SkipReasons.Example
@@ -260,7 +260,7 @@ internal sealed class MemberLineMatcher(
                     $"Có {listed.Cells.Length} chi bộ tên “{line.Cell}”. Đồng chí này thuộc chi bộ nào?",
                     $"{listed.Cells.Length} cells are called “{line.Cell}”. Which one does this person belong to?"
                 ),
-                [.. listed.Cells.Select(option => RowChoice.Of(option, NameWithParent(option)))]
+                [.. listed.Cells.Select(option => RowChoice.From(option, NameWithParent(option)))]
             );
         if (!IsWithin(cell))
             return WithState(line, staged, RowState.Error, CellOutOfReach);
@@ -321,7 +321,7 @@ internal sealed class MemberLineMatcher(
 
     private StagedLine Compare(IdentifiedLine line, StagedLine staged, FoundInRegister known, string? chosen)
     {
-        var compared = Comparison.Of(
+        var compared = Comparison.Compare(
             line.Listed,
             line.Personal != 0,
             known.Known,
@@ -398,7 +398,7 @@ internal sealed class MemberLineMatcher(
     }
 
     private RowChoice Candidate(PersonId person, FoundInRegister found) =>
-        RowChoice.Of(
+        RowChoice.From(
             person,
             new(
                 $"Là đồng chí ở {NameWithParent(found.Known.Record.Cell).Vi.LowerFirst()}",

@@ -64,7 +64,7 @@ internal sealed class MemberPreview(
         if (duplicates.Count > 0)
             foreach (var (state, count) in await ImportLineStore.CountMatchedAsync(database, import.Number, cancel))
                 counts[state] = count;
-        var head = ImportHeads.Of(file.Head) with
+        var head = ImportHeads.Convert(file.Head) with
         {
             Notes = similar.Count == 0 ? file.Head.Notes : [SimilarPeople(), .. file.Head.Notes],
             Posts = [.. postQuestions],

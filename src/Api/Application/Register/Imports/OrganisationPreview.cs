@@ -27,7 +27,7 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
         var directory = referenceData.Directory;
         OrganisationLine[] lines = [.. file.Organisations()];
         OrganisationLine[] used = [.. lines.Where(line => line.Skipped is null && line.Faults.IsEmpty)];
-        var matched = new OrganisationMatching([.. used.Select(Of)], directory, asOf, clock.Now)
+        var matched = new OrganisationMatching([.. used.Select(ToListed)], directory, asOf, clock.Now)
             .All()
             .Zip(used)
             .ToDictionary(pair => pair.Second.At, pair => pair.First);
@@ -39,10 +39,10 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
         var counts = staged.CountBy(line => line.State.Id()).ToDictionary();
         foreach (var block in staged.Chunk(BatchSize))
             await ImportLineStore.AddAsync(database, import.Number, block, cancel);
-        return (ImportCounts.From(counts), ImportHeads.Of(file.Head));
+        return (ImportCounts.From(counts), ImportHeads.Convert(file.Head));
     }
 
-    private static ListedOrganisation Of(OrganisationLine line) =>
+    private static ListedOrganisation ToListed(OrganisationLine line) =>
         new(
             line.Code,
             line.Provisional,
@@ -93,7 +93,7 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
         {
             State = matched.State,
             Organisation = matched.Organisation?.Id,
-            Line = ImportJson.Write(Of(line)),
+            Line = ImportJson.Write(ToListed(line)),
             RemarksJson =
                 matched.Changes.IsEmpty && matched.Reason is null
                     ? null

@@ -67,7 +67,7 @@ internal sealed class RecordReport(RecordScope scope, string id, RecordRule kind
             null => number,
             0 => "–",
             { } whole =>
-                $"{number}/{scope.Language.Number(whole)} ({Percent.InFull(count.Number, whole, scope.Language)})",
+                $"{number}/{scope.Language.Number(whole)} ({Percent.FormatInFull(count.Number, whole, scope.Language)})",
         };
         return new(Say(name), count.Number, count.Whole, words);
     }

@@ -38,7 +38,7 @@ internal static class SeatAccess
     public static Text TitleOf(SeatPlan plan)
     {
         var people = plan.Added.Concat(plan.Removed).DistinctBy(seat => seat.Person).Count();
-        var members = Plural.Of(people, "committee member");
+        var members = Plural.Format(people, "committee member");
         if (!plan.Removed.Any())
             return new($"Ghi {people} đồng chí vào danh sách ủy viên", $"Add {members}");
         return plan.Added.Any()

@@ -25,7 +25,7 @@ public sealed class SeatCommands(
     {
         if (FaultOf(change) is { } fault)
             return fault;
-        var refusal = await rule.GuardAsync(ActingUser.Of(by), guard =>
+        var refusal = await rule.GuardAsync(ActingUser.From(by), guard =>
             users.RunAsync(changes => SaveAsync(by, change, idempotency, guard, changes), guard.BeginAsync)
         );
         if (refusal is not null)
@@ -43,8 +43,8 @@ public sealed class SeatCommands(
         if (count > MaxSeats)
             return new(
                 "too-many",
-                $"Mỗi lần ghi được tối đa {Numbers.Of(MaxSeats).Vi} ủy viên. Đề nghị làm theo từng đảng bộ.",
-                $"You can save up to {Plural.Of(MaxSeats, "seat")} at a time. Save each committee separately."
+                $"Mỗi lần ghi được tối đa {Numbers.Format(MaxSeats).Vi} ủy viên. Đề nghị làm theo từng đảng bộ.",
+                $"You can save up to {Plural.Format(MaxSeats, "seat")} at a time. Save each committee separately."
             );
         if (change.Reason?.Length > MaxReasonLength)
             return Refusal.Invalid(
@@ -78,7 +78,7 @@ public sealed class SeatCommands(
         if (plan.Apply(change) is { } refusal)
             return refusal;
         BodyMember[] written = [.. plan.Removed.Select(seat => seat.EndedBefore(seat.From)), .. plan.Added];
-        var impact = new VoteImpact(SeatAccess.TitleOf(plan), VoteBaseChange.OfSeats(written, directory));
+        var impact = new VoteImpact(SeatAccess.TitleOf(plan), VoteBaseChange.ListForSeats(written, directory));
         var request = SeatAccess.ChangeOf(plan, change.Reason, guard);
         if (guard.Check(new GuardedSeats(change), request) is { } guardRefusal)
             return guardRefusal;

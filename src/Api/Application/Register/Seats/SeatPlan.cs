@@ -110,7 +110,7 @@ internal sealed class SeatPlan(
     private void JoinFullCommittee(BodyMember standingSeat)
     {
         var wanted = standingSeat with { Body = Bodies.FullCommittee };
-        var held = HoldingOf(SeatEntry.Of(wanted)).After;
+        var held = HoldingOf(SeatEntry.FromSeat(wanted)).After;
         BodyMember[] joined = [wanted, .. held.Where(wanted.Overlaps)];
         held.RemoveAll(wanted.Overlaps);
         held.Add(wanted with { From = joined.Min(seat => seat.From), To = joined.MaxBy(SeatRules.LastDay)!.To });
@@ -118,7 +118,7 @@ internal sealed class SeatPlan(
 
     private void ShortenStandingSeats(BodyMember formerSeat)
     {
-        var entry = SeatEntry.Of(formerSeat);
+        var entry = SeatEntry.FromSeat(formerSeat);
         var standingSeats = HoldingOf(entry with { Body = Bodies.StandingCommittee }).After;
         foreach (var standingSeat in standingSeats.FindAll(formerSeat.Overlaps))
         {
@@ -137,7 +137,7 @@ internal sealed class SeatPlan(
         }
     }
 
-    private bool WasHeld(BodyMember seat) => HoldingOf(SeatEntry.Of(seat)).Before.Any(held => held.Includes(seat));
+    private bool WasHeld(BodyMember seat) => HoldingOf(SeatEntry.FromSeat(seat)).Before.Any(held => held.Includes(seat));
 
     private Holding HoldingOf(SeatEntry entry)
     {

@@ -14,9 +14,9 @@ public sealed record SeatView(int Organisation, string Body, int Person, string 
     public static IEnumerable<(PersonId Person, string Name)> PeopleIn(IEnumerable<SeatView> seats) =>
         seats.Select(seat => (new PersonId(seat.Person), seat.Name));
 
-    public string NameAmong(DistinctNames names) => names.Of(new(Person), Name);
+    public string NameAmong(DistinctNames names) => names.GetName(new(Person), Name);
 
-    internal static SeatView Of(BodyMember seat) =>
+    internal static SeatView FromSeat(BodyMember seat) =>
         new(seat.Organisation.Value, seat.Body, seat.Person.Value, seat.Name, seat.From, seat.To);
 }
 
@@ -42,15 +42,15 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
         SeatRules.MayEdit(viewer, organisation, Directory);
 
     /// <summary>Null if the viewer may not change the organisation's seats.</summary>
-    public OrganisationSeatsView? Of(Viewer viewer, OrganisationId organisation, Language language)
+    public OrganisationSeatsView? Find(Viewer viewer, OrganisationId organisation, Language language)
     {
         if (!MayEdit(viewer, organisation))
             return null;
         var seats = Directory
             .SeatsAt(organisation)
             .Where(seat => !seat.IsRemoved())
-            .OrderBy(seat => NameOrder.Of(seat.Name), StringComparer.Ordinal)
-            .ToLookup(seat => seat.Body, SeatView.Of);
+            .OrderBy(seat => NameOrder.GetKey(seat.Name), StringComparer.Ordinal)
+            .ToLookup(seat => seat.Body, SeatView.FromSeat);
         var bodies = SeatRules
             .BodiesOf(organisation, Directory, viewer.Today)
             .Union(Directory.Bodies.Kinds.Where(body => seats.Contains(body.Id)));

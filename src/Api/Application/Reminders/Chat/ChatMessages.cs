@@ -41,10 +41,10 @@ public sealed class ChatMessages(
             return null;
 
         var openSteps = await sources.OpenStepsAsync(found.State.Organisation);
-        var agenda = PublicAgenda.Of(called, found.State, openSteps, referenceData.Current.Definitions, language);
+        var agenda = PublicAgenda.Build(called, found.State, openSteps, referenceData.Current.Definitions, language);
         var organisation = views.Context(viewer, language).OrganisationName(found.State.Organisation);
         var name = found.Definition.Name.In(language).LowerFirst();
-        var day = called.On.InWords(language);
+        var day = called.On.Describe(language);
         var when = called.Time is { } time ? $"{time}, {day}" : day;
         var message = Write(
             ChatMessageKind.Invitation,
@@ -152,7 +152,7 @@ public sealed class ChatMessages(
         var awaited = round.Members.Where(member => !member.HasAnswered).ToArray();
         if (awaited.Length == 0)
             return null;
-        var day = round.Until.InWords(language);
+        var day = round.Until.Describe(language);
         return Write(
             ChatMessageKind.AwaitedMembers,
             language,

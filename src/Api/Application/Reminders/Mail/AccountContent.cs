@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// <summary>The email that lets an owner notice when somebody else has changed the ways into their account.</summary>
 internal static class AccountContent
 {
-    public static MailContent Of(AccountMail mail, string to, MailLinks addresses, Language language) =>
+    public static MailContent Compose(AccountMail mail, string to, MailLinks addresses, Language language) =>
         new()
         {
             Language = language,
@@ -14,7 +14,7 @@ internal static class AccountContent
             Lead = mail.News.In(language),
             Button = new(
                 language.Say("Xem nơi đang đăng nhập", "See where you are signed in"),
-                addresses.Of("/account?open=sessions")
+                addresses.GetUrl("/account?open=sessions")
             ),
             Footer = language.Say(
                 "Nếu đồng chí không biết việc này, đề nghị báo ngay người quản trị để được cấp mật khẩu một lần.",

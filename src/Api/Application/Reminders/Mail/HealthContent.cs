@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// <summary>The email that tells administrators which checks have turned bad.</summary>
 internal static class HealthContent
 {
-    public static MailContent Of(HealthMail mail, string to, MailLinks addresses, Language language)
+    public static MailContent Compose(HealthMail mail, string to, MailLinks addresses, Language language)
     {
         var more = mail.Lines.Length > 1 ? $" (+{mail.Lines.Length - 1})" : "";
         return new()

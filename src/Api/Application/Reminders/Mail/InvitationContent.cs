@@ -10,10 +10,10 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class InvitationContent
 {
-    public static MailContent Of(InvitationMail invitation, MailContext context, IReadOnlyList<OpenStep> openSteps)
+    public static MailContent Compose(InvitationMail invitation, MailContext context, IReadOnlyList<OpenStep> openSteps)
     {
         var meeting = invitation.Called;
-        var day = meeting.On.InWords(context.Language);
+        var day = meeting.On.Describe(context.Language);
         var title = context.IsRestricted ? context.Say("Họp", "Meeting") : context.ProcedureName;
         var words = context.Words(MailKinds.Invitation);
         var agenda = AgendaOf(meeting, context, openSteps);
@@ -45,7 +45,7 @@ internal static class InvitationContent
     private static string[] AgendaOf(MeetingCalled called, MailContext context, IReadOnlyList<OpenStep> openSteps) =>
         context.IsRestricted || called.News == MeetingNews.CalledOff
             ? []
-            : PublicAgenda.Of(called, context.Case, openSteps, context.ReferenceData.Definitions, context.Language);
+            : PublicAgenda.Build(called, context.Case, openSteps, context.ReferenceData.Definitions, context.Language);
 
     private static bool IsOfCell(MeetingCalled called, MailContext context) =>
         context.Definition?.Nodes.GetValueOrDefault(called.Step) is not Meeting meeting

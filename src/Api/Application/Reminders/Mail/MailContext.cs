@@ -58,12 +58,12 @@ internal sealed record MailContext(
             && found.Assignees.Any(assignee => assignee.Person == Person);
     }
 
-    public string CaseName => CaseNameTranslation.InEmail(Language, Case, ReferenceData);
+    public string CaseName => CaseNameTranslation.TranslateForEmail(Language, Case, ReferenceData);
 
     public MailButton Button(int? item) =>
         item is { } id
-            ? new(Say("Mở việc này", "Open this task"), Addresses.OfWorkItem(Case.Id, id))
-            : new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(Case.Id));
+            ? new(Say("Mở việc này", "Open this task"), Addresses.ToWorkItem(Case.Id, id))
+            : new(Say("Mở hồ sơ", "Open the case"), Addresses.ToCase(Case.Id));
 
     /// <summary>Names the people who have the work, each with the post through which they have it.</summary>
     public string? AssigneeNamesFor(int? deadline)

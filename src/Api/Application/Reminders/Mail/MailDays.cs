@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Reminders.Mail;
 internal static class MailDays
 {
     /// <summary>"thứ Sáu 03/04/2026", "Friday 3 April 2026".</summary>
-    public static string InWords(this DateOnly day, Language language) =>
+    public static string Describe(this DateOnly day, Language language) =>
         language switch
         {
             Language.Vietnamese => $"{DisplayFormat.Weekdays[(int)day.DayOfWeek]} {day.Print()}",

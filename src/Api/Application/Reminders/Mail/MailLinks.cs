@@ -21,7 +21,7 @@ public sealed class MailLinks
     /// <param name="listening">for a demo, which needs no Public:Url: returns an address on which the host listens, once it has started</param>
     public MailLinks(IConfiguration configuration, Func<string?>? listening = null)
     {
-        var site = PublicAddress.Of(configuration)?.AbsoluteUri;
+        var site = PublicAddress.Read(configuration)?.AbsoluteUri;
         HasAddress = site is not null || listening is not null;
         findRoot = () => (site ?? WithLocalhost(listening?.Invoke()))?.TrimEnd('/');
         fallback = listening is null
@@ -55,26 +55,26 @@ public sealed class MailLinks
 
     public string SignIn => $"{Root}/sign-in";
 
-    public string OfCase(CaseId @case) => $"{Root}/cases/{@case}";
+    public string ToCase(CaseId @case) => $"{Root}/cases/{@case}";
 
-    public string OfPaper(CaseId @case, string paper) => $"{Root}{MailLinks.PaperCodePath}/{@case}/{paper}";
+    public string ToPaper(CaseId @case, string paper) => $"{Root}{MailLinks.PaperCodePath}/{@case}/{paper}";
 
-    public string OfWorkItem(CaseId @case, int item) => $"{Root}/work-items/{@case}-{item}";
+    public string ToWorkItem(CaseId @case, int item) => $"{Root}/work-items/{@case}-{item}";
 
-    public string OfSheet(string key) => $"{Root}/work/sheets/{key}";
+    public string ToSheet(string key) => $"{Root}/work/sheets/{key}";
 
     public string OfNotices => $"{Root}/work?box=done#notices";
 
     public string OfWork => $"{Root}/work";
 
-    public string OfRequest(int number) => $"{Root}/approvals/{number}";
+    public string ToRequest(int number) => $"{Root}/approvals/{number}";
 
     /// <param name="page">"/work"</param>
-    public string Of(string page) => Root + page;
+    public string GetUrl(string page) => Root + page;
 
-    public string OfBoard(CaseId campaign) => $"{Root}/campaigns/{campaign}";
+    public string ToBoard(CaseId campaign) => $"{Root}/campaigns/{campaign}";
 
-    public string OfCampaign(CaseId campaign, OrganisationId unit, bool isLate) =>
+    public string ToCampaign(CaseId campaign, OrganisationId unit, bool isLate) =>
         $"{Root}/campaigns/{campaign}/cases?unit={unit}&show={(isLate ? "late" : "open")}";
 
     public string OfHealth => $"{Root}/administration/begin";

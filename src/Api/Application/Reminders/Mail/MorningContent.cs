@@ -16,10 +16,10 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var reminders = mail.Notices.Where(notice => notice.Passing).ToArray();
         var notices = mail.Notices.Where(notice => !notice.Passing).ToArray();
         var parked = mail.Parked.Where(items.Cases.ContainsKey).ToArray();
-        var ofTasks = Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.OfTask));
-        var ofReminders = Section("reminders", reminders.Length, items.OfNotices(reminders, MainReminder));
+        var ofTasks = Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.DescribeTask));
+        var ofReminders = Section("reminders", reminders.Length, items.DescribeNotices(reminders, MainReminder));
         var warnings = mail.Warnings.Where(warning => items.Cases.ContainsKey(warning.Case)).ToArray();
-        var ofWarnings = Section("at-risk", warnings.Length, warnings.Select(items.OfWarning));
+        var ofWarnings = Section("at-risk", warnings.Length, warnings.Select(items.DescribeWarning));
         // what the subject names comes first
         MailSection[] first =
             MainReminder is not null ? [ofReminders, ofTasks, ofWarnings]
@@ -30,8 +30,8 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
             .. first,
             Section("late", mail.LateInAll ?? mail.Units.Sum(unit => unit.Late), lateUnits),
             LostSection(),
-            Section("notices", notices.Length, items.OfNotices(notices)),
-            Section("trouble", parked.Length, parked.Select(items.OfParked)),
+            Section("notices", notices.Length, items.DescribeNotices(notices)),
+            Section("trouble", parked.Length, parked.Select(items.DescribeParked)),
         ];
         return [.. sections.Where(section => !section.Items.IsEmpty)];
     }
@@ -42,7 +42,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var sections = Sections();
         if (sections.IsEmpty)
             return null;
-        var greeting = words.Say("greeting", ("day", mail.Day.InWords(items.Language)));
+        var greeting = words.Say("greeting", ("day", mail.Day.Describe(items.Language)));
         var hasMore = mail.Tasks.Length > 0 && mail.MoreTasks > 0;
         return new MailContent
         {
@@ -89,7 +89,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var count = mail.Lost is { OfFormerPost: false } ? $" ({mail.Lost.Count})" : "";
         return new(
             items.Language.Say("Việc đã chuyển cho người khác", "Tasks that have gone to others") + count,
-            mail.Lost is null ? [] : [.. items.OfLost(mail.Lost)]
+            mail.Lost is null ? [] : [.. items.DescribeLost(mail.Lost)]
         );
     }
 

@@ -26,9 +26,9 @@ internal sealed record MorningItems(
     /// <summary>For a preview: the unpublished workflow of its case.</summary>
     public Definition? Draft { get; init; }
 
-    public string NameOf(CaseSummary summary) => CaseNameTranslation.InEmail(Language, summary, ReferenceData);
+    public string NameOf(CaseSummary summary) => CaseNameTranslation.TranslateForEmail(Language, summary, ReferenceData);
 
-    public MailItem OfTask(MorningTask task)
+    public MailItem DescribeTask(MorningTask task)
     {
         var summary = Cases[task.Case];
         var definition = Draft ?? ReferenceData.Definitions.Find(summary.DefinitionVersion);
@@ -48,7 +48,7 @@ internal sealed record MorningItems(
             Text: Joined("\n", details),
             Button: new(
                 Say("Mở việc", "Open"),
-                task.Sheet is { } rows ? Addresses.OfSheet(rows.Key) : Addresses.OfWorkItem(task.Case, task.Item)
+                task.Sheet is { } rows ? Addresses.ToSheet(rows.Key) : Addresses.ToWorkItem(task.Case, task.Item)
             ),
             State: Joined(" · ", NewsOf(task), left),
             Pressing: task.Due <= Day
@@ -62,7 +62,7 @@ internal sealed record MorningItems(
     }
 
     /// <summary>For a leader: the case, why its limit is at risk, and who has the work.</summary>
-    public MailItem OfWarning(MorningWarning warning)
+    public MailItem DescribeWarning(MorningWarning warning)
     {
         var summary = Cases[warning.Case];
         var definition = ReferenceData.Definitions.Find(summary.DefinitionVersion);
@@ -78,7 +78,7 @@ internal sealed record MorningItems(
         return new(
             Lead: $"{NameOf(summary)} ({summary.Number})",
             Text: Joined("\n", details),
-            Button: new(Say("Xem và đôn đốc", "View and follow up"), Addresses.OfCase(warning.Case)),
+            Button: new(Say("Xem và đôn đốc", "View and follow up"), Addresses.ToCase(warning.Case)),
             State: DaysLeftText(limit, ReferenceData.CalendarOf(summary.Organisation, Day)),
             Pressing: limit.Due <= Day
         );
@@ -90,21 +90,21 @@ internal sealed record MorningItems(
     }
 
     /// <param name="inSubject">the notice that the subject names, which always keeps its own line and button</param>
-    public IEnumerable<MailItem> OfNotices(IEnumerable<MorningNotice> notices, MorningNotice? inSubject = null) =>
+    public IEnumerable<MailItem> DescribeNotices(IEnumerable<MorningNotice> notices, MorningNotice? inSubject = null) =>
         notices
             .GroupBy(notice => (notice.Kind, Notes: NotesOf(notice)))
-            .SelectMany(similar => OfSimilar([.. similar], inSubject));
+            .SelectMany(similar => DescribeSimilar([.. similar], inSubject));
 
-    private IEnumerable<MailItem> OfSimilar(MorningNotice[] similar, MorningNotice? inSubject)
+    private IEnumerable<MailItem> DescribeSimilar(MorningNotice[] similar, MorningNotice? inSubject)
     {
         if (similar.Length <= MaxOfAKind)
-            return similar.Select(OfNotice);
+            return similar.Select(DescribeNotice);
         var named = similar.Where(notice => ReferenceEquals(notice, inSubject));
         var others = similar.Where(notice => !ReferenceEquals(notice, inSubject));
-        return [.. named.Select(OfNotice), OfMany([.. others])];
+        return [.. named.Select(DescribeNotice), DescribeMany([.. others])];
     }
 
-    private MailItem OfNotice(MorningNotice notice) =>
+    private MailItem DescribeNotice(MorningNotice notice) =>
         new(
             Lead: notice.Title.In(Language).CollapseWhitespace(),
             Text: Joined("\n", NotesOf(notice), notice.Words.In(Language).Trim().ReplaceLineEndings("\n")),
@@ -115,13 +115,13 @@ internal sealed record MorningItems(
                 : null
         );
 
-    public IEnumerable<MailItem> OfLost(LostTasks lost)
+    public IEnumerable<MailItem> DescribeLost(LostTasks lost)
     {
         foreach (var task in lost.Named.Where(task => Cases.ContainsKey(task.Case)))
             yield return new(
                 NameOf(task, ReferenceData.Definitions.Find(Cases[task.Case].DefinitionVersion)),
                 CaseAndUnit(Cases[task.Case]),
-                new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(task.Case))
+                new(Say("Mở hồ sơ", "Open the case"), Addresses.ToCase(task.Case))
             );
         if (lost.OfFormerPost)
             yield return new(
@@ -131,10 +131,10 @@ internal sealed record MorningItems(
             );
     }
 
-    public MailItem OfParked(CaseId id) =>
-        new(Cases[id].Number, OrganisationOf(Cases[id]), new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(id)));
+    public MailItem DescribeParked(CaseId id) =>
+        new(Cases[id].Number, OrganisationOf(Cases[id]), new(Say("Mở hồ sơ", "Open the case"), Addresses.ToCase(id)));
 
-    private MailItem OfMany(MorningNotice[] similar)
+    private MailItem DescribeMany(MorningNotice[] similar)
     {
         var names = similar
             .Select(notice => notice.Case)
@@ -154,9 +154,9 @@ internal sealed record MorningItems(
     private MailButton ButtonOf(MorningNotice notice) =>
         notice switch
         {
-            { Item: { } item } => new(Say("Mở việc", "Open"), Addresses.OfWorkItem(notice.Case, item)),
+            { Item: { } item } => new(Say("Mở việc", "Open"), Addresses.ToWorkItem(notice.Case, item)),
             { IsToMember: true } => new(Say("Xem", "View"), Addresses.OfNotices),
-            _ => new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(notice.Case)),
+            _ => new(Say("Mở hồ sơ", "Open the case"), Addresses.ToCase(notice.Case)),
         };
 
     private string NotesOf(MorningNotice notice) => string.Join('\n', notice.Notes.Select(NoteLine));

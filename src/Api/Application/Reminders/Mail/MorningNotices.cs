@@ -50,14 +50,14 @@ internal static class MorningNotices
             .OrderByDescending(entry => entry.IsImportant)
             .ThenBy(entry => entry.Reminder!.Due)
             .GroupBy(entry => (entry.Case.Id, entry.Reminder!.Deadline))
-            .Select(ofDeadline => OfReminder(ofDeadline.Last()) with { Notes = NotesOf(ofDeadline) });
-        return reminders.Concat(news.Where(entry => entry.Reminder is null).Select(OfNotice));
+            .Select(ofDeadline => FromReminder(ofDeadline.Last()) with { Notes = NotesOf(ofDeadline) });
+        return reminders.Concat(news.Where(entry => entry.Reminder is null).Select(FromNotice));
     }
 
     private static Text[] NotesOf(IEnumerable<CaseNews> reminders) =>
         [.. reminders.Select(entry => entry.Reminder?.Note).OfType<Text>().Distinct()];
 
-    private static MorningNotice OfNotice(CaseNews news)
+    private static MorningNotice FromNotice(CaseNews news)
     {
         var notice = (NoticeMail)news.Model;
         var step = InBothLanguages(news, context => context.NameOf(notice.Step));
@@ -69,14 +69,14 @@ internal static class MorningNotices
     }
 
     /// <summary>Counts the days anew, because the reminder may have waited.</summary>
-    private static MorningNotice OfReminder(CaseNews news)
+    private static MorningNotice FromReminder(CaseNews news)
     {
         var today = news.Context.AsOf;
         var work = news.Work.Where(item => !IsRestricted(item, news)).ToArray();
         // the step's own day must not hide an earlier limit
         var limit =
             news.Limit!.Kind == LimitKind.Step && work is [var only]
-                ? WorkLimits.Of(only, news.Case, news.Context.Definition!).Binding!
+                ? WorkLimits.Compute(only, news.Case, news.Context.Definition!).Binding!
                 : news.Limit;
         var daysLeft = limit.DaysLeft(today, news.Context.ReferenceData.CalendarOf(news.Case.Organisation, today));
         var reminder = news.Reminder! with { Due = limit.Due, DaysLeft = daysLeft };
@@ -85,7 +85,7 @@ internal static class MorningNotices
         );
         return new(
             news.Case.Id,
-            Title: InBothLanguages(news, context => ReminderContent.Of(reminder, context).Subject),
+            Title: InBothLanguages(news, context => ReminderContent.Compose(reminder, context).Subject),
             Words: InBothLanguages(news, context => string.Join('\n', Details(context))),
             Passing: true,
             Kind: InBothLanguages(news, context => $"{context.NameOf(reminder.Of)} ({Deadline(context)})")
@@ -94,7 +94,7 @@ internal static class MorningNotices
             At = news.At,
             Lead = news.IsOfWatchedDay
                 ? null
-                : InBothLanguages(news, context => ReminderContent.Of(reminder, context).Lead),
+                : InBothLanguages(news, context => ReminderContent.Compose(reminder, context).Lead),
             Item = own?.Id,
             IsToMember = IsToMember(news),
         };
@@ -111,7 +111,7 @@ internal static class MorningNotices
             if (!news.IsOfWatchedDay)
                 yield return Deadline(context);
             else if (calendarDays > 0)
-                yield return context.Say($"{calendarDays} ngày nữa", $"{Plural.Of(calendarDays, "day")} to go");
+                yield return context.Say($"{calendarDays} ngày nữa", $"{Plural.Format(calendarDays, "day")} to go");
             foreach (var item in work)
                 yield return $"{context.Say("Đang chờ", "Waiting for")} {context.AssigneeNames(item)}: {context.NameOf(item.Step)}";
         }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Reminders.Mail;
 internal static class MorningPreview
 {
     /// <param name="context">the case while the reminder's deadline runs</param>
-    public static MailContent Of(Reminded reminded, Recipient to, MailContext context)
+    public static MailContent Compose(Reminded reminded, Recipient to, MailContext context)
     {
         var @case = context.Case;
         var news = new CaseNews(Id: 0, Instant.StartOf(context.AsOf), ReminderMail.From(reminded, to), context);
@@ -18,10 +18,10 @@ internal static class MorningPreview
         if (news.IsRestricted)
         {
             var counts = new RestrictedMail(context.AsOf, tasks.Length) { Notices = tasks.Length == 0 ? 1 : 0 };
-            return RestrictedContent.Of(counts, context.Addresses, context.Language);
+            return RestrictedContent.Compose(counts, context.Addresses, context.Language);
         }
         if (news.Limit is null)
-            return ReminderContent.Of(news.Reminder!, context);
+            return ReminderContent.Compose(news.Reminder!, context);
 
         var mail = new MorningMail(
             context.AsOf,
@@ -48,7 +48,7 @@ internal static class MorningPreview
 
         OwnWork TaskOf(WorkItem item)
         {
-            var limits = WorkLimits.Of(item, @case, context.Definition!);
+            var limits = WorkLimits.Compute(item, @case, context.Definition!);
             return new(
                 @case.Id,
                 item.Id,

@@ -8,10 +8,10 @@ internal static class NoticeContent
 {
     private static readonly char[] LineEnds = ['\r', '\n'];
 
-    public static MailContent Of(NoticeMail notice, MailContext context) =>
-        Of(notice, context, context.Words(MailKinds.Notice));
+    public static MailContent Compose(NoticeMail notice, MailContext context) =>
+        Compose(notice, context, context.Words(MailKinds.Notice));
 
-    private static MailContent Of(NoticeMail notice, MailContext context, MailWords words) =>
+    private static MailContent Compose(NoticeMail notice, MailContext context, MailWords words) =>
         context.IsRestricted
             ? ForRestrictedStep(context, words)
             : new()

@@ -8,7 +8,7 @@ internal static class PasswordContent
     /// <summary>What the outbox's page shows in place of the password.</summary>
     public const string Hidden = "••••";
 
-    public static MailContent Of(PasswordMail mail, string to, string password, MailLinks addresses) =>
+    public static MailContent Compose(PasswordMail mail, string to, string password, MailLinks addresses) =>
         new()
         {
             Language = Language.Vietnamese,

@@ -26,7 +26,7 @@ internal static class PublicAgenda
     private static readonly Text ItemsOfSitting = new("Xem xét các hồ sơ trình hội nghị", "Cases before the sitting");
 
     /// <param name="openSteps">the open work in the meeting's organisation</param>
-    public static string[] Of(
+    public static string[] Build(
         MeetingCalled called,
         CaseState @case,
         IEnumerable<OpenStep> openSteps,

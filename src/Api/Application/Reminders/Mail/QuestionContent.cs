@@ -5,10 +5,10 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// <summary>The email about a question or its answer. It holds none of their words, because an administrator may read the outbox.</summary>
 internal static class QuestionContent
 {
-    public static MailContent Of(QuestionMail mail, MailContext context)
+    public static MailContent Compose(QuestionMail mail, MailContext context)
     {
         if (context.IsRestricted)
-            return RestrictedContent.Of(context, due: null);
+            return RestrictedContent.Compose(context, due: null);
         var number = context.Case.Number;
         var news = mail.IsAnswer
             ? context.Say(
@@ -33,7 +33,7 @@ internal static class QuestionContent
                 new(context.Say("Quy trình", "Procedure"), context.ProcedureName),
                 new(context.Say("Đơn vị", "Organisation"), context.Organisation),
             ],
-            Button = new(button, $"{context.Addresses.OfCase(context.Case.Id)}/talk"),
+            Button = new(button, $"{context.Addresses.ToCase(context.Case.Id)}/talk"),
             Footer = context.Say("Nội dung chỉ xem được sau khi đăng nhập.", "Sign in to read the message."),
         };
     }

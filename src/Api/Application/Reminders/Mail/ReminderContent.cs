@@ -10,10 +10,10 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class ReminderContent
 {
-    public static MailContent Of(ReminderMail reminder, MailContext context)
+    public static MailContent Compose(ReminderMail reminder, MailContext context)
     {
         var words = context.Words(MailKinds.Reminder);
-        var stage = Stage.Of(reminder, context);
+        var stage = Stage.Determine(reminder, context);
         if (context.IsRestricted)
             return ForRestrictedStep(reminder, context, words, stage);
         var step = context.NameOf(reminder.Of);
@@ -27,7 +27,7 @@ internal static class ReminderContent
             ("case", context.CaseName),
             ("organisation", context.Organisation),
             ("count", stage.Days),
-            ("due", reminder.Due.InWords(context.Language))
+            ("due", reminder.Due.Describe(context.Language))
         );
         // an office may reword the lead, so the table has whatever the lead does not say
         var lines = Lines(reminder, context, step, stage, isAssignee);
@@ -73,12 +73,12 @@ internal static class ReminderContent
             deadline is { Explanation: { Vi.Length: > 0 } words } && deadline.Due == reminder.Due
                 ? $" ({words.In(context.Language)})"
                 : "";
-        lines.Add(new(context.Say("Hạn", "Due"), reminder.Due.InWords(context.Language) + explanation));
+        lines.Add(new(context.Say("Hạn", "Due"), reminder.Due.Describe(context.Language) + explanation));
         if (stage.DaysLate > 0)
             lines.Add(
                 new(
                     context.Say("Đã quá hạn", "Overdue by"),
-                    context.Say($"{stage.DaysLate} ngày làm việc", Plural.Of(stage.DaysLate, "working day"))
+                    context.Say($"{stage.DaysLate} ngày làm việc", Plural.Format(stage.DaysLate, "working day"))
                 )
             );
         lines.Add(
@@ -124,7 +124,7 @@ internal static class ReminderContent
     /// <summary>Writes the email for a day that simply arrives, such as the end of a probation. Nobody can be late for it.</summary>
     private static MailContent ForWatchedDate(ReminderMail reminder, MailContext context, string name, MailWords words)
     {
-        var due = reminder.Due.InWords(context.Language);
+        var due = reminder.Due.Describe(context.Language);
         return new()
         {
             Language = context.Language,
@@ -162,7 +162,7 @@ internal static class ReminderContent
             Lines =
             [
                 new(context.Say("Hồ sơ", "Case"), context.Case.Number),
-                new(context.Say("Hạn", "Due"), reminder.Due.InWords(context.Language)),
+                new(context.Say("Hạn", "Due"), reminder.Due.Describe(context.Language)),
             ],
             Button = context.Button(context.WorkItemFor(reminder.Deadline)),
             Footer = words.Say("footer"),
@@ -179,7 +179,7 @@ internal static class ReminderContent
     /// <summary>The state of the deadline on the day of the email.</summary>
     private sealed record Stage(int DaysLeft, int DaysLate, bool Today)
     {
-        public static Stage Of(ReminderMail reminder, MailContext context) =>
+        public static Stage Determine(ReminderMail reminder, MailContext context) =>
             new(
                 Math.Max(0, reminder.DaysLeft),
                 context.AsOf > reminder.Due ? Math.Max(1, -reminder.DaysLeft) : 0,

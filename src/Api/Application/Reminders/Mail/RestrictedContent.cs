@@ -8,14 +8,14 @@ namespace Procedures.Api.Application.Reminders.Mail;
 /// </summary>
 internal static class RestrictedContent
 {
-    public static MailContent Of(RestrictedMail mail, MailLinks addresses, Language language)
+    public static MailContent Compose(RestrictedMail mail, MailLinks addresses, Language language)
     {
-        var ofTasks = Of(mail.Count, mail.Day, null, addresses, language);
+        var ofTasks = Compose(mail.Count, mail.Day, null, addresses, language);
         if (mail.Notices == 0)
             return ofTasks;
         var notices = new Text(
             $"Đồng chí có {mail.Notices} thông báo cần xem",
-            $"You have {Plural.Of(mail.Notices, "notice")} to read"
+            $"You have {Plural.Format(mail.Notices, "notice")} to read"
         ).In(language);
         if (mail.Count > 0)
             return ofTasks with { Paragraphs = [$"{notices}: {addresses.OfNotices}"] };
@@ -28,23 +28,23 @@ internal static class RestrictedContent
     }
 
     /// <param name="due">the day that it is about</param>
-    public static MailContent Of(MailContext context, DateOnly? due) =>
-        Of(1, context.AsOf, due, context.Addresses, context.Language);
+    public static MailContent Compose(MailContext context, DateOnly? due) =>
+        Compose(1, context.AsOf, due, context.Addresses, context.Language);
 
-    private static MailContent Of(int count, DateOnly day, DateOnly? due, MailLinks addresses, Language language)
+    private static MailContent Compose(int count, DateOnly day, DateOnly? due, MailLinks addresses, Language language)
     {
         var headline = language.Say(
             $"Đồng chí có {count} việc cần xử lý",
-            $"You have {Plural.Of(count, "task")} to complete"
+            $"You have {Plural.Format(count, "task")} to complete"
         );
-        var greeting = day.InWords(language);
+        var greeting = day.Describe(language);
         return new MailContent
         {
             Language = language,
             Subject = headline,
             Greeting = greeting.UpperFirst(),
             Lead = headline + ".",
-            Lines = due is { } dueDate ? [new(language.Say("Ngày", "Date"), dueDate.InWords(language))] : [],
+            Lines = due is { } dueDate ? [new(language.Say("Ngày", "Date"), dueDate.Describe(language))] : [],
             Button = new(language.Say("Mở Việc của tôi", "Open My tasks"), addresses.OfWork),
             Footer = language.Say(
                 "Nội dung chỉ xem được sau khi đăng nhập. Thư này chỉ đếm những việc không được nêu qua thư; các thư khác không tính những việc ấy.",

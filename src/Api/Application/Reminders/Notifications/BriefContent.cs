@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 internal static class BriefContent
 {
     /// <param name="others">the notices of the same morning</param>
-    public static MailContent Of(Brief brief, IEnumerable<MailSection> others, MailLinks addresses, Language language)
+    public static MailContent Compose(Brief brief, IEnumerable<MailSection> others, MailLinks addresses, Language language)
     {
         var topNews = brief.News.Take(SituationView.MaxNews).Select(NewsItem);
         MailSection[] sections =
@@ -20,7 +20,7 @@ internal static class BriefContent
             new(SituationWords.MoreNews.In(language), [.. brief.News.Skip(SituationView.MaxNews).Select(NewsItem)]),
             SectionOf(brief.Changes),
         ];
-        var asOf = new MailButton(brief.AsOf, addresses.Of("/"));
+        var asOf = new MailButton(brief.AsOf, addresses.GetUrl("/"));
         return new MailContent
         {
             Language = language,
@@ -39,7 +39,7 @@ internal static class BriefContent
             new(
                 line.Lead,
                 line.Sentences(),
-                new(line.Button, addresses.Of(line.Address)),
+                new(line.Button, addresses.GetUrl(line.Address)),
                 State: $"{new Text("Mức", "Status").In(language)}: {line.Signal.Name().In(language)}",
                 Pressing: line.Signal == Signal.Poor
             );
@@ -51,13 +51,13 @@ internal static class BriefContent
                     new(
                         followUps.Words,
                         followUps.LatestAnswers ?? "",
-                        new(new Text("Xem", "View").In(language), addresses.Of(followUps.Address))
+                        new(new Text("Xem", "View").In(language), addresses.GetUrl(followUps.Address))
                     ),
                 ]
                 : [];
 
         MailItem ItemOf(BriefLine line) =>
-            new(line.Title, line.Note, new(line.Button, addresses.Of(line.Address)), line.State, line.IsPressing);
+            new(line.Title, line.Note, new(line.Button, addresses.GetUrl(line.Address)), line.State, line.IsPressing);
     }
 
     /// <summary>A phone shows only the beginning of a subject, so bad news comes first.</summary>

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 /// <summary>One email that lists everything that a unit has not yet reached in a campaign. There is never an email for each case.</summary>
 internal static class CampaignContent
 {
-    public static MailContent Of(
+    public static MailContent Compose(
         CampaignMail mail,
         string name,
         MailWords words,
@@ -37,13 +37,13 @@ internal static class CampaignContent
             ],
             Button = new(
                 language.Say("Xem danh sách", "View the list"),
-                addresses.OfCampaign(mail.Id, mail.UnitId, isLate: !mail.IsAhead)
+                addresses.ToCampaign(mail.Id, mail.UnitId, isLate: !mail.IsAhead)
             ),
             Footer = words.Say("footer"),
         };
     }
 
-    public static MailContent Of(
+    public static MailContent Compose(
         CampaignWeekMail mail,
         string name,
         MailWords words,
@@ -79,7 +79,7 @@ internal static class CampaignContent
                 ("share", total.PercentIn(language))
             ),
             Paragraphs = [.. mail.Units.Where(unit => mail.Changed.Contains(unit.Unit)).Select(Line)],
-            Button = new(language.Say("Xem bảng theo dõi", "View progress"), addresses.OfBoard(mail.Id)),
+            Button = new(language.Say("Xem bảng theo dõi", "View progress"), addresses.ToBoard(mail.Id)),
             Footer = words.Say("footer"),
         };
     }

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 /// <summary>A leader's morning email: what is late or due soon, the gravest first, one line and one button each.</summary>
 internal static class DigestContent
 {
-    public static MailContent Of(
+    public static MailContent Compose(
         DigestMail mail,
         string name,
         IReadOnlyDictionary<CaseId, CaseSummary> cases,
@@ -28,7 +28,7 @@ internal static class DigestContent
             Language = language,
             Subject = texts.Say(
                 "subject",
-                ("day", mail.Day.InWords(language)),
+                ("day", mail.Day.Describe(language)),
                 ("counts", string.Join(", ", groups.Select(group => words.Count(group.Key, group.Count()))))
             ),
             Greeting = texts.Say("greeting", ("name", name)),
@@ -50,7 +50,7 @@ internal static class DigestContent
         new(
             words.Lead(line),
             words.Text(line, @case),
-            new(words.Say("Mở hồ sơ", "Open the case"), addresses.OfCase(line.Case))
+            new(words.Say("Mở hồ sơ", "Open the case"), addresses.ToCase(line.Case))
         );
 
     private static IEnumerable<string> ClosingParagraphs(DigestMail mail, MailWords texts)
@@ -72,16 +72,16 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
         {
             Consequence.StatutoryLate => Say(
                 $"Quá hạn pháp định ({count})",
-                $"Past a statutory deadline ({Numbers.Of(count).En})"
+                $"Past a statutory deadline ({Numbers.Format(count).En})"
             ),
             Consequence.InternalLate => Say(
                 $"Quá hạn nội bộ ({count})",
-                $"Past an internal deadline ({Numbers.Of(count).En})"
+                $"Past an internal deadline ({Numbers.Format(count).En})"
             ),
             Consequence.DueSoon => Say($"Sắp đến hạn ({count})", $"Due soon ({count})"),
             Consequence.Parked => Say(
                 $"Hồ sơ có bước gặp lỗi ({count})",
-                $"Cases with errors ({Numbers.Of(count).En})"
+                $"Cases with errors ({Numbers.Format(count).En})"
             ),
         };
 
@@ -91,14 +91,14 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
         {
             Consequence.StatutoryLate => Say(
                 $"{count} quá hạn pháp định",
-                $"{Numbers.Of(count).En} past a statutory deadline"
+                $"{Numbers.Format(count).En} past a statutory deadline"
             ),
             Consequence.InternalLate => Say(
                 $"{count} quá hạn nội bộ",
-                $"{Numbers.Of(count).En} past an internal deadline"
+                $"{Numbers.Format(count).En} past an internal deadline"
             ),
             Consequence.DueSoon => Say($"{count} sắp đến hạn", $"{count} due soon"),
-            Consequence.Parked => Say($"{count} hồ sơ có lỗi", $"{Numbers.Of(count).En} with errors"),
+            Consequence.Parked => Say($"{count} hồ sơ có lỗi", $"{Numbers.Format(count).En} with errors"),
         };
 
     public string Lead(DigestMailLine line) =>
@@ -110,16 +110,16 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
             ),
             { Consequence: Consequence.DueSoon, Due: var due } when due == today => Say("Hôm nay đến hạn", "Due today"),
             { Consequence: Consequence.DueSoon, Days: 0, Due: var due } => Say(
-                $"Hạn {due.InWords(language)}, ngày nghỉ",
-                $"Due {due.InWords(language)}, a non-working day"
+                $"Hạn {due.Describe(language)}, ngày nghỉ",
+                $"Due {due.Describe(language)}, a non-working day"
             ),
             { Consequence: Consequence.DueSoon } => Say(
-                $"Còn {line.Days} ngày làm việc, hạn {line.Due.InWords(language)}",
-                $"{Plural.Of(line.Days, "working day")} left, due {line.Due.InWords(language)}"
+                $"Còn {line.Days} ngày làm việc, hạn {line.Due.Describe(language)}",
+                $"{Plural.Format(line.Days, "working day")} left, due {line.Due.Describe(language)}"
             ),
             _ => Say(
-                $"Quá hạn {line.Days} ngày làm việc, hạn {line.Due.InWords(language)}",
-                $"{Plural.Of(line.Days, "working day")} overdue, was due {line.Due.InWords(language)}"
+                $"Quá hạn {line.Days} ngày làm việc, hạn {line.Due.Describe(language)}",
+                $"{Plural.Format(line.Days, "working day")} overdue, was due {line.Due.Describe(language)}"
             ),
         };
 
@@ -131,7 +131,7 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
                 new[]
                 {
                     NameOf(line.Of, @case),
-                    CaseNameTranslation.InEmail(language, @case, referenceData),
+                    CaseNameTranslation.TranslateForEmail(language, @case, referenceData),
                     @case.Number,
                     referenceData.Directory.LabelOf(@case.Organisation).In(language),
                 }.Where(word => word.Length > 0)

@@ -39,7 +39,7 @@ public sealed record DigestLineView(
 public sealed class LeaderDigests(DigestStore store, ReferenceDataCache referenceData, CaseClock clock)
 {
     private static readonly DirectoryCache<OrganisationId, Dictionary<PersonId, Leader>> Leaders = new(
-        (directory, day, _) => Leader.Of(directory, day).ToDictionary(leader => leader.Person)
+        (directory, day, _) => Leader.List(directory, day).ToDictionary(leader => leader.Person)
     );
 
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)

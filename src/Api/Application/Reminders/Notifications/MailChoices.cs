@@ -26,9 +26,9 @@ public sealed class MailChoices(
         (MailChoice.UrgentOnly, "digest.allow-urgent-only"),
     ];
 
-    public async Task<MailChoiceView> OfAsync(Viewer viewer)
+    public async Task<MailChoiceView> GetAsync(Viewer viewer)
     {
-        var choice = await store.OfAsync(viewer.Person);
+        var choice = await store.GetAsync(viewer.Person);
         bool? reportsBelow =
             viewer.May(PostRight.Lead) || viewer.Administrator ? !await digests.IsOffAsync(viewer.Person) : null;
         var current = referenceData.Current;
@@ -65,7 +65,7 @@ public sealed class MailChoices(
 
     private static IEnumerable<string> Allowed(ReferenceData current, DateOnly today) =>
         Optional
-            .Where(option => current.Rules.At(option.Rule, today, current.Province).Content is FlagRule { On: true })
+            .Where(option => current.Rules.GetValue(option.Rule, today, current.Province).Content is FlagRule { On: true })
             .Select(option => option.Rhythm)
             .Prepend(MailChoice.Daily);
 }

@@ -84,38 +84,38 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
             case FollowUpMail followUp:
                 return FollowUpWords.Mail(followUp, mail.Name, addresses, language);
             case RestrictedMail restricted:
-                return RestrictedContent.Of(restricted, addresses, language);
+                return RestrictedContent.Compose(restricted, addresses, language);
             case AccessRequestMail request:
                 return RequestWords.Mail(request, mail.Name, addresses, language);
             case VoteBaseMail voteBase:
                 return VoteBaseNotices.Mail(voteBase, mail.Name, addresses, language);
             case PasswordMail password:
-                return PasswordContent.Of(password, mail.Name, PasswordContent.Hidden, addresses);
+                return PasswordContent.Compose(password, mail.Name, PasswordContent.Hidden, addresses);
             case AccountMail account:
-                return AccountContent.Of(account, mail.Name, addresses, language);
+                return AccountContent.Compose(account, mail.Name, addresses, language);
             case HealthMail health:
-                return HealthContent.Of(health, mail.Name, addresses, language);
+                return HealthContent.Compose(health, mail.Name, addresses, language);
             case CampaignMail campaign:
-                return CampaignContent.Of(campaign, mail.Name, TextsOf(MailKinds.Campaign), addresses, language);
+                return CampaignContent.Compose(campaign, mail.Name, TextsOf(MailKinds.Campaign), addresses, language);
             case CampaignWeekMail week:
-                return CampaignContent.Of(week, mail.Name, TextsOf(MailKinds.CampaignWeek), addresses, language);
+                return CampaignContent.Compose(week, mail.Name, TextsOf(MailKinds.CampaignWeek), addresses, language);
             case DigestMail digest:
-                return DigestContent.Of(digest, mail.Name, summaries, referenceData.Current, addresses, language);
+                return DigestContent.Compose(digest, mail.Name, summaries, referenceData.Current, addresses, language);
         }
         if (source.Case is not { } @case)
             return null;
         return ModelOf(mail, source) switch
         {
             ReminderMail reminder => WriteForCase(reminder.Of, reminder.Due, context =>
-                ReminderContent.Of(reminder, context)
+                ReminderContent.Compose(reminder, context)
             ),
-            NoticeMail notice => WriteForCase(notice.Step, null, context => NoticeContent.Of(notice, context)),
+            NoticeMail notice => WriteForCase(notice.Step, null, context => NoticeContent.Compose(notice, context)),
             QuestionMail question => WriteForCase(question.Step ?? "", null, context =>
-                QuestionContent.Of(question, context)
+                QuestionContent.Compose(question, context)
             ),
             InvitationMail late when mail.HasWaitedForAddress && late.Called.On < mail.QueuedAt.Day => null,
             InvitationMail invitation => WriteForCase(invitation.Called.Step, invitation.Called.On, context =>
-                InvitationContent.Of(invitation, context, source.OpenSteps)
+                InvitationContent.Compose(invitation, context, source.OpenSteps)
             ),
             _ => null,
         };
@@ -129,7 +129,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
         {
             var context = ContextOf(mail, @case, step, language);
             // The email may give the case number if only the step is restricted, but not if the whole case is.
-            return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(context, day) : write(context);
+            return @case.Class.IsNeedToKnow() ? RestrictedContent.Compose(context, day) : write(context);
         }
     }
 
@@ -169,10 +169,10 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
     )
     {
         var items = new MorningItems(mail.Day, summaries, referenceData.Current, addresses, language);
-        var content = new MorningContent(mail, items, [.. mail.Units.Select(new OverdueUnitItems(items).Of)]);
+        var content = new MorningContent(mail, items, [.. mail.Units.Select(new OverdueUnitItems(items).Build)]);
         if (mail.Brief is null)
             return content.Build();
-        var brief = BriefContent.Of(mail.Brief, content.Sections(), addresses, language);
+        var brief = BriefContent.Compose(mail.Brief, content.Sections(), addresses, language);
         return content.MainReminder is { } urgent
             ? brief with
             {
@@ -198,7 +198,7 @@ public sealed class MailWriter(MailLinks addresses, ReferenceDataCache reference
         var model = (PasswordMail)StandaloneModelOf(mail)!;
         var password = OneTimePasswords.New();
         return await accounts.TrySetOneTimeHashAsync(mail.Person, model.Stamp, OneTimePasswords.Hash(password))
-            ? PasswordContent.Of(model, mail.Name, password, addresses)
+            ? PasswordContent.Compose(model, mail.Name, password, addresses)
             : null;
     }
 }

@@ -61,7 +61,7 @@ public sealed class MessageSender(
     {
         await using var lease = outbox.Hold([message]);
         // the person may have corrected or removed the number since
-        if ((await choices.OfAsync(message.Person)).Phone is not { } phone)
+        if ((await choices.GetAsync(message.Person)).Phone is not { } phone)
         {
             await outbox.OutdatedAsync(message.Id);
             return true;

@@ -87,7 +87,7 @@ public sealed class MorningMails(
         var withMovedWork = await store.WithMovedWorkAsync(cancel);
         var waiting = await store.WaitingAsync(cancel);
         var unsent = await store.UnsentAsync(cancel);
-        var leaders = Leader.Of(current.Directory, today).ToDictionary(leader => leader.Person);
+        var leaders = Leader.List(current.Directory, today).ToDictionary(leader => leader.Person);
         var items = (
             await deadlines.ItemsAsync("/", LookAheadDate(current, today, dueSoonDays), current, today, cancel)
         )
@@ -180,7 +180,7 @@ public sealed class MorningMails(
     {
         if (leader.Leads.IsEmpty)
             return null;
-        var viewer = Viewer.Of("", leader.Person, "", leader.Name, current.Directory, today);
+        var viewer = Viewer.Create("", leader.Person, "", leader.Name, current.Directory, today);
         var committee = Leadership.CommitteeOf(viewer, current.Directory);
         return committee is { } led && current.InUse.AnyWithin(led, today) ? led : null;
     }
@@ -237,7 +237,7 @@ public sealed class MorningMails(
         string.Create(CultureInfo.InvariantCulture, $"morning/{person}/{day:yyyyMMdd}");
 
     internal static int DueSoonDays(ReferenceData current, DateOnly today) =>
-        current.Rules.At(LimitRisk.FewDaysRule, today, current.Province).Duration.Duration.Amount;
+        current.Rules.GetValue(LimitRisk.FewDaysRule, today, current.Province).Duration.Duration.Amount;
 
     internal static DateOnly LookAheadDate(ReferenceData current, DateOnly today, int dueSoonDays) =>
         current.Calendars.Province.AddWorkingDays(today, dueSoonDays).AddDays(MarginDays);

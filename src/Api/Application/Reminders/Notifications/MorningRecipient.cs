@@ -98,7 +98,7 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
                 item.Case,
                 new(
                     $"Quá hạn {item.DaysLate(Today)} ngày làm việc",
-                    $"{Plural.Of(item.DaysLate(Today), "working day")} overdue"
+                    $"{Plural.Format(item.DaysLate(Today), "working day")} overdue"
                 )
             );
     }

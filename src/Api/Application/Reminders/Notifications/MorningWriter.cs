@@ -71,7 +71,7 @@ public sealed class MorningWriter(
         reader = reader with
         {
             News = SelectSendable(reader, ownTasks, round.Now, changes),
-            Moves = [.. await moves.OfAsync(reader.Person, reader.Today, cancel)],
+            Moves = [.. await moves.ListAsync(reader.Person, reader.Today, cancel)],
         };
         var key = MorningMails.KeyOf(reader.Person, reader.Today) + round.KeySuffix;
 
@@ -202,7 +202,7 @@ public sealed class MorningWriter(
     )
     {
         var tree = round.ReferenceData.Directory;
-        var plan = Morning.Of(reader.Leader, ownTasks, reader.Lines, reminded: false, tree, reader.Today);
+        var plan = Morning.Plan(reader.Leader, ownTasks, reader.Lines, reminded: false, tree, reader.Today);
         CaseNews[] news = [.. reader.News.Where(entry => !entry.IsRestricted)];
         OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
         ImmutableArray<MorningNotice> notices = [.. MorningNotices.NotCoveredBy(listed, news)];
@@ -230,7 +230,7 @@ public sealed class MorningWriter(
             return null;
         return new(
             reader.Today,
-            [.. Morning.InLines(listed).Select(rows => MorningNotices.TaskOf(rows, news))],
+            [.. Morning.GroupIntoLines(listed).Select(rows => MorningNotices.TaskOf(rows, news))],
             plan.MoreTasks,
             [.. late.Take(Morning.MaxUnits).Select(UnitOf)],
             notices,

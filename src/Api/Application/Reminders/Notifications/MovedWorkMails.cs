@@ -95,7 +95,7 @@ public sealed class MovedWorkMails(
     /// <summary>Ordinary and restricted work are judged separately, so that the email about one reveals nothing about the other.</summary>
     private async Task TellAsync(MorningBatch batch, ReferenceData current, Instant now, CancellationToken cancel)
     {
-        var all = await moves.OfAsync(batch.Person, now.Day, cancel);
+        var all = await moves.ListAsync(batch.Person, now.Day, cancel);
         var pressing = all.GroupBy(work => work.IsRestricted).Where(moved => moved.Any(CannotWait)).ToArray();
         if (pressing.Length == 0)
             return;
@@ -130,7 +130,7 @@ public sealed class MovedWorkMails(
         var gained = ownTasks.FindAll(task => items.Contains((task.Case, task.Item)));
         if (moved[0].IsRestricted)
             return new(key, MailKinds.Restricted, new RestrictedMail(today, gained.Count), gained, Included: []);
-        var lines = Morning.InLines(gained).Take(Morning.MaxTasks).ToArray();
+        var lines = Morning.GroupIntoLines(gained).Take(Morning.MaxTasks).ToArray();
         var content = new MorningMail(
             today,
             [.. lines.Select(rows => MorningNotices.TaskOf(rows, news: []))],

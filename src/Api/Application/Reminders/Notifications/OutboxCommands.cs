@@ -19,10 +19,10 @@ public sealed class OutboxCommands(IDatabase database, MailServerStore server, T
     public const int RecentDays = 7;
     private const int MaxChosen = 500;
 
-    private static readonly Refusal WrongChoice = Refusal.At(
+    private static readonly Refusal WrongChoice = Refusal.ForField(
         "ids",
         "invalid",
-        new($"Đề nghị chọn từ 1 đến {MaxChosen} thư.", $"Select between 1 and {Plural.Of(MaxChosen, "email")}.")
+        new($"Đề nghị chọn từ 1 đến {MaxChosen} thư.", $"Select between 1 and {Plural.Format(MaxChosen, "email")}.")
     );
 
     public async Task<Result<SentAgainView>> SendAgainAsync(Viewer viewer, SendAgainRequest request)

@@ -85,7 +85,7 @@ public sealed class OutboxMessages(
             Subject = content.ShortSubject,
             TextBody = text,
             HtmlBody = html,
-            Calendar = content.Calendar is { } meeting ? MeetingCalendar.Of(meeting, smtp.Sender, recipient) : null,
+            Calendar = content.Calendar is { } meeting ? MeetingCalendar.Build(meeting, smtp.Sender, recipient) : null,
         };
         return (message, null);
     }

@@ -7,9 +7,9 @@ namespace Procedures.Api.Application.Reminders.Notifications;
 /// <summary>The lines of a morning email about overdue work in the units below its reader.</summary>
 internal sealed class OverdueUnitItems(MorningItems morning)
 {
-    public MailItem Of(MorningUnit unit)
+    public MailItem Build(MorningUnit unit)
     {
-        var tasks = Say($"{unit.Late} việc", Plural.Of(unit.Late, "task"));
+        var tasks = Say($"{unit.Late} việc", Plural.Format(unit.Late, "task"));
         var list = new OverdueFilter(unit.Unit)
         {
             Itself = unit.Itself,
@@ -22,11 +22,11 @@ internal sealed class OverdueUnitItems(MorningItems morning)
             Text: unit is { Holders: [var mainAssignee, ..], Held: { } count }
                 ? Say(
                     $"{NameAndPostOf(mainAssignee)} giữ {count} việc",
-                    $"{Plural.Of(count, "task")} assigned to {NameAndPostOf(mainAssignee)}"
+                    $"{Plural.Format(count, "task")} assigned to {NameAndPostOf(mainAssignee)}"
                 )
                 : "",
-            Button: new(Say("Xem", "View"), morning.Addresses.Of(list.Address)),
-            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Longest delay: {Plural.Of(unit.Days, "working day")}"),
+            Button: new(Say("Xem", "View"), morning.Addresses.GetUrl(list.Address)),
+            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Longest delay: {Plural.Format(unit.Days, "working day")}"),
             Pressing: true
         );
     }

@@ -32,7 +32,7 @@ public sealed record UnitFigures(
         return line with { PartialNote = NoteOn(Known), IsBeforePartial = NoteOn(Before) is not null };
 
         Text? NoteOn(KnownFigures figures) =>
-            figures.Of(line.Figure.Id, Entries).Source is null ? Register.PartialNote(Unit, figures.Period) : null;
+            figures.Resolve(line.Figure.Id, Entries).Source is null ? Register.PartialNote(Unit, figures.Period) : null;
     }
 }
 
@@ -69,9 +69,9 @@ public sealed class BoardFigures(
         var before = period.Until(clock.Today).YearBefore;
         var counts = register.CountsOf(unit, period.Until(clock.Today));
         var countsBefore = register.CountsOf(unit, before);
-        var locked = await locks.OfAsync(unit, period, cancel);
+        var locked = await locks.FindAsync(unit, period, cancel);
         // Use last year's lock only when the whole period is compared.
-        var lockedBefore = before == period.YearBefore ? await locks.OfAsync(unit, before, cancel) : null;
+        var lockedBefore = before == period.YearBefore ? await locks.FindAsync(unit, before, cancel) : null;
         // For last year, use what the organisations had reported about themselves at that time.
         var registerBefore = await WithReportedFactsAsync(register, unit, before.Last, cancel);
         var live = await CountLiveAsync(register, unit, period, counts, cancel);
@@ -81,7 +81,7 @@ public sealed class BoardFigures(
             register,
             new(period, live, locked?.Figures),
             new(before, liveBefore, lockedBefore?.Figures),
-            await entries.OfAsync(unit, cancel),
+            await entries.ListAsync(unit, cancel),
             counts.AdmittedByMonth,
             register.IsKnown(unit, period.YearBefore) ? register.CountsOf(unit, period.YearBefore).AdmittedByMonth : [],
             locked
@@ -133,10 +133,10 @@ public sealed class BoardFigures(
         var days = period.Until(clock.Today);
         if (tree.Find(unit) is null)
             return FrozenDictionary<string, FigureNumber>.Empty;
-        var found = register.Of(unit, days, counts);
+        var found = register.Count(unit, days, counts);
         var path = tree.ReachAt(unit, clock.Today);
         found[Figure.Rhythm] = (await store.MeetingsAsync(path, period, clock.Today, cancel)).Keeping;
-        foreach (var (figure, rows) in await cases.OfAsync(path, days, clock.Today, cancel: cancel))
+        foreach (var (figure, rows) in await cases.ListAsync(path, days, clock.Today, cancel: cancel))
             found[figure] = FigureCaseStore.NumberOf(figure, rows);
         return found;
     }

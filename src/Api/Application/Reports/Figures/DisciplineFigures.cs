@@ -37,7 +37,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
     ];
 
     /// <summary>The latest first; half-years in which nothing was decided are left out.</summary>
-    public async Task<IReadOnlyList<DisciplineHalfYear>> OfProvinceAsync(
+    public async Task<IReadOnlyList<DisciplineHalfYear>> ListForProvinceAsync(
         Viewer viewer,
         Language language,
         CancellationToken cancel = default
@@ -54,7 +54,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
             .ToDictionary();
         var struckOff = (await discipline.StruckOffAsync(begin, end, cancel)).CountBy(HalfYearsAgo).ToDictionary();
         var minGroupSize = referenceData
-            .Current.Rules.At(GuardedOverrides.SmallGroup, context.Today, referenceData.Current.Province)
+            .Current.Rules.GetValue(GuardedOverrides.SmallGroup, context.Today, referenceData.Current.Province)
             .Count;
         var halfYears = new List<DisciplineHalfYear>();
         for (var half = 1; half <= HalfYearsShown; half++)

@@ -72,7 +72,7 @@ internal sealed class FigureListExport(FigureLists lists) : IListExport
     )
     {
         Task<FigureListView?> PageAsync(string? cursor) =>
-            lists.OfAsync(
+            lists.FindAsync(
                 viewer,
                 filter["figure"] ?? Figure.Members,
                 filter.Number("unit"),

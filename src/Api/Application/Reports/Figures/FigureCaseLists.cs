@@ -12,7 +12,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
 {
     /// <param name="view">the list's view, still without its lines</param>
     /// <returns>null if nothing is known about that period</returns>
-    public async Task<FigureListView?> OfAsync(
+    public async Task<FigureListView?> FindAsync(
         FigureListView view,
         OrganisationId unit,
         FigurePeriod period,
@@ -23,7 +23,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
     )
     {
         var path = context.Organisations.ReachAt(unit, context.Today);
-        var byFigure = await cases.OfAsync(path, period, context.Today, view.Figure, cancel);
+        var byFigure = await cases.ListAsync(path, period, context.Today, view.Figure, cancel);
         if (!byFigure.TryGetValue(view.Figure, out var all))
             return null;
         // Each circulated resolution has its own count of members, and is always listed.

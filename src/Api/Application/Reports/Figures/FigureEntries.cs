@@ -37,9 +37,9 @@ public sealed class FigureEntries(
         "The figures for this period are locked and cannot be changed."
     );
 
-    /// <inheritdoc cref="FigureEntryStore.OfAsync"/>
-    public Task<ImmutableArray<FigureEntry>> OfAsync(OrganisationId organisation, CancellationToken cancel = default) =>
-        store.OfAsync(organisation, cancel);
+    /// <inheritdoc cref="FigureEntryStore.ListAsync"/>
+    public Task<ImmutableArray<FigureEntry>> ListAsync(OrganisationId organisation, CancellationToken cancel = default) =>
+        store.ListAsync(organisation, cancel);
 
     /// <inheritdoc cref="FigureEntryStore.TargetsAsync"/>
     public Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(
@@ -121,17 +121,17 @@ public sealed class FigureEntries(
         if (entry.Number is < 0 or > MaxNumber)
             return Refusal.Invalid(
                 "number",
-                $"Đề nghị nhập một số từ 0 đến {Numbers.Of(MaxNumber).Vi}, ví dụ 1.800.",
-                $"Enter a number between 0 and {Numbers.Of(MaxNumber).En}, such as 1800."
+                $"Đề nghị nhập một số từ 0 đến {Numbers.Format(MaxNumber).Vi}, ví dụ 1.800.",
+                $"Enter a number between 0 and {Numbers.Format(MaxNumber).En}, such as 1800."
             );
         if (entry is { Number: not null, Source.Length: 0 })
-            return Refusal.At(
+            return Refusal.ForField(
                 "source",
                 "required",
                 new("Đề nghị ghi số này lấy từ đâu.", "Enter the source of this number.")
             );
         if (entry.Source.Length > MaxSourceLength)
-            return Refusal.At(
+            return Refusal.ForField(
                 "source",
                 "too-long",
                 new($"Đề nghị ghi tối đa {MaxSourceLength} ký tự.", $"Use {MaxSourceLength} characters or fewer.")

@@ -22,7 +22,7 @@ public sealed class FigureLists(
     /// <param name="missing">list those that could be counted but are not, such as village cells without a committee or unanswered
     /// proposals</param>
     /// <returns>null where there is no such list, or none for this viewer</returns>
-    public async Task<FigureListView?> OfAsync(
+    public async Task<FigureListView?> FindAsync(
         Viewer viewer,
         string figure,
         int? unitId,
@@ -57,7 +57,7 @@ public sealed class FigureLists(
             Head = new(context.Say("Tổ chức", "Organisation"), context.Say("Trực thuộc", "Parent organisation")),
         };
         if (FigureCaseStore.Has(figure))
-            return await cases.OfAsync(view, unit, elapsed, cursor, size, context, cancel);
+            return await cases.FindAsync(view, unit, elapsed, cursor, size, context, cancel);
         var paging = new PageRequest(cursor, size);
         if (figure == Figure.Rhythm)
         {
@@ -75,7 +75,7 @@ public sealed class FigureLists(
         if (found.IsOfPeople)
         {
             var people = await PeopleAsync(view, register, unit, elapsed, paging, context, cancel);
-            var figureLock = await locks.OfAsync(unit, wholePeriod, cancel);
+            var figureLock = await locks.FindAsync(unit, wholePeriod, cancel);
             var locked = figureLock?.Figures.GetValueOrDefault(figure).N;
             return people with { Locked = locked == people.Count ? null : (int?)locked };
         }

@@ -116,7 +116,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
     {
         if (
             FigureEntry.BaseOf(found.Known.Period, found.Entries) is not { } start
-            || found.Known.Of(Figure.Members, found.Entries).Number.GrowthSince(new(start.Number), context.Language)
+            || found.Known.Resolve(Figure.Members, found.Entries).Number.GrowthSince(new(start.Number), context.Language)
                 is not { } growth
         )
             return null;
@@ -126,7 +126,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             context.Say($"Đảng viên so với năm {year}", $"Members compared with {year}"),
             context.Say(
                 $"cuối năm {year} có {FigureNumber.Written(start.Number!.Value)}",
-                $"{Numbers.Of(start.Number.Value).En} at the end of {year}"
+                $"{Numbers.Format(start.Number.Value).En} at the end of {year}"
             ),
             growth,
             null,
@@ -210,7 +210,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         if (figure.Id != Figure.Disciplined || MaySeeSanctions(unit, context))
             return view;
         // The province's published figure shows no small number, and no number from which a small one could be derived.
-        var minGroupSize = context.Rules.At(GuardedOverrides.SmallGroup, context.Today).Count;
+        var minGroupSize = context.Rules.GetValue(GuardedOverrides.SmallGroup, context.Today).Count;
         string InWords(FigureNumber number) =>
             context.Say(
                 number.N is { } n ? DisciplineFigures.Masked((int)n, minGroupSize).Words(minGroupSize) : number.Words
@@ -253,7 +253,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
             grouping == FigureSplit.ByUnit
                 ? await entries.TargetsAsync(Figure.Admitted, period.TargetYear, cancel)
                 : ImmutableDictionary<OrganisationId, long>.Empty;
-        var parts = FigureSplit.Of(grouping, register, unit, period.Until(context.Today));
+        var parts = FigureSplit.Split(grouping, register, unit, period.Until(context.Today));
         var found = parts.Select(part =>
         {
             var id =
@@ -295,7 +295,7 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
         var sum = 0;
         var before = 0;
         var monthCount = (period.Last.Year - period.First.Year) * 12 + period.Last.Month - period.First.Month + 1;
-        if (monthCount is < 2 or > 12 || !found.Known.Of(Figure.Admitted, found.Entries).Number.IsKnown)
+        if (monthCount is < 2 or > 12 || !found.Known.Resolve(Figure.Admitted, found.Entries).Number.IsKnown)
             return [];
         for (var month = 0; month < monthCount; month++)
         {

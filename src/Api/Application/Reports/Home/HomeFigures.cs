@@ -18,7 +18,7 @@ internal static class HomeFigures
                 ? null
                 : context.Say(
                     $"{due} việc đến hạn hôm nay hoặc đã quá hạn",
-                    $"{Numbers.Of(due).En} due today or overdue"
+                    $"{Numbers.Format(due).En} due today or overdue"
                 );
         var words = context.Say("việc chờ đồng chí", $"{Plural.Word(work.Total, "task")} waiting for you");
         return new("work", context.Number(work.Total), words, detail, "/work");

@@ -74,7 +74,7 @@ public sealed class HomeQueries(InboxQueries inbox, UnitQueries units, Situation
         Leadership.CommitteeOf(viewer, tree) is not null;
 
     /// <returns>null if the viewer leads no organisation that has others below it</returns>
-    public async Task<HomeView?> OfAsync(Viewer viewer, Language language, CancellationToken cancel = default) =>
+    public async Task<HomeView?> FindAsync(Viewer viewer, Language language, CancellationToken cancel = default) =>
         (await DashboardAsync(viewer, new(), language, cancel))?.Home;
 
     /// <returns>null if the viewer does not see the unit, or asks for none and leads no committee</returns>

@@ -19,7 +19,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
     /// <summary>What next week's brief compares with.</summary>
     public WeekFigures Snapshot()
     {
-        var figures = Figures().Select(figure => (WeekKeys.Of(figure), figure.Number.N!.Value));
+        var figures = Figures().Select(figure => (WeekKeys.Create(figure), figure.Number.N!.Value));
         var units = lateUnits
             .Where(group => !group.Filter.HeldAbove)
             .Select(group => (WeekKeys.OfLateAt(group.Filter.Unit), (long)group.Items.Count));
@@ -62,7 +62,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
                 allTasks > own.Length
                     ? context.Say(
                         $"Xem cả {allTasks} việc chờ đồng chí",
-                        $"View all your tasks ({Numbers.Of(allTasks).En})"
+                        $"View all your tasks ({Numbers.Format(allTasks).En})"
                     )
                     : null,
             News = news,
@@ -77,7 +77,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         if (!changes.IsEmpty)
             return $"{changes[0].Title}: {changes[0].State}";
         return overview.LateFigure.Number.N is > 0 and var late
-            ? context.Say($"Vẫn còn {late} việc quá hạn", $"{Plural.Of(late, "task is", "tasks are")} still overdue")
+            ? context.Say($"Vẫn còn {late} việc quá hạn", $"{Plural.Format(late, "task is", "tasks are")} still overdue")
             : context.Say("Số liệu không đổi", "No change in the figures");
     }
 
@@ -107,10 +107,10 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 
     private BriefLine LineOf(OverdueGroup group)
     {
-        var count = Numbers.Of(group.Items.Count).Vi;
+        var count = Numbers.Format(group.Items.Count).Vi;
         var state = context.Say(
             $"{count} việc quá hạn, lâu nhất {group.Days} ngày làm việc",
-            $"{Plural.Of(group.Items.Count, "overdue task")} (longest delay: {Plural.Of(group.Days, "working day")})"
+            $"{Plural.Format(group.Items.Count, "overdue task")} (longest delay: {Plural.Format(group.Days, "working day")})"
         );
         var followUp = group.Filter.Unit == overview.Unit ? null : situation.FollowUps.NoteOn(group.Filter.Unit);
         return new(
@@ -128,7 +128,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
     {
         foreach (var figure in Figures())
         {
-            var earlier = LastWeekValue(WeekKeys.Of(figure));
+            var earlier = LastWeekValue(WeekKeys.Create(figure));
             var change = figure.Number.N - (earlier ?? 0);
             if (change == 0)
                 continue;
@@ -158,8 +158,8 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 
     private static Text LapseNote(int count) =>
         new(
-            $"Chưa kể {Numbers.Of(count).Vi} việc đã bị bỏ lỡ, không phải đã làm xong",
-            $"Excludes {Plural.Of(count, "task")} that lapsed without being completed"
+            $"Chưa kể {Numbers.Format(count).Vi} việc đã bị bỏ lỡ, không phải đã làm xong",
+            $"Excludes {Plural.Format(count, "task")} that lapsed without being completed"
         );
 
     private IEnumerable<BriefLine> GoodNews() =>

@@ -25,7 +25,7 @@ public sealed class Briefs(
 )
 {
     /// <summary>Returns the brief with the current figures. Null for somebody who leads no committee.</summary>
-    public async Task<IllustratedBrief?> OfAsync(Viewer viewer, Language language)
+    public async Task<IllustratedBrief?> FindAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
@@ -71,7 +71,7 @@ public sealed class Briefs(
         OwnWork[] ordinary = [.. ownTasks.Where(work => !work.Restricted)];
         OwnWork[] urgent = [.. ordinary.Take(BriefWriter.MaxNeeds)];
         var summaries = await cases.SummariesAsync(urgent.Select(work => work.Case));
-        var viewer = Viewer.Of(account: "", reader, userName: "", name: "", current.Directory, context.Today);
+        var viewer = Viewer.Create(account: "", reader, userName: "", name: "", current.Directory, context.Today);
         var reports = await savedViews.InBriefAsync(viewer, isForEmail, language);
         return writer.Write(reader, [.. urgent.Select(LineOf)], ordinary.Length) with
         {
@@ -82,7 +82,7 @@ public sealed class Briefs(
         {
             var summary = summaries[work.Case];
             var definition = current.Definitions.Find(summary.DefinitionVersion)!;
-            var deadline = BindingDeadlines.OfRow(work.Limits.Binding, summary.Organisation, definition, context);
+            var deadline = BindingDeadlines.FindForRow(work.Limits.Binding, summary.Organisation, definition, context);
             return new(
                 Title: CaseLabels.Step(work.Step, definition, context).Name,
                 Note: context.CaseName(summary),

@@ -26,11 +26,11 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
     /// <summary>The same for all rows at one step of a cell's rating. Null for any other row.</summary>
     private OverdueFilter? Rating { get; init; }
 
-    public static IReadOnlyList<DueRow> Of(LateListView overdue, Language language) =>
-        Fold(overdue.Items.Select(Of), language);
+    public static IReadOnlyList<DueRow> List(LateListView overdue, Language language) =>
+        Fold(overdue.Items.Select(From), language);
 
     /// <param name="isRating">whether a procedure is the rating of a cell's members</param>
-    public static IReadOnlyList<DueRow> Of(
+    public static IReadOnlyList<DueRow> List(
         IEnumerable<DeadlineRowView> deadlines,
         Func<string, bool> isRating,
         IReadOnlyList<FollowUpOffer> offers,
@@ -40,11 +40,11 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
         var rows =
             from row in deadlines
             let offer = offers.FirstOrDefault(offer => offer.Case == row.Case.Id && offer.Deadline == row.Deadline.Id)
-            select Of(row, isRating(row.Case.Procedure), offer);
+            select From(row, isRating(row.Case.Procedure), offer);
         return Fold(rows, language);
     }
 
-    private static DueRow Of(DeadlineRowView row, bool isOfRating, FollowUpOffer? offer) =>
+    private static DueRow From(DeadlineRowView row, bool isOfRating, FollowUpOffer? offer) =>
         new(
             row.Case.Id,
             row.Case.Number,
@@ -76,7 +76,7 @@ public sealed record DueRow(string Case, string Number, string Step, string Subj
                 .Select(members => members.Count() == 1 ? members.Single() : OfRating([.. members], language)),
         ];
 
-    private static DueRow Of(LateRowView row) =>
+    private static DueRow From(LateRowView row) =>
         new(row.Case, row.Number, row.Step, row.Subject, row.Place, string.Join("; ", row.Holders))
         {
             Due = row.Due,

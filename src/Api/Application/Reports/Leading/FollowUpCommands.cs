@@ -101,7 +101,7 @@ public sealed class FollowUpCommands(
             return Refusals.NotFound;
         var answered = followUp with { Answer = answer.NullIfBlank(), PromisedDay = TypedDay.Read(promisedDay) };
         if (answered.PromisedDay is null && !string.IsNullOrWhiteSpace(promisedDay))
-            return Refusal.At("day", "invalid", TypedDay.Wrong(promisedDay));
+            return Refusal.ForField("day", "invalid", TypedDay.Wrong(promisedDay));
         if (Validate(answered, context.Today) is { } invalid)
             return invalid;
         if (answered == followUp)
@@ -130,7 +130,7 @@ public sealed class FollowUpCommands(
         select Remark(names.Key, FollowUpWords.Remark(names.Distinct(), request.Asks!, request.Message!), context);
 
     private static (CaseId, Command) Remark(CaseSummary @case, string text, ViewContext context) =>
-        (@case.Id, new AddComment(text) { By = Actors.At(context.Viewer, @case.Organisation, context) });
+        (@case.Id, new AddComment(text) { By = Actors.FromViewer(context.Viewer, @case.Organisation, context) });
 
     private IEnumerable<Call> RowsOf(AssigneeTasks assigned, FollowUpRequest request, ViewContext context)
     {
@@ -165,7 +165,7 @@ public sealed class FollowUpCommands(
     private static Refusal? Validate(FollowUpRequest request)
     {
         if (request.People.Count == 0)
-            return Refusal.At(
+            return Refusal.ForField(
                 "people",
                 "required",
                 new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")
@@ -178,7 +178,7 @@ public sealed class FollowUpCommands(
         if (!FollowUpWords.ReplyKinds.Contains(asks))
             return Refusal.Invalid("asks", "Đề nghị chọn có cần trả lời không.", "Choose whether you need a reply.");
         if (string.IsNullOrWhiteSpace(message))
-            return Refusal.At("message", "required", new("Đề nghị viết lời đôn đốc.", "Enter a message."));
+            return Refusal.ForField("message", "required", new("Đề nghị viết lời đôn đốc.", "Enter a message."));
         return TooLong(message, "message");
     }
 
@@ -187,18 +187,18 @@ public sealed class FollowUpCommands(
         if (answered.PromisedDay < today || answered is { Asks: FollowUpReplyKinds.NewDay, PromisedDay: null })
             return Refusal.Invalid("day", "Đề nghị hẹn một ngày từ hôm nay trở đi.", "Choose today or a later date.");
         if (!answered.IsAnswered || answered is { Asks: FollowUpReplyKinds.Reason, Answer: null })
-            return Refusal.At("answer", "required", new("Đề nghị ghi lý do chậm.", "Enter the reason for the delay."));
+            return Refusal.ForField("answer", "required", new("Đề nghị ghi lý do chậm.", "Enter the reason for the delay."));
         return TooLong(answered.Answer, "answer");
     }
 
     private static Refusal? TooLong(string? text, string field) =>
         text?.Length > MaxTextLength
-            ? Refusal.At(
+            ? Refusal.ForField(
                 field,
                 "too-long",
                 new(
                     $"Đề nghị viết gọn trong {MaxTextLength} ký tự.",
-                    $"Use {Plural.Of(MaxTextLength, "character")} or fewer."
+                    $"Use {Plural.Format(MaxTextLength, "character")} or fewer."
                 )
             )
             : null;

@@ -21,17 +21,17 @@ public sealed record FollowUpOffer(
 public sealed class FollowUpOffers(OverdueTaskStore deadlines, FollowUpStore followUps, ViewContexts views)
 {
     /// <returns>one offer for each deadline, the earliest first</returns>
-    public async Task<IReadOnlyList<FollowUpOffer>> InAsync(Viewer viewer, IEnumerable<string> cases, Language language)
+    public async Task<IReadOnlyList<FollowUpOffer>> ListAsync(Viewer viewer, IEnumerable<string> cases, Language language)
     {
         if (!viewer.May(PostRight.Lead))
             return [];
         var context = views.Context(viewer, language);
-        var running = await deadlines.OfCasesAsync(cases.Select(id => new CaseId(Guid.Parse(id))), context.Today);
+        var running = await deadlines.ListForCasesAsync(cases.Select(id => new CaseId(Guid.Parse(id))), context.Today);
         var visible = running.Where(item => viewer.Sees(item.UnitPath));
         OverdueItem[] items = [.. context.Actionable(visible, new(context.Organisations.Root))];
         if (items.Length == 0)
             return [];
-        var history = await followUps.OfAsync(items);
+        var history = await followUps.ListAsync(items);
         var followedUpToday = await followUps.FollowedUpOnAsync(
             context.Today,
             items.SelectMany(item => item.Assignees).Select(assignee => assignee.Person)

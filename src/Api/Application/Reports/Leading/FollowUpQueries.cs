@@ -61,7 +61,7 @@ public sealed class FollowUpQueries(
         {
             if (followUp.Figures.Count > 0)
             {
-                var shownDays = Thresholds.Of(referenceData.Current, context.Today).FollowUpDays;
+                var shownDays = Thresholds.Read(referenceData.Current, context.Today).FollowUpDays;
                 var isRecent = (followUp.PromisedDay ?? followUp.Day) >= context.Today.AddDays(-shownDays);
                 if (isRecent && context.IsResponsibleFor(followUp.Figures[0]))
                     own.Add(new(followUp, [], OthersHoldSome: false));
@@ -86,7 +86,7 @@ public sealed class FollowUpQueries(
     internal static AssigneeTasks[] Candidates(OverdueTasks work, OverdueFilter filter, ViewContext context)
     {
         var assignees = AssigneeTasks
-            .Of(context.Actionable(work.List(filter), filter))
+            .Group(context.Actionable(work.List(filter), filter))
             .Where(assigned => !HasLeft(assigned.Assignee));
         return filter.GoesToHeads ? new UnitHeads(filter.Unit, context).GroupByHead(assignees) : [.. assignees];
 

@@ -39,7 +39,7 @@ public static class FollowUpWords
         var state = followUp.IsAnswered ? new Text("Đã trả lời", "Replied") : ReplyKindLabel(followUp.Asks);
         return new(
             $"Đồng chí {followUp.LeaderName} đôn đốc {count} việc · {state.Vi}",
-            $"{followUp.LeaderName} followed up on {Plural.Of(count, "task")} · {state.En}"
+            $"{followUp.LeaderName} followed up on {Plural.Format(count, "task")} · {state.En}"
         );
     }
 
@@ -102,7 +102,7 @@ public static class FollowUpWords
         var followUp = mail.Urging;
         var lead = language.Say(
             $"Đồng chí {followUp.LeaderName} đôn đốc {mail.Count} việc{(mail.IsAhead ? "" : " quá hạn")}",
-            $"{followUp.LeaderName} is following up on {Plural.Of(mail.Count, mail.IsAhead ? "task" : "overdue task")}"
+            $"{followUp.LeaderName} is following up on {Plural.Format(mail.Count, mail.IsAhead ? "task" : "overdue task")}"
         );
         var button =
             followUp.Asks == FollowUpReplyKinds.Nothing
@@ -115,7 +115,7 @@ public static class FollowUpWords
             Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
             Lead = $"{lead}.",
             Paragraphs = [followUp.Message, $"{ReplyKindLabel(followUp.Asks).In(language)}."],
-            Button = new(button, addresses.Of(AddressOf(followUp.Day))),
+            Button = new(button, addresses.GetUrl(AddressOf(followUp.Day))),
             Footer = language.Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
                 "This follow-up and your reply are recorded in each case."

@@ -50,7 +50,7 @@ public sealed class OverdueGroups(OverdueQueries late, FollowUpStore followUps, 
         var skipped = Math.Min(Cursor.ReadNumber(cursor) ?? 0, units.Length);
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
         OverdueGroup[] shown = [.. units.Skip(skipped).Take(UnitsOnPage)];
-        var history = await followUps.OfAsync(shown.SelectMany(unit => unit.Items));
+        var history = await followUps.ListAsync(shown.SelectMany(unit => unit.Items));
         return new([.. shown.Select(UnitView)], next);
 
         LateGroupView UnitView(OverdueGroup unit) =>

@@ -44,7 +44,7 @@ public sealed class OverdueQueries(
                 ? Cursor.Write(last.Due.DayNumber, last.Case.Number, last.Deadline)
                 : null;
 
-        var history = await followUps.OfAsync(page);
+        var history = await followUps.ListAsync(page);
         var followedUpToday = await followUps.FollowedUpOnAsync(
             context.Today,
             page.SelectMany(item => item.Assignees).Select(assignee => assignee.Person)
@@ -96,7 +96,7 @@ public sealed class OverdueQueries(
         if (filter.Case is not { } id || context.Actionable(late.List(filter), filter).Any())
             return late;
         // a task under several deadlines counts once, with the earliest
-        var running = (await store.OfCasesAsync([id], context.Today))
+        var running = (await store.ListForCasesAsync([id], context.Today))
             .Where(filter.Matches)
             .DistinctBy(item => string.Join(' ', item.Assignees.Select(assignee => assignee.WorkItem)));
         return new(running, referenceData.Current, context.Today);

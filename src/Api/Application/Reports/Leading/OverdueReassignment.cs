@@ -44,14 +44,14 @@ public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, 
         if (AssignedTasksOf(await late.ReadAsync(filter.Unit, context.Today), filter, context) is not { } assigned)
             return NothingToHandOver;
         if (receiver is not { } to || !Colleagues(assigned, context).Contains(to))
-            return Refusal.At("to", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
+            return Refusal.ForField("to", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
 
         var workItems = assigned
             .Items.Take(FollowUpQueries.MaxTasks)
             .SelectMany(item => item.Assignees, (item, assignee) => (item.Case, assignee.WorkItem));
         var commands =
             from work in workItems.Distinct()
-            let leader = Actors.At(viewer, work.Case.Organisation, context)
+            let leader = Actors.FromViewer(viewer, work.Case.Organisation, context)
             select (
                 work.Case.Id,
                 (Command)new Reassign(work.WorkItem, to, reason ?? "") { By = leader, AsLeader = true }
@@ -62,7 +62,7 @@ public sealed class OverdueReassignment(OverdueQueries late, HandOver handOver, 
     private static AssigneeTasks? AssignedTasksOf(OverdueTasks work, OverdueFilter filter, ViewContext context) =>
         filter.Holder is null
             ? null
-            : AssigneeTasks.Of(context.Actionable(work.List(filter), filter)).SingleOrDefault();
+            : AssigneeTasks.Group(context.Actionable(work.List(filter), filter)).SingleOrDefault();
 
     /// <summary>
     /// Returns the people with a post in the assignee's organisation or its parent, if the viewer leads that

@@ -15,7 +15,7 @@ internal sealed record AssigneeTasks(OverdueAssignee Assignee, IReadOnlyList<Ove
     public bool IsHead { get; init; }
 
     /// <summary>The person with the most tasks comes first. Work in a shared queue counts for each of its assignees.</summary>
-    public static AssigneeTasks[] Of(IEnumerable<OverdueItem> items) =>
+    public static AssigneeTasks[] Group(IEnumerable<OverdueItem> items) =>
         [
             .. from item in items
             from assignee in item.Assignees.DistinctBy(assignee => assignee.Person)
@@ -30,7 +30,7 @@ internal sealed record AssigneeTasks(OverdueAssignee Assignee, IReadOnlyList<Ove
 /// <param name="Days">working days that the oldest is late</param>
 internal sealed record OverdueGroup(OverdueFilter Filter, IReadOnlyList<OverdueItem> Items, int Days)
 {
-    public AssigneeTasks? MainAssignee => AssigneeTasks.Of(Items).FirstOrDefault();
+    public AssigneeTasks? MainAssignee => AssigneeTasks.Group(Items).FirstOrDefault();
 
     public string PlaceName(ViewContext context) =>
         context.Say(Filter.PlaceName(context.Organisation(Filter.Unit).Name));

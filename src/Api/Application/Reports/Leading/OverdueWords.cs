@@ -21,13 +21,13 @@ internal static class OverdueWords
             var count => context.Say($"{context.Number(count)} việc", $"{context.Number(count)} are"),
         };
         var stuck = context.Say($"{which} ở bước {place}", $"{which} at the step {place}");
-        return SituationWords.Joined(stuck, MainAssignee(AssigneeTasks.Of(largest), group, context));
+        return SituationWords.Joined(stuck, MainAssignee(AssigneeTasks.Group(largest), group, context));
     }
 
     /// <summary>Names the main assignee, or counts the assignees. Empty if there are none.</summary>
     public static string AssigneesOf(OverdueGroup group, ViewContext context)
     {
-        var assignees = AssigneeTasks.Of(group.Items);
+        var assignees = AssigneeTasks.Group(group.Items);
         if (assignees.Length == 0)
             return "";
         var people = context.Number(assignees.Length);
@@ -44,7 +44,7 @@ internal static class OverdueWords
         var count = listed.Items.Count(item => item.IsAssignedTo(largest.Person));
         var sentence = context.Say(
             $"{largest.Assignee.Name} giữ {count} việc",
-            $"{Plural.Of(count, "task")} assigned to {largest.Assignee.Name}"
+            $"{Plural.Format(count, "task")} assigned to {largest.Assignee.Name}"
         );
         return count == largest.Items.Count
             ? sentence

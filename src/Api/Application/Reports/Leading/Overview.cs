@@ -49,7 +49,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         }
     }
 
-    public IReadOnlyList<UnitFigure> Figures => [LateFigure, .. Metrics.Of(Unit)];
+    public IReadOnlyList<UnitFigure> Figures => [LateFigure, .. Metrics.List(Unit)];
 
     public TargetPace? Pace =>
         Metrics.Find(Unit, Figure.Admitted).Number is { N: { } done, Of: var target }
@@ -62,11 +62,11 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     public Signal PaceSignal =>
         IsYearStart || Pace is not { } pace || Metrics.Find(Unit, Figure.Admitted).IsPartial
             ? Signal.Unknown
-            : Metrics.Thresholds.OfPace(pace);
+            : Metrics.Thresholds.JudgePace(pace);
 
     public Signal LastYearSignal =>
         Metrics.AdmittedLastYear(Unit) is { IsPartial: false } result
-            ? Metrics.Thresholds.OfResult(result.Number)
+            ? Metrics.Thresholds.JudgeResult(result.Number)
             : Signal.Unknown;
 
     private OrganisationDirectory Tree => Context.Organisations;
@@ -136,7 +136,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
             yield break;
         foreach (
             var figure in Metrics
-                .Of(Unit)
+                .List(Unit)
                 .Where(figure => figure is { Id: UnitFigure.Paused or UnitFigure.NoSecretary, Number.N: > 0 })
         )
             yield return Reason(

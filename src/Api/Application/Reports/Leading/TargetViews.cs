@@ -8,7 +8,7 @@ internal static class TargetViews
 {
     private const string PaceDays = "figures.pace-days";
 
-    public static TargetView Of(Overview overview)
+    public static TargetView Build(Overview overview)
     {
         var (unit, metrics, _, context) = overview;
         var today = context.Today;
@@ -20,7 +20,7 @@ internal static class TargetViews
 
         // a typed or locked number has no admission dates, so it has no curve and no pace
         var isCounted = admitted.Address is not null;
-        var window = TargetPace.Window(today, context.Rules.At(PaceDays, today).Count);
+        var window = TargetPace.Window(today, context.Rules.GetValue(PaceDays, today).Count);
         var forecast =
             isCounted && metrics.Admitted(unit, window) is { Note: null, Number.N: { } recent }
                 ? pace?.Forecast(window, recent)

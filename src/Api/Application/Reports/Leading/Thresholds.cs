@@ -25,7 +25,7 @@ internal sealed class Thresholds
     public required int LaunchDays { get; init; }
     public required int FollowUpDays { get; init; }
 
-    public static Thresholds Of(ReferenceData current, DateOnly today)
+    public static Thresholds Read(ReferenceData current, DateOnly today)
     {
         return new()
         {
@@ -46,33 +46,33 @@ internal sealed class Thresholds
             FollowUpDays = Count("figures.urging-days"),
         };
 
-        int Count(string rule) => current.Rules.At(rule, today, current.Province).Count;
+        int Count(string rule) => current.Rules.GetValue(rule, today, current.Province).Count;
     }
 
     public bool IsYearStart(DateOnly today) => today.DayOfYear <= YearStartDays;
 
-    public Signal OfMeetings(FigureNumber met)
+    public Signal JudgeMeetings(FigureNumber met)
     {
-        var signal = OfShare(met, MetPoorPercent, MetWatchPercent);
+        var signal = JudgeShare(met, MetPoorPercent, MetWatchPercent);
         return signal == Signal.Watch && met.Of - met.N < WatchLeast ? Signal.Fine : signal;
     }
 
     /// <summary>A unit that has reached the plan of a few days ago is fine, however small its share is.</summary>
-    public Signal OfPace(TargetPace pace)
+    public Signal JudgePace(TargetPace pace)
     {
         if (pace.Planned is null)
             return Signal.Unknown;
         var earlier = pace with { Today = pace.Today.AddDays(-PlanGraceDays) };
         var isWithinGrace = earlier.Today.Year < pace.Today.Year || earlier.Behind <= 0;
-        return isWithinGrace ? Signal.Fine : OfPlan(new(pace.Done, pace.Planned), PlanWatchPercent);
+        return isWithinGrace ? Signal.Fine : JudgePlan(new(pace.Done, pace.Planned), PlanWatchPercent);
     }
 
     /// <summary>Judges what should be complete by now.</summary>
-    public Signal OfResult(FigureNumber result) => OfPlan(result, watchPercent: Hundred);
+    public Signal JudgeResult(FigureNumber result) => JudgePlan(result, watchPercent: Hundred);
 
     /// <param name="days">working days that the oldest item is late</param>
     /// <param name="cells">the unit's number of cells; above a hundred, the limit grows in proportion</param>
-    public Signal OfLate(int count, int days, int cells)
+    public Signal JudgeLate(int count, int days, int cells)
     {
         if (count * Hundred >= LatePoor * Math.Max(cells, Hundred))
             return Signal.Poor;
@@ -82,15 +82,15 @@ internal sealed class Thresholds
     }
 
     /// <summary>About half of all units end a little below any plan. Such a gap does not single a unit out.</summary>
-    private Signal OfPlan(FigureNumber reached, int watchPercent)
+    private Signal JudgePlan(FigureNumber reached, int watchPercent)
     {
-        var signal = OfShare(reached, PlanPoorPercent, watchPercent);
+        var signal = JudgeShare(reached, PlanPoorPercent, watchPercent);
         var gap = reached.Of - reached.N;
         var isSmall = gap <= SmallGapMost && gap * Hundred <= reached.Of * SmallGapPercent;
         return signal == Signal.Watch && isSmall ? Signal.Fine : signal;
     }
 
-    private static Signal OfShare(FigureNumber share, int poorPercent, int watchPercent)
+    private static Signal JudgeShare(FigureNumber share, int poorPercent, int watchPercent)
     {
         if (share is not { N: { } part, Of: { } whole and > 0 })
             return Signal.Unknown;

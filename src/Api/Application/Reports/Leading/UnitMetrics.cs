@@ -47,9 +47,9 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
 
     private FigurePeriod YearSoFar => FigurePeriod.YearTo(today);
 
-    public UnitFigure Find(OrganisationId unit, string figure) => Of(unit).First(found => found.Id == figure);
+    public UnitFigure Find(OrganisationId unit, string figure) => List(unit).First(found => found.Id == figure);
 
-    public IReadOnlyList<UnitFigure> Of(OrganisationId unit) => figures.GetOrAdd(unit, CountAll);
+    public IReadOnlyList<UnitFigure> List(OrganisationId unit) => figures.GetOrAdd(unit, CountAll);
 
     /// <summary>Last year's admissions against last year's target.</summary>
     public UnitFigure AdmittedLastYear(OrganisationId unit) => lastYears.GetOrAdd(unit, AgainstTarget, LastYear);
@@ -62,7 +62,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
     {
         var registerStart = RegisterStartOf(unit);
         var days = period.Until(today);
-        var number = FigureNumber.OfEvents(count ?? Admissions(unit, days).Count(), days, registerStart);
+        var number = FigureNumber.FromEvents(count ?? Admissions(unit, days).Count(), days, registerStart);
         var isPartial = number.IsKnown && registerStart > period.First;
         return new(
             Figure.Admitted,
@@ -173,7 +173,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
 
     private ILookup<OrganisationId, DateOnly> AdmissionsByUnit(FigurePeriod period)
     {
-        var members = register.Members.In(period);
+        var members = register.Members.ForPeriod(period);
         if (CeremonyCache.TryGetValue(members, out var cached) && cached.Tree == Tree)
             return cached.Days;
         var days = members

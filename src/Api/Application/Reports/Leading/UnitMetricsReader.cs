@@ -23,7 +23,7 @@ public sealed class UnitMetricsReader(
     CaseClock clock
 )
 {
-    internal Thresholds Thresholds => Thresholds.Of(referenceData.Current, clock.Today);
+    internal Thresholds Thresholds => Thresholds.Read(referenceData.Current, clock.Today);
 
     internal async Task<UnitMetrics> ReadAsync(OrganisationId top)
     {
@@ -40,7 +40,7 @@ public sealed class UnitMetricsReader(
         var readingLastYear = EntriesAsync(year.YearBefore);
         var readingRatings = RatingsAsync(within, current, today);
         var reported = await figures.ProfilesAsync(within, today, default);
-        var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
+        var proposals = await cases.ListAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
         return new(new(await readingMembers, tree, reported.Profiles) { Seats = reported.Seats }, today)
         {
@@ -71,7 +71,7 @@ public sealed class UnitMetricsReader(
         var recorded = (await ratings.CountAsync(today.Year)).GradesOfMembers;
         var hasGrades = GradesOf(today.Year).Any(grade => recorded.Contains(grade.Id));
         var year = hasGrades ? today.Year : today.Year - 1;
-        var comparable = current.Rules.At(RatingFigures.ComparablePercent, today).Count;
+        var comparable = current.Rules.GetValue(RatingFigures.ComparablePercent, today).Count;
         return new(year, [.. GradesOf(year)], await CountAsync(year), await CountAsync(year - 1), comparable);
 
         IEnumerable<(string Id, Text Name)> GradesOf(int ratingYear) =>

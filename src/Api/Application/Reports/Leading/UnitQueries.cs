@@ -175,11 +175,11 @@ public sealed class UnitQueries(
     internal async Task<OverviewView> ViewAsync(Overview overview, IEnumerable<CampaignListView> running)
     {
         var filter = new OverdueFilter(overview.Unit);
-        var assignees = AssigneeTasks.Of(overview.Late.List(filter)).Take(MaxLines);
+        var assignees = AssigneeTasks.Group(overview.Late.List(filter)).Take(MaxLines);
         return new()
         {
             At = overview.Context.Now.InVietnam,
-            Targets = [TargetViews.Of(overview)],
+            Targets = [TargetViews.Build(overview)],
             Campaigns = overview.Campaigns(running),
             Attention = [.. overview.Attention().Take(MaxLines)],
             MoreAttention = Math.Max(0, overview.NeedingAttention().Length - MaxLines),

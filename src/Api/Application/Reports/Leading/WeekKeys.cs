@@ -6,7 +6,7 @@ public static class WeekKeys
     /// <summary>The overdue tasks of the unit itself. This figure has no period.</summary>
     public const string Late = $"{UnitFigure.Late}/";
 
-    internal static string Of(UnitFigure figure) => $"{figure.Id}/{figure.Period}";
+    internal static string Create(UnitFigure figure) => $"{figure.Id}/{figure.Period}";
 
     /// <summary>The overdue tasks of a unit directly below. A unit without any is not stored.</summary>
     public static string OfLateAt(OrganisationId unit) => $"late-at/{unit}";

@@ -35,7 +35,7 @@ internal static class AnswerLists
         question.Kind switch
         {
             QuestionKind.Table => question.Columns.Select(column => CellOf(AnswerSums.CellOf(row, column))),
-            QuestionKind.File => [new(null, AnswerSums.Of(question, [of], context).Words)],
+            QuestionKind.File => [new(null, AnswerSums.Sum(question, [of], context).Words)],
             _ => [CellOf(row)],
         };
 

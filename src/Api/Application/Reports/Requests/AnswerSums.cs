@@ -10,15 +10,15 @@ internal static class AnswerSums
     private const int MaxNamed = 10;
 
     /// <param name="parts">see <see cref="UnitAnswer.PartsOf"/></param>
-    public static AnswerSumView Of(Question question, IReadOnlyList<UnitAnswer> parts, ViewContext context)
+    public static AnswerSumView Sum(Question question, IReadOnlyList<UnitAnswer> parts, ViewContext context)
     {
         if (!parts.Any(part => part.IsSent))
             return new(null, context.Say(FigureNumber.Unknown.Words), []);
         return question.Kind switch
         {
-            QuestionKind.Number => OfNumbers(parts.Sum(part => NumberIn(part.ValueOf(question.Id)) ?? 0), context),
-            QuestionKind.Choice => OfChoices(question, parts, context),
-            QuestionKind.Table => OfTables(question, parts, context),
+            QuestionKind.Number => SumNumbers(parts.Sum(part => NumberIn(part.ValueOf(question.Id)) ?? 0), context),
+            QuestionKind.Choice => SumChoices(question, parts, context),
+            QuestionKind.Table => SumTables(question, parts, context),
             QuestionKind.Text => Counted(CountItems(), "trả lời", "answer", context),
             QuestionKind.File => Counted(CountItems(), "tệp", "file", context),
         };
@@ -32,7 +32,7 @@ internal static class AnswerSums
         var missing = UnitAnswer.PartsOf(asked).FindAll(part => !part.IsSent);
         var words = context.Say(
             $"{context.Number(answered)}/{context.Number(asked.Count)} đơn vị đã trả lời",
-            $"{context.Number(answered)} of {Plural.Of(asked.Count, "unit")} answered"
+            $"{context.Number(answered)} of {Plural.Format(asked.Count, "unit")} answered"
         );
         if (missing.Count == 0)
             return new(asked.Count, answered, 0, words);
@@ -66,9 +66,9 @@ internal static class AnswerSums
     public static string? TextIn(JsonElement? value) =>
         value is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
-    private static AnswerSumView OfNumbers(decimal sum, ViewContext context) => new(sum, context.Number(sum), []);
+    private static AnswerSumView SumNumbers(decimal sum, ViewContext context) => new(sum, context.Number(sum), []);
 
-    private static AnswerSumView OfChoices(Question question, IReadOnlyList<UnitAnswer> parts, ViewContext context)
+    private static AnswerSumView SumChoices(Question question, IReadOnlyList<UnitAnswer> parts, ViewContext context)
     {
         var counts = parts.CountBy(part => TextIn(part.ValueOf(question.Id)) ?? "").ToDictionary();
         AnswerPartView[] options =
@@ -80,11 +80,11 @@ internal static class AnswerSums
             )),
         ];
         var chosen = options.Where(option => option.Number > 0);
-        var words = parts.Count == 1 ? chosen.Select(option => option.Name) : InWords(chosen, context);
+        var words = parts.Count == 1 ? chosen.Select(option => option.Name) : Describe(chosen, context);
         return new(options.Sum(option => option.Number), string.Join("; ", words), options);
     }
 
-    private static AnswerSumView OfTables(Question question, IReadOnlyList<UnitAnswer> parts, ViewContext context)
+    private static AnswerSumView SumTables(Question question, IReadOnlyList<UnitAnswer> parts, ViewContext context)
     {
         JsonElement[] rows = [.. parts.SelectMany(part => part.ItemsOf(question.Id))];
         AnswerPartView[] sums =
@@ -98,12 +98,12 @@ internal static class AnswerSums
                 )),
         ];
         var count = Counted(rows.Length, "dòng", "row", context).Words;
-        return new(rows.Length, string.Join("; ", InWords(sums, context).Prepend(count)), sums);
+        return new(rows.Length, string.Join("; ", Describe(sums, context).Prepend(count)), sums);
     }
 
     private static AnswerSumView Counted(int count, string vi, string en, ViewContext context) =>
-        new(count, context.Say($"{context.Number(count)} {vi}", Plural.Of(count, en)), []);
+        new(count, context.Say($"{context.Number(count)} {vi}", Plural.Format(count, en)), []);
 
-    private static IEnumerable<string> InWords(IEnumerable<AnswerPartView> parts, ViewContext context) =>
+    private static IEnumerable<string> Describe(IEnumerable<AnswerPartView> parts, ViewContext context) =>
         parts.Select(part => $"{part.Name}: {context.Number(part.Number)}");
 }

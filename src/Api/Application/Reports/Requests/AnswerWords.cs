@@ -3,7 +3,7 @@ namespace Procedures.Api.Application.Reports.Requests;
 /// <summary>The words that a request's page and its workbook share.</summary>
 public static class AnswerWords
 {
-    public static Text Of(AnswerStatus status) =>
+    public static Text Describe(AnswerStatus status) =>
         status switch
         {
             AnswerStatus.Overdue => new("Quá hạn", "Overdue"),

@@ -34,7 +34,7 @@ public sealed record OfferedFigure(KnownFigure Figure, RelativePeriod? Period)
             ? Figure.Name
             : new($"{Figure.Name.Vi}, {Period.Name.Vi}", $"{Figure.Name.En}, {Period.Name.En}");
 
-    internal static IEnumerable<OfferedFigure> Of(KnownFigure figure) =>
+    internal static IEnumerable<OfferedFigure> List(KnownFigure figure) =>
         figure is { IsFlow: false, IsOfRatings: false }
             ? [new(figure, null)]
             : RelativePeriod

@@ -42,7 +42,7 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
             : listed
                 .Where(asked => asked.Id == only)
                 .Select(asked => AnswerLists.PageOf(asked, request.Parts, skipped, PageSize, context));
-        var counted = await figures.OfAsync(request, page, context, cancel);
+        var counted = await figures.CountAsync(request, page, context, cancel);
         var state = request.Campaign?.Stored.State;
         var isBeingSent = state is CampaignStates.Preparing or CampaignStates.Opening;
         var isOpen = isBeingSent || state is CampaignStates.Running or CampaignStates.Stopped;
@@ -85,7 +85,7 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
         var totals = new List<RequestTotalsView>();
         foreach (var id in await reader.SentAsync(asker, period.First, period.Last, cancel))
             if (await reader.ReadAsync(id, context, cancel) is { } request)
-                totals.Add(TotalsOf(request, await figures.OfAsync(request, [], context, cancel), context));
+                totals.Add(TotalsOf(request, await figures.CountAsync(request, [], context, cancel), context));
         return totals;
     }
 
@@ -106,7 +106,7 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
                     question.Id,
                     question.Text,
                     question.Kind,
-                    counted.GetValueOrDefault(question.Id)?.Total ?? AnswerSums.Of(question, request.Parts, context)
+                    counted.GetValueOrDefault(question.Id)?.Total ?? AnswerSums.Sum(question, request.Parts, context)
                 )
                 {
                     Source = counted.GetValueOrDefault(question.Id)?.Source,
@@ -137,7 +137,7 @@ public sealed class RequestBoards(RequestReader reader, RequestFigures figures, 
         {
             if (!question.IsAsked)
                 return counted[question.Id].ByUnit.GetValueOrDefault(unit.Row.Unit);
-            return unit.IsSent ? AnswerSums.Of(question, parts, context) : null;
+            return unit.IsSent ? AnswerSums.Sum(question, parts, context) : null;
         }
     }
 

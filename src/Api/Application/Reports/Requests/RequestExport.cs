@@ -36,7 +36,7 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
         var only = QueryValues.OneOf("question", filter["question"], listed.Select(question => question.Id));
         var table = Array.Find(listed, question => question.Id == only) is { } asked
             ? ListOf(asked, request, context)
-            : UnitsOf(request, await figures.OfAsync(request, request.Parts, context, cancel), context);
+            : UnitsOf(request, await figures.CountAsync(request, request.Parts, context, cancel), context);
         return table with
         {
             Title = new(request.Name),
@@ -75,7 +75,7 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
             return
             [
                 .. UnitCells(unit, context),
-                row.Status is { } status ? context.Say(AnswerWords.Of(status)) : "",
+                row.Status is { } status ? context.Say(AnswerWords.Describe(status)) : "",
                 .. totals
                     .Zip(row.Answers)
                     .SelectMany(answer =>
@@ -120,7 +120,7 @@ public sealed class RequestExport(RequestReader reader, RequestFigures figures, 
     private static ExportTable ListOf(Question question, ReadRequest request, ViewContext context)
     {
         var columns = AnswerLists.ColumnsOf(question, context);
-        var sums = AnswerSums.Of(question, request.Parts, context).Parts;
+        var sums = AnswerSums.Sum(question, request.Parts, context).Parts;
         var rows = AnswerLists.RowsOf(question, request.Parts).Select(listed => RowOf(listed.Of, listed.Row));
         SheetValue[] total =
         [

@@ -17,7 +17,7 @@ public sealed class RequestFigures(KnownFigureQueries known)
 {
     /// <summary>Lists what a request that is sent on a day can have without asking.</summary>
     public OfferedFigure[] ChoicesOn(DateOnly day) =>
-        [.. known.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(OfferedFigure.Of)];
+        [.. known.Catalogue(FigurePeriod.Year(day.Year)).SelectMany(OfferedFigure.List)];
 
     /// <summary>Returns what a request that is sent today would show, for the units directly below a committee.</summary>
     public Task<KnownFiguresView?> PreviewAsync(
@@ -28,12 +28,12 @@ public sealed class RequestFigures(KnownFigureQueries known)
     )
     {
         var period = AskedFigure.Parse(choice.Key).PeriodFor(viewer.Today, viewer.Today, viewer.Today);
-        return known.OfAsync(viewer, committee, period, [choice.Figure.Id], language);
+        return known.FindAsync(viewer, committee, period, [choice.Figure.Id], language);
     }
 
     /// <summary>Returns the answers by the ids of their questions.</summary>
     /// <param name="shown">the units whose own values are needed</param>
-    internal async Task<Dictionary<string, CountedAnswer>> OfAsync(
+    internal async Task<Dictionary<string, CountedAnswer>> CountAsync(
         ReadRequest request,
         IEnumerable<UnitAnswer> shown,
         ViewContext context,

@@ -46,7 +46,7 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
             return null;
         var stored = visible.Stored;
         var given = stored.Launch.Given;
-        var rows = await answers.OfAsync([id], cancel);
+        var rows = await answers.ListAsync([id], cancel);
         var own = rows.FindAll(row => viewer.Sees(row.UnitPath));
         return new(
             id,
@@ -82,7 +82,7 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
             return rows.ConvertAll(row => new UnitAnswer(row, []));
 
         // a cell may have moved to another committee since it was asked
-        var rowsBelow = (await answers.OfAsync(passedOn, cancel)).FindAll(row => viewer.Sees(row.UnitPath));
+        var rowsBelow = (await answers.ListAsync(passedOn, cancel)).FindAll(row => viewer.Sees(row.UnitPath));
         var below = (await WithUnitsBelowAsync(rowsBelow, viewer, cancel)).ToLookup(answer => answer.Row.Asking);
         return rows.ConvertAll(row => new UnitAnswer(row, row.Case is { } id ? [.. below[id]] : []));
     }
@@ -92,7 +92,7 @@ public sealed class RequestReader(CampaignAccess access, AnswerStore answers, Ca
     {
         if (
             await cases.FindAsync(context.Viewer.ForReads(), id, cancel) is not { State: var @case } found
-            || UnitRequest.Of(@case, found.Definition) is not { } request
+            || UnitRequest.Find(@case, found.Definition) is not { } request
             || request.Questions.Any(question => question.IsAsked)
         )
             return null;

@@ -29,7 +29,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
         [
             .. numbered
                 .Where(paper => isInTime(paper.Row.PaperDate) && issuers?.Contains(paper.Row.Issuer) != false)
-                .Where(paper => series.AreIn(PaperNumbers.InFull(paper.Row.Number, paper.Row.Series)))
+                .Where(paper => series.AreIn(PaperNumbers.FormatInFull(paper.Row.Number, paper.Row.Series)))
                 .OrderByDescending(paper => paper.Row.PaperDate)
                 .ThenBy(paper => paper.Row.Issuer)
                 .Take(HitGroup.MaxHits + 1)
@@ -40,7 +40,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
     private SearchHit HitOf(NumberedPaper paper, ViewContext context)
     {
         var row = paper.Row;
-        var number = PaperNumbers.InFull(row.Number, row.Series);
+        var number = PaperNumbers.FormatInFull(row.Number, row.Series);
         var day = row.PaperDate.Print();
         var title = context.Say($"Số {number}, ngày {day}", $"No. {number}, dated {day}");
         var issuer = context.Organisation(row.Issuer).Label;

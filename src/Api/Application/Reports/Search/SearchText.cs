@@ -92,7 +92,7 @@ public sealed partial record SearchText(string Words)
         var start = new DateOnly(year, isMonth ? Number(match, "month") : 3 * QuarterOf(match) - 2, 1);
         if (!hasYear && start > today)
             start = start.AddYears(-1);
-        return MeetingPeriods.Of(start, months: isMonth ? 1 : 3);
+        return MeetingPeriods.GetPeriod(start, months: isMonth ? 1 : 3);
     }
 
     private static int QuarterOf(Match match)

@@ -43,7 +43,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
         return (await board.MembersAsync(cancel)).Begins(unit, days);
     }
 
-    internal async Task<Fields> OfAsync(
+    internal async Task<Fields> BuildAsync(
         OrganisationId unit,
         UpwardPeriod period,
         ViewContext context,
@@ -85,17 +85,17 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             ["figures"] = rows.ToList(),
             ["remarks"] = Listed(RemarksOn(period, begins, context.Today)),
             ["hasMeetings"] = now.Any(figure => figure is { Id: KnownFigure.Met, Total.N: not null }),
-            ["others"] = Listed(FigureSentences.Of([.. others]).SelectMany(part => part.Sentences)),
+            ["others"] = Listed(FigureSentences.Describe([.. others]).SelectMany(part => part.Sentences)),
             // an office's own template may print the whole board
             ["groups"] = FigureSentences
-                .Of(lines)
+                .Describe(lines)
                 .Select(part => new Fields { ["name"] = part.Name, ["lines"] = Listed(part.Sentences) })
                 .ToList(),
         };
 
         async Task<IEnumerable<KnownFigureView>> ValuesAsync(UpwardPeriod of)
         {
-            var found = await known.OfAsync(context.Viewer, unit, of.Days, ids, context.Language, units: [], cancel);
+            var found = await known.FindAsync(context.Viewer, unit, of.Days, ids, context.Language, units: [], cancel);
             return from figure in found?.Figures ?? []
                 select figure.Id == KnownFigure.Cells && !(begins <= of.Days.Last)
                     ? figure with
@@ -158,7 +158,7 @@ public sealed class UpwardFigures(KnownFigureQueries known, BoardFigures board)
             return !context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
         if (context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing)
             return true;
-        var least = context.Rules.At(GuardedOverrides.SmallGroup, context.Today, context.Province).Count;
+        var least = context.Rules.GetValue(GuardedOverrides.SmallGroup, context.Today, context.Province).Count;
         return unit == context.Organisations.Root
             && new[] { line.Now.N, line.Before.N }.All(number => number is null or 0 || number >= least);
     }

@@ -17,28 +17,28 @@ public sealed record UpwardPeriod(string Id, FigurePeriod Days, Text Name)
     /// <summary>A month or a quarter is compared with the one before it. A longer period is compared with a year earlier.</summary>
     public bool IsShort => Every is not null;
 
-    public UpwardPeriod Before() => Every is null ? Of(Days.YearBefore) : Of(Every, Days.First.AddDays(-1));
+    public UpwardPeriod Before() => Every is null ? From(Days.YearBefore) : From(Every, Days.First.AddDays(-1));
 
     /// <summary>The name of the time for which the report sets tasks.</summary>
     public Text NextName() =>
-        Every is not null ? Of(Every, Days.Last.AddDays(1)).Name
+        Every is not null ? From(Every, Days.Last.AddDays(1)).Name
         : Days.IsYear ? FigurePeriod.Year(Days.Last.Year + 1).Name
         : new("thời gian tới", "the time ahead");
 
-    public static UpwardPeriod MonthOf(DateOnly day) => Of(Months, day);
+    public static UpwardPeriod MonthOf(DateOnly day) => From(Months, day);
 
-    public static UpwardPeriod Of(FigurePeriod days) => new(FormPeriods.IdOf(days), days, days.Name);
+    public static UpwardPeriod From(FigurePeriod days) => new(FormPeriods.IdOf(days), days, days.Name);
 
     /// <summary>Returns null if the id is not a period.</summary>
     public static UpwardPeriod? Parse(string id)
     {
         if (FormPeriods.Parse(id) is { } days)
-            return Of(days);
+            return From(days);
         if (id.Length < 4 || FormPeriods.Parse(id[..4]) is not { } year)
             return null;
         var firstDays = Enumerable.Range(0, 12).Select(year.First.AddMonths);
         return firstDays
-            .SelectMany(day => new[] { Of(Months, day), Of(Quarters, day) })
+            .SelectMany(day => new[] { From(Months, day), From(Quarters, day) })
             .FirstOrDefault(period => period.Id == id);
     }
 
@@ -46,13 +46,13 @@ public sealed record UpwardPeriod(string Id, FigurePeriod Days, Text Name)
     public static UpwardPeriod[] Usual(DateOnly today)
     {
         var month = MonthOf(today);
-        var quarter = Of(Quarters, today);
-        var year = Of(FigurePeriod.Year(today.Year));
-        UpwardPeriod[] half = today.Month >= 6 ? [Of(FigurePeriod.HalfYear(today.Year, 1))] : [];
+        var quarter = From(Quarters, today);
+        var year = From(FigurePeriod.Year(today.Year));
+        UpwardPeriod[] half = today.Month >= 6 ? [From(FigurePeriod.HalfYear(today.Year, 1))] : [];
         return [month.Before(), month, quarter.Before(), quarter, .. half, year.Before(), year];
     }
 
-    private static UpwardPeriod Of(Recurrence every, DateOnly day)
+    private static UpwardPeriod From(Recurrence every, DateOnly day)
     {
         var period = every.InCalendar(day)!;
         return new(period.Id, new(period.Start, period.End), period.Name) { Every = every };

@@ -57,7 +57,7 @@ public sealed class UpwardReports(
         period ??= await figures.BeginsAsync(own, today, cancel) < month.Days.First ? month.Before() : month;
 
         var heading = FormFiles.HeadingOf(own, context.Organisations, context.Now);
-        var fields = await figures.OfAsync(own, period, context, cancel);
+        var fields = await figures.BuildAsync(own, period, context, cancel);
         fields["period"] = period.Name.Vi;
         fields["thisPeriod"] = period.Name.Vi.UpperFirst();
         fields["lastPeriod"] = period.Before().Name.Vi.UpperFirst();

@@ -19,7 +19,7 @@ internal static class DatedLines
         definition.HumanSteps.Any(step => step is Meeting { IsSitting: true });
 
     /// <summary>The day of an entry is the one that its case will watch, or else the day on which the case opens.</summary>
-    public static IEnumerable<YearLine> OfMembers(
+    public static IEnumerable<YearLine> ListForMembers(
         Definition definition,
         DailyStart daily,
         IEnumerable<MemberRecord> members,
@@ -33,12 +33,12 @@ internal static class DatedLines
         var entries = new List<YearEntry>();
         foreach (var member in members)
         {
-            var values = new SubjectValues(SubjectValues.Of(member), current, scope.Today);
+            var values = new SubjectValues(SubjectValues.ToSubject(member), current, scope.Today);
             if (!daily.Members.Holds(values))
                 continue;
-            var opens = daily.On.Of(values).Day;
+            var opens = daily.On.Evaluate(values).Day;
             YearCase[] own = [.. cases[member.Id]];
-            if ((watched?.Due?.Of(values).Day ?? opens) is not { } day)
+            if ((watched?.Due?.Evaluate(values).Day ?? opens) is not { } day)
                 scope.Undated.Add((name, member));
             // a day that is only an opening says nothing about what is left to do
             else if (scope.Shows(day, isPending: watched is not null || own.Length > 0))
@@ -56,7 +56,7 @@ internal static class DatedLines
         return YearScope.ByMonth(definition, name, entries);
     }
 
-    public static IEnumerable<YearLine> OfTerms(
+    public static IEnumerable<YearLine> ListForTerms(
         Definition definition,
         ILookup<OrganisationId, RegisterRecord> congresses,
         YearScope scope
@@ -74,7 +74,7 @@ internal static class DatedLines
                 entries.Add(new(place, latest.From, state) { HasDay = true, Cases = own });
             }
             YearCase[] open = [.. own.Where(row => row.IsOpen)];
-            if (latest is null || Value.At(latest.Data, "termUntil").Day is not { } end)
+            if (latest is null || Value.GetValue(latest.Data, "termUntil").Day is not { } end)
                 scope.WithoutTerm.Add(place);
             else if (scope.Shows(end, isPending: true))
                 entries.Add(new(place, end, scope.StateOf(definition, place, open)) { HasDay = true, Cases = open });
@@ -83,7 +83,7 @@ internal static class DatedLines
     }
 
     /// <summary>The requests that the unit has sent, on their last days, and the days on which they are sent again.</summary>
-    public static IEnumerable<YearLine> OfRequests(
+    public static IEnumerable<YearLine> ListForRequests(
         Definition definition,
         IReadOnlyDictionary<CaseId, CaseState> states,
         YearScope scope
@@ -92,7 +92,7 @@ internal static class DatedLines
         var entries = new List<YearEntry>();
         foreach (var @case in states.Values.Where(@case => @case.Procedure == definition.Id))
         {
-            if (CaseRequestView.Of(@case, definition) is not { } request)
+            if (CaseRequestView.From(@case, definition) is not { } request)
                 continue;
             var state = @case.Visits.ContainsKey(RequestSteps.Collect) ? YearState.Done : YearState.Open;
             if (request.DueBelow is { } due)
@@ -121,7 +121,7 @@ internal static class DatedLines
 
     /// <summary>The unit's own cases, each on the day of its meeting or of its next deadline.</summary>
     /// <param name="announced">the days of the meetings that are not yet held</param>
-    public static IEnumerable<YearLine> OfCases(
+    public static IEnumerable<YearLine> ListForCases(
         Definition definition,
         IReadOnlyDictionary<CaseId, DateOnly> announced,
         YearScope scope

@@ -30,7 +30,7 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
     /// Returns null for a procedure that does not recur. A suggestion recurs only if it is made to every organisation of a
     /// type; the others follow from events.
     /// </summary>
-    public static RecurringLines? Of(Definition definition, Definition[] all, YearScope scope)
+    public static RecurringLines? Build(Definition definition, Definition[] all, YearScope scope)
     {
         var opening = definition
             .Start.Openings.Where(opening => opening.Every is not null)
@@ -45,7 +45,7 @@ internal sealed class RecurringLines(Definition definition, Recurrence every, Op
                 other.Nodes.Values.Any(node =>
                     node.Campaign?.Opens.Any(opens => opens.Procedure == definition.Id) == true
                 )
-            select Of(other, [], scope);
+            select Build(other, [], scope);
         return new(definition, every, opening, scope)
         {
             Campaign = campaigns.FirstOrDefault(found => found is { IsSuggested: true }),

@@ -15,7 +15,7 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
 
     /// <summary>Returns null if the viewer may not see the unit.</summary>
     /// <param name="unit">null: the viewer's highest</param>
-    public async Task<YearView?> OfAsync(
+    public async Task<YearView?> FindAsync(
         Viewer viewer,
         int? unit,
         int? year,
@@ -36,7 +36,7 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         var view = new YearView(
             scope.Context.Organisation(scope.Unit),
             scope.Year,
-            [.. earlier.SelectMany(line => rows.Of(line, withMonth: true))],
+            [.. earlier.SelectMany(line => rows.Build(line, withMonth: true))],
             [.. Months(first, scope.To)],
             [.. Months(january, first.AddDays(-1))],
             [.. GapsOf(scope)]
@@ -51,7 +51,7 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
         {
             for (var month = from; month <= to; month = month.AddMonths(1))
             {
-                var ofMonth = byMonth[month].SelectMany(line => rows.Of(line, withMonth: false));
+                var ofMonth = byMonth[month].SelectMany(line => rows.Build(line, withMonth: false));
                 yield return new(month, [.. ofMonth.OrderBy(row => row.Day ?? DateOnly.MaxValue)]);
             }
         }
@@ -117,7 +117,7 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
             var count = lacking.Count();
             var words = context.Say(
                 $"Chưa biết ngày {day}: {context.Number(count)} đảng viên",
-                $"No date for the {day}: {Plural.Of(count, "member")}"
+                $"No date for the {day}: {Plural.Format(count, "member")}"
             );
             yield return new(words, $"/members/{lacking.First().Id}");
         }
@@ -129,7 +129,7 @@ public sealed class YearQueries(YearSources sources, MemberReads reads, ViewCont
                 ? context.OrganisationName(only)
                 : context.Say(
                     $"{context.Number(places.Length)} {(areCells ? "chi bộ" : "đảng bộ")}",
-                    Plural.Of(places.Length, areCells ? "cell" : "committee")
+                    Plural.Format(places.Length, areCells ? "cell" : "committee")
                 );
             var mayEnter = RegisterRights.MayEditMembersOf(scope.Unit, context.Viewer.Person, scope.Tree, scope.Today);
             return new($"{context.Say(what)}: {who}", mayEnter ? address : null);

@@ -30,13 +30,13 @@ internal sealed class YearRows(YearScope scope)
     }
 
     /// <param name="withMonth">the row does not stand under its month</param>
-    public IEnumerable<YearRow> Of(YearLine line, bool withMonth)
+    public IEnumerable<YearRow> Build(YearLine line, bool withMonth)
     {
         var title = TitleOf(line, withMonth);
         var isFew = line.Entries.Count <= (line.Period is null ? MostNamed : 1);
         var isOfOthers = scope.IsWide && line.Entries.Any(entry => entry.Place != scope.Unit);
         if (isFew && !isOfOthers || scope.Within.Count == 1)
-            return InOrder(line.Entries).Select(entry => RowOf(line, entry, title));
+            return Sort(line.Entries).Select(entry => RowOf(line, entry, title));
         return [CountOf(line, line.Entries, scope.Unit, title)];
     }
 
@@ -44,7 +44,7 @@ internal sealed class YearRows(YearScope scope)
     public IEnumerable<YearRow> Inside(YearLine line)
     {
         if (!scope.IsWide)
-            return InOrder(line.Entries).Select(entry => RowOf(line, entry, title: null));
+            return Sort(line.Entries).Select(entry => RowOf(line, entry, title: null));
         return from entry in line.Entries
             group entry by BranchOf(entry.Place) into branch
             orderby branch.All(entry => entry.State == YearState.Done), branch.Key
@@ -54,7 +54,7 @@ internal sealed class YearRows(YearScope scope)
             select row;
     }
 
-    private static IEnumerable<YearEntry> InOrder(IEnumerable<YearEntry> entries) =>
+    private static IEnumerable<YearEntry> Sort(IEnumerable<YearEntry> entries) =>
         entries.OrderBy(entry => (entry.State == YearState.Done, entry.Due, entry.Place));
 
     private OrganisationId BranchOf(OrganisationId place)
@@ -92,7 +92,7 @@ internal sealed class YearRows(YearScope scope)
             _ when entries.All(entry => OrganisationTypes.IsCell(scope.TypeOf(entry.Place))) => ("chi bộ", "cell"),
             _ => ("tổ chức", "organisation"),
         };
-        return Context.Say($"{Context.Number(entries.Count)} {vi}", Plural.Of(entries.Count, en));
+        return Context.Say($"{Context.Number(entries.Count)} {vi}", Plural.Format(entries.Count, en));
     }
 
     /// <param name="title">null inside a line, where the row is called by its member or its organisation</param>
@@ -126,7 +126,7 @@ internal sealed class YearRows(YearScope scope)
     private string NameOf(PersonId person, string name)
     {
         Named.Add(person);
-        return Context.Names().Of(person, name);
+        return Context.Names().GetName(person, name);
     }
 
     private IEnumerable<string> NamesOf(IReadOnlyList<ExpectedMember> members)

@@ -69,7 +69,7 @@ internal sealed class YearScope(OrganisationId unit, int year, ViewContext conte
     private bool IsInUse(string procedure, OrganisationId place)
     {
         if (!inUse.TryGetValue((procedure, place), out var isInUse))
-            inUse[(procedure, place)] = isInUse = context.InUse.At(procedure, place, Today);
+            inUse[(procedure, place)] = isInUse = context.InUse.IsInUse(procedure, place, Today);
         return isInUse;
     }
 

@@ -41,7 +41,7 @@ public sealed class YearSources(
         [
             .. referenceData.Current.Definitions.Published.Where(definition => !definition.Class.IsNeedToKnow()),
         ];
-        var recurring = all.Select(definition => RecurringLines.Of(definition, all, scope))
+        var recurring = all.Select(definition => RecurringLines.Build(definition, all, scope))
             .OfType<RecurringLines>()
             .ToArray();
         var daily = all.Where(definition => definition.Start.Daily is not null).ToArray();
@@ -65,10 +65,10 @@ public sealed class YearSources(
         {
             var start = definition.Start.Daily!;
             var candidates = await MembersAsync(start, scope, cancel);
-            lines.AddRange(DatedLines.OfMembers(definition, start, candidates, referenceData.Current, scope));
+            lines.AddRange(DatedLines.ListForMembers(definition, start, candidates, referenceData.Current, scope));
         }
         var terms = await records.RecordsAsync(RecordKinds.Congress, scope.Within, cancel);
-        lines.AddRange(congresses.SelectMany(definition => DatedLines.OfTerms(definition, terms, scope)));
+        lines.AddRange(congresses.SelectMany(definition => DatedLines.ListForTerms(definition, terms, scope)));
         var shown = recurring.Select(procedure => procedure.Definition).Concat(daily).Concat(congresses);
         foreach (var others in scope.Cases.ExceptBy(shown.Select(definition => definition.Id), alike => alike.Key))
         {
@@ -77,8 +77,8 @@ public sealed class YearSources(
                 continue;
             lines.AddRange(
                 definition.RequestRole == RequestRole.Asks
-                    ? DatedLines.OfRequests(definition, states, scope)
-                    : DatedLines.OfCases(definition, announced, scope)
+                    ? DatedLines.ListForRequests(definition, states, scope)
+                    : DatedLines.ListForCases(definition, announced, scope)
             );
         }
         lines.AddRange(await FormsAsync(scope, cancel));
@@ -169,7 +169,7 @@ public sealed class YearSources(
             {
                 ImmutableArray<RegisterRecord> own = [.. found[place]];
                 scope.Facts.Add(new RecordsFact(kind, null, place), own);
-                if (own is not [.., var latest] || Value.At(latest.Data, value).IsEmpty)
+                if (own is not [.., var latest] || Value.GetValue(latest.Data, value).IsEmpty)
                     lacking.Add(place);
             }
         }
@@ -208,7 +208,7 @@ public sealed class YearSources(
             if (period.Last < scope.From.AddDays(-1) || period.Last > scope.To)
                 continue;
             var day = DueLocks.DayOf(scope.Unit, period, scope.Context);
-            var isLocked = period.Last <= scope.Today && await locks.OfAsync(scope.Unit, period, cancel) is not null;
+            var isLocked = period.Last <= scope.Today && await locks.FindAsync(scope.Unit, period, cancel) is not null;
             var isMissed = !isLocked && day < scope.Today && FormPeriods.Due(scope.Today) != period;
             if (isMissed || !scope.Shows(day, isPending: false))
                 continue;

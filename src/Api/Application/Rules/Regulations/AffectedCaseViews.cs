@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Rules.Regulations;
 /// <summary>Says in words how a changed value judges a case.</summary>
 internal static class AffectedCaseViews
 {
-    public static AffectedCaseView Of(FoundCase found, Reassessed finding, ViewContext context)
+    public static AffectedCaseView Build(FoundCase found, Reassessed finding, ViewContext context)
     {
         var (state, definition) = (found.State, found.Definition);
         var step = definition.Nodes.GetValueOrDefault(finding.Of)?.Label

@@ -8,16 +8,16 @@ internal static class ClauseViews
 {
     /// <summary>Some clauses under their headings.</summary>
     /// <param name="neighbours">how many clauses to show before and after each</param>
-    public static ClauseView[] Of(RegulationText text, int[] main, int neighbours)
+    public static ClauseView[] Build(RegulationText text, int[] main, int neighbours)
     {
         var around = main.SelectMany(index => Enumerable.Range(index - neighbours, 2 * neighbours + 1));
         var shown = around
             .Concat(main.SelectMany(text.Above))
             .Where(index => index >= 0 && index < text.Clauses.Length);
-        return [.. shown.Distinct().Order().Select(index => Of(text, index, main.Contains(index)))];
+        return [.. shown.Distinct().Order().Select(index => Build(text, index, main.Contains(index)))];
     }
 
-    public static ClauseView Of(RegulationText text, int index, bool isMain)
+    public static ClauseView Build(RegulationText text, int index, bool isMain)
     {
         var clause = text.Clauses[index];
         var parts = new List<TextPartView>();

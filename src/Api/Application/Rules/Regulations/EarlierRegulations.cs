@@ -67,7 +67,7 @@ public sealed class EarlierRegulations(
         if (regulation.Replaces is not { } name)
             return null;
         return KnownDocuments.All(referenceData.Current, clock.Today).FirstOrDefault(name.Is) is { } known
-            ? Generation.Of(known)
+            ? Generation.FromBasis(known)
             : regulation.Edition with
             {
                 Number = name.Number,

@@ -61,7 +61,7 @@ public sealed class Reassessments(
 
     /// <param name="rule">the id of one rule</param>
     /// <param name="regulation">instead of a rule: the id of an uploaded text, for all values that cite it</param>
-    public async Task<ReassessmentView?> OfAsync(
+    public async Task<ReassessmentView?> FindAsync(
         Viewer viewer,
         string? rule,
         string? regulation,
@@ -160,7 +160,7 @@ public sealed class Reassessments(
         var procedures = new HashSet<string>();
         foreach (var rule in question.Rules)
             procedures.UnionWith(
-                (await uses.OfAsync(OwnKinds.Find(OwnKinds.Rule)!, rule, cancel)).Select(use => use.Definition.Id)
+                (await uses.ListAsync(OwnKinds.Find(OwnKinds.Rule)!, rule, cancel)).Select(use => use.Definition.Id)
             );
         return await store.CandidatesAsync(viewer.ForReads(), [.. procedures], question.From, cancel);
     }
@@ -182,7 +182,7 @@ public sealed class Reassessments(
         );
         await foreach (var (found, findings) in judged)
         foreach (var finding in findings)
-            yield return AffectedCaseViews.Of(found, finding, context);
+            yield return AffectedCaseViews.Build(found, finding, context);
     }
 
     private static string RuleOf(OwnEntry entry) => OwnKinds.Find(entry.Kind)!.CountsBy(entry.Key)!;

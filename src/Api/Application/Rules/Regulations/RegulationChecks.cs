@@ -24,7 +24,7 @@ public sealed class RegulationChecks(
 
     /// <param name="chosen">passages that a person has chosen, by item</param>
     /// <returns>null if no such text is ready</returns>
-    internal async Task<RegulationCheck?> OfAsync(
+    internal async Task<RegulationCheck?> FindAsync(
         string id,
         IReadOnlyDictionary<string, int> chosen,
         CancellationToken cancel
@@ -32,13 +32,13 @@ public sealed class RegulationChecks(
     {
         var data = await referenceData.RefreshAsync(cancel);
         var regulation = data.Regulations.FirstOrDefault(uploaded => uploaded.Id == id);
-        if (regulation is null || await texts.OfAsync(regulation, cancel) is not { } text)
+        if (regulation is null || await texts.FindAsync(regulation, cancel) is not { } text)
             return null;
         var kept = await regulations.KeptAsync(id, cancel);
         var values = new List<CheckedValue>();
         foreach (var value in ValuesOf(regulation, data))
         {
-            var procedures = await uses.OfAsync(value.Thing.Kind, value.Thing.Key, cancel);
+            var procedures = await uses.ListAsync(value.Thing.Kind, value.Thing.Key, cancel);
             var isDecided = value.Held.Entry is not null && regulation.Name.Is(value.Held.Basis);
             int? pinned = isDecided && text.Cited(value.Sought.Citation) is [var cited] ? cited : null;
             int? passage =
@@ -104,7 +104,7 @@ public sealed class RegulationChecks(
             var province = thing.Key.Split('@').ElementAtOrDefault(1);
             if (!held.Covers(from) || !data.Rules.TryAt(thing.Kind.CountsBy(thing.Key)!, from, out var rule, province))
                 continue;
-            var quantity = RuleQuantities.Of(rule);
+            var quantity = RuleQuantities.Read(rule);
             if (data.IsEditionOf(regulation, held.Basis) || (held.Basis is null && quantity is not null))
                 yield return new(thing, held, from, rule, new(rule.Vi, quantity, held.Basis?.Article));
         }
@@ -120,7 +120,7 @@ public sealed class RegulationChecks(
         if (regulation.Name.Is(value.Held.Basis))
             return value.Sought;
         var source = data.TextOf(value.Held.Basis);
-        if (await texts.OfAsync(source, cancel) is not { } earlier)
+        if (await texts.FindAsync(source, cancel) is not { } earlier)
             return value.Sought;
         if (
             value.Held is { Entry: not null, State: Confidence.Confirmed }
@@ -142,14 +142,14 @@ public sealed class RegulationChecks(
     {
         var dayBefore = regulation.Edition.FirstDay.AddDays(-1);
         return value.Thing.On(dayBefore) is { Entry: not null, Basis: { } basis } held
-            && OwnEdition.In(data.Overrides).Any(own => own.Key == regulation.Id && own.WasCalled(Generation.Of(basis)))
+            && OwnEdition.List(data.Overrides).Any(own => own.Key == regulation.Id && own.WasCalled(Generation.FromBasis(basis)))
             && DecisionOf(value with { Held = held, From = dayBefore }, data) == CheckedValue.Changed;
     }
 
     /// <summary>Compares a decided value with what held on that day before the regulation was used.</summary>
     private static string DecisionOf(CheckedValue value, ReferenceData data)
     {
-        var name = DocumentName.Of(value.Held.Basis!);
+        var name = DocumentName.From(value.Held.Basis!);
         var others = data.Overrides.Entries.Where(entry => entry.Key == value.Thing.Key && !name.Is(entry.Basis));
         var before = OwnThing
             .Find(value.Thing.Kind, value.Thing.Key, data.Shipped, OwnLayer.Empty.With(others))

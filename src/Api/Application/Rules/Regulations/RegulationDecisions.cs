@@ -75,7 +75,7 @@ public sealed class RegulationDecisions(
         var chosen = decisions
             .Where(decision => decision is { Item: not null, Passage: not null })
             .ToDictionary(decision => decision.Item!, decision => decision.Passage!.Value);
-        if (await checks.OfAsync(id, chosen, cancel) is not { } check)
+        if (await checks.FindAsync(id, chosen, cancel) is not { } check)
             return Refusals.NotFound;
         if (decisions.Length == 0)
             return NoneChosen;
@@ -119,7 +119,7 @@ public sealed class RegulationDecisions(
             return Unfit;
 
         // the label of a passage is only a guess, so it is stored only if the person sends it
-        var article = decision.Clause is { } typed ? Spelling.Of(typed).TrimOrNull() : check.ArticleOf(value);
+        var article = decision.Clause is { } typed ? Spelling.Normalize(typed).TrimOrNull() : check.ArticleOf(value);
         if (article is not null && (article.Length > RuleReviews.MaxArticleLength || article.Any(char.IsControl)))
             return UnfitClause;
         var basis = check.Regulation.Edition.AsBasis(article);

@@ -55,7 +55,7 @@ public sealed class RegulationFiles(UploadParser parser)
 
     internal async Task<Result<RegulationContent>> ReadAsync(byte[] file, CancellationToken cancel)
     {
-        var type = FileTypes.Of(file);
+        var type = FileTypes.Detect(file);
         if (type is not (Pdf or FileTypes.Docx))
             return WrongType;
         var (text, failure) = await parser.RunAsync(new TextJob(file, IsPdf: type == Pdf), cancel);
@@ -75,7 +75,7 @@ public sealed class RegulationFiles(UploadParser parser)
     /// <summary>In garbled letters no quantity would be found, and so no difference.</summary>
     internal static bool IsVietnamese(IEnumerable<TextPage> pages)
     {
-        string[] lines = [.. pages.SelectMany(page => page.Lines).Select(line => Spelling.Of(line.Text))];
+        string[] lines = [.. pages.SelectMany(page => page.Lines).Select(line => Spelling.Normalize(line.Text))];
         var longLines = Array.FindAll(lines, line => line.Count(char.IsLetter) >= LongLine);
         var foreign = longLines.Count(line => !HasOwnLetter(line));
         return lines.Any(HasOwnLetter) && foreign <= MaxShareOfForeignLines * longLines.Length;

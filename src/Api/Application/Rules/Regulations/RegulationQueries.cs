@@ -51,16 +51,16 @@ public sealed class RegulationQueries(
             return null;
         if (
             regulation.State != StoredRegulation.Ready
-            || await checks.OfAsync(id, ImmutableDictionary<string, int>.Empty, cancel) is not { } check
+            || await checks.FindAsync(id, ImmutableDictionary<string, int>.Empty, cancel) is not { } check
         )
-            return new(RegulationView.Of(regulation), [], []);
+            return new(RegulationView.From(regulation), [], []);
         var context = views.Context(viewer, language);
         var values = check
             .Values.Select(value => ViewOf(value, value.Match.Stated, check, context))
             .OrderByDescending(value => value.IsInUse)
             .ThenBy(value => value.IsAssumed)
             .ThenBy(value => value.Passage ?? int.MaxValue);
-        return new(RegulationView.Of(regulation), [.. values], UnusedLimits.In(check, language));
+        return new(RegulationView.From(regulation), [.. values], UnusedLimits.List(check, language));
     }
 
     /// <param name="choice">the value, with the passage and the quantity that the person has chosen, if any</param>
@@ -77,7 +77,7 @@ public sealed class RegulationQueries(
         var chosen = new Dictionary<string, int>();
         if (choice is { Item: { } item, Passage: { } index })
             chosen[item] = index;
-        if (await checks.OfAsync(id, chosen, cancel) is not { } check || check.Find(choice.Item) is not { } value)
+        if (await checks.FindAsync(id, chosen, cancel) is not { } check || check.Find(choice.Item) is not { } value)
             return null;
         var text = check.Text;
         var stated = RegulationDecisions.QuantityOf(text, value, choice.Quantity);
@@ -89,14 +89,14 @@ public sealed class RegulationQueries(
         if (
             choice.Passage is not null
             && value.Passage is { } picked
-            && !CitedPaths.Of(view.ProposedClause).Any(text.Clauses[picked].IsWithin)
+            && !CitedPaths.Parse(view.ProposedClause).Any(text.Clauses[picked].IsWithin)
         )
             view = view with { ProposedClause = view.Clause };
         var open = new OpenValueView(
             view,
             [],
             Quantity: null,
-            [.. others.Select(other => ClauseViews.Of(text, other, isMain: false))]
+            [.. others.Select(other => ClauseViews.Build(text, other, isMain: false))]
         );
         if (value.Passage is not { } passage)
             return open;
@@ -104,7 +104,7 @@ public sealed class RegulationQueries(
         var differs = stated is not null && value.Sought.Quantity?.Means(stated.Quantity) == false;
         open = open with
         {
-            Clauses = ClauseViews.Of(text, [passage], neighbours: 1),
+            Clauses = ClauseViews.Build(text, [passage], neighbours: 1),
             Quantity = stated is null ? null : text.Quantities[passage].IndexOf(stated),
             CanConfirm = !differs,
         };
@@ -122,7 +122,7 @@ public sealed class RegulationQueries(
             return open;
         return open with
         {
-            Preview = await previews.OfAsync(viewer, entry, language, cancel),
+            Preview = await previews.PreviewAsync(viewer, entry, language, cancel),
             Reassessed = await reassessments.PreviewAsync(viewer, entry, language, cancel),
         };
     }

@@ -30,7 +30,7 @@ public sealed class RegulationTexts(RegulationStore regulations, ReferenceDataCa
     {
         if (
             ValueWithText(rule) is not { } value
-            || await OfAsync(referenceData.Current.TextOf(value.Basis), cancel) is not { } text
+            || await FindAsync(referenceData.Current.TextOf(value.Basis), cancel) is not { } text
         )
             return null;
         var cited = text.Cited(value.Basis!.Article);
@@ -42,11 +42,11 @@ public sealed class RegulationTexts(RegulationStore regulations, ReferenceDataCa
             value.Id,
             language.Say(value.Vi, value.En),
             citation,
-            ClauseViews.Of(text, [.. withParts], neighbours: 0)
+            ClauseViews.Build(text, [.. withParts], neighbours: 0)
         );
     }
 
-    internal async Task<RegulationText?> OfAsync(StoredRegulation? regulation, CancellationToken cancel)
+    internal async Task<RegulationText?> FindAsync(StoredRegulation? regulation, CancellationToken cancel)
     {
         if (regulation is null)
             return null;

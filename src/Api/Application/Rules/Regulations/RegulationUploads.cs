@@ -60,7 +60,7 @@ public sealed class RegulationUploads(
     );
 
     public async Task<IReadOnlyList<RegulationView>> ListAsync(CancellationToken cancel = default) =>
-        [.. (await regulations.AllAsync(cancel)).Select(RegulationView.Of)];
+        [.. (await regulations.AllAsync(cancel)).Select(RegulationView.From)];
 
     /// <summary>The documents that a new text may replace.</summary>
     public IReadOnlyList<LegalBasis> Replaceable() => KnownDocuments.All(referenceData.Current, clock.Today);
@@ -100,7 +100,7 @@ public sealed class RegulationUploads(
             cancel
         );
         await referenceData.RefreshAsync(cancel);
-        return refusal is null ? RegulationView.Of(regulation) : refusal;
+        return refusal is null ? RegulationView.From(regulation) : refusal;
     }
 
     /// <summary>Corrects what was entered about a text. Decided values and issued papers stay as they are.</summary>
@@ -202,7 +202,7 @@ public sealed class RegulationUploads(
         await transaction.CommitAsync([
             .. RegulationStore.Correcting(after),
             await RegulationStore.PuttingInForceAsync(transaction, id, described, viewer.Person, clock.Now),
-            await LoggingAsync(transaction, viewer, Corrected, after, $"{InWords(before)} → {InWords(after)}"),
+            await LoggingAsync(transaction, viewer, Corrected, after, $"{Describe(before)} → {Describe(after)}"),
         ]);
         return null;
     }
@@ -229,7 +229,7 @@ public sealed class RegulationUploads(
     private static StoredRegulation RowOf(string id, OwnEdition described) =>
         new(id, described.Edition, described.Replaces is { } replaced ? new(replaced.Number, replaced.Date) : null);
 
-    private static string InWords(StoredRegulation regulation)
+    private static string Describe(StoredRegulation regulation)
     {
         var edition = regulation.Edition;
         var replaces = regulation.Replaces is { } name ? $", thay thế {name}" : "";
@@ -280,7 +280,7 @@ public sealed class RegulationUploads(
 
         var name = new DocumentName(number, date);
         var itself = known.FirstOrDefault(name.Is);
-        var replaced = known.FirstOrDefault(basis => $"{DocumentName.Of(basis)}" == request.Replaces);
+        var replaced = known.FirstOrDefault(basis => $"{DocumentName.From(basis)}" == request.Replaces);
         if (replaced is null && !string.IsNullOrWhiteSpace(request.Replaces))
             errors.Add("replaces", "Đề nghị chọn một văn bản trong danh sách.", "Choose a document from the list.");
         else if (date != default && replaced?.Date > date)
@@ -303,14 +303,14 @@ public sealed class RegulationUploads(
             "Đề nghị ghi cơ quan ban hành.",
             "Enter the issuer."
         );
-        var replaces = replaced is null || name.Is(replaced) ? null : Generation.Of(replaced);
+        var replaces = replaced is null || name.Is(replaced) ? null : Generation.FromBasis(replaced);
         return errors.ToRefusal() is null
             ? new(new(type, itself?.Number ?? number, date, issuer, firstDay), replaces)
             : null;
 
         string Required(string field, string? typed, string vi, string en)
         {
-            var text = Spelling.Of(typed ?? "").Trim();
+            var text = Spelling.Normalize(typed ?? "").Trim();
             if (text.Length == 0 || text.Any(char.IsControl))
                 errors.Add(field, vi, en);
             else if (text.Length > MaxNameLength)

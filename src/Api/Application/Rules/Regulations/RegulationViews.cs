@@ -37,7 +37,7 @@ public sealed record RegulationView(
     public string Type { get; init; } = "";
     public string Issuer { get; init; } = "";
 
-    internal static RegulationView Of(StoredRegulation stored)
+    internal static RegulationView From(StoredRegulation stored)
     {
         var (id, edition, replaces) = stored;
         return new(

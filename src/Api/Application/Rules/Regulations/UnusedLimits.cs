@@ -12,7 +12,7 @@ internal static partial class UnusedLimits
     /// <summary>Enough for those words. A text without clause numbers is one clause, which is too long to split for each limit.</summary>
     private const int LettersAround = 300;
 
-    public static UnusedLimitView[] In(RegulationCheck check, Language language)
+    public static UnusedLimitView[] List(RegulationCheck check, Language language)
     {
         // a doubtful match still uses a limit that agrees with it
         var found = check.Values.Where(value =>

@@ -14,7 +14,7 @@ internal static class AuditActs
     public static IEnumerable<AuditAct> All => ByCode.Values;
 
     /// <summary>An unknown act is shown as its code.</summary>
-    public static AuditAct Of(string code) => ByCode.GetValueOrDefault(code) ?? new(code, (_, _) => new(code));
+    public static AuditAct Find(string code) => ByCode.GetValueOrDefault(code) ?? new(code, (_, _) => new(code));
 
     private static AuditAct[] ActsIn(FieldInfo field)
     {

@@ -29,12 +29,12 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
 
     private const int MaxPurposeLength = 500;
 
-    public static readonly Refusal PurposeMissing = Refusal.At(
+    public static readonly Refusal PurposeMissing = Refusal.ForField(
         "purpose",
         "required",
         new("Đề nghị ghi danh sách dùng vào việc gì.", "Enter the purpose of the export.")
     );
-    public static readonly Refusal PurposeTooLong = Refusal.At(
+    public static readonly Refusal PurposeTooLong = Refusal.ForField(
         "purpose",
         "too-long",
         new("Đề nghị ghi ngắn gọn, tối đa 500 ký tự.", "Use 500 characters or fewer.")
@@ -158,7 +158,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
     }
 
     /// <summary>For the name of a file: "chi-bo-thon-2".</summary>
-    private static string Slug(string words) => NotInNames().Replace(Folded.Of(words), "-").Trim('-');
+    private static string Slug(string words) => NotInNames().Replace(Folded.Fold(words), "-").Trim('-');
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.CultureInvariant)]
     private static partial Regex NotInNames();

@@ -7,7 +7,7 @@ public sealed record ActingUser(PersonId? Person, string Name, bool Administrato
 
     internal bool IsUnconfirmed { get; init; }
 
-    public static ActingUser Of(Viewer viewer) =>
+    public static ActingUser From(Viewer viewer) =>
         new(viewer.Person, viewer.Name, viewer.Administrator)
         {
             Approval = viewer.Approval,

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Shared.Viewing;
 public static class Actors
 {
     /// <summary>Returns the viewer as an actor, with the post that is nearest to the case's organisation.</summary>
-    public static Actor At(Viewer viewer, OrganisationId organisation, ViewContext context)
+    public static Actor FromViewer(Viewer viewer, OrganisationId organisation, ViewContext context)
     {
         var path = context.Organisations.PathAt(organisation, viewer.Today);
         var post = viewer
@@ -28,7 +28,7 @@ public static class Actors
             return InPost(viewer, assignment.Role, assignment.Organisation);
         var officer = viewer.Posts.FirstOrDefault(post => post.Role == Roles.OrganisationOfficer);
         return officer is null
-            ? At(viewer, @case.Organisation, context)
+            ? FromViewer(viewer, @case.Organisation, context)
             : InPost(viewer, officer.Role, officer.Organisation);
     }
 

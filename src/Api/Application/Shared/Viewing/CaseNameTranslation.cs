@@ -33,23 +33,23 @@ internal static class CaseNameTranslation
     public static string CaseName(this ViewContext context, CaseState @case)
     {
         var organisation = @case.Subject.Organisation ?? @case.Organisation;
-        var name = In(context.Language, @case, organisation, context.Organisations);
+        var name = Translate(context.Language, @case, organisation, context.Organisations);
         return context.Names().InCaseName(@case.Subject.Person, name);
     }
 
-    public static string InEmail(Language language, CaseState @case, ReferenceData data) =>
+    public static string TranslateForEmail(Language language, CaseState @case, ReferenceData data) =>
         new DistinctNames(data.Namesakes, language).InCaseName(
             @case.Subject.Person,
-            In(language, @case, @case.Organisation, data.Directory)
+            Translate(language, @case, @case.Organisation, data.Directory)
         );
 
-    public static string InEmail(Language language, CaseSummary @case, ReferenceData data) =>
+    public static string TranslateForEmail(Language language, CaseSummary @case, ReferenceData data) =>
         new DistinctNames(data.Namesakes, language).InCaseName(
             @case.Subject,
             FromStoredName(language, @case.SubjectName, @case.Organisation, data.Directory)
         );
 
-    private static string In(
+    private static string Translate(
         Language language,
         CaseState @case,
         OrganisationId organisation,
@@ -59,7 +59,7 @@ internal static class CaseNameTranslation
         if (@case.Title is { } title)
             return FromStoredName(language, title, organisation, directory);
         return language == Language.English
-            ? InEnglish(@case.Subject.Name, @case.Occasion?.Period, directory.LabelOf(organisation))
+            ? ToEnglish(@case.Subject.Name, @case.Occasion?.Period, directory.LabelOf(organisation))
             : @case.Name;
     }
 
@@ -77,11 +77,11 @@ internal static class CaseNameTranslation
             return $"{bodyName} meeting on {day}";
         var period = PeriodsEnding(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
         var subject = period is null ? stored : stored[..^(Separator + period.Name.Vi).Length];
-        return InEnglish(subject, period, directory.LabelOf(organisation));
+        return ToEnglish(subject, period, directory.LabelOf(organisation));
     }
 
     /// <summary>If the organisation has been renamed, the case keeps the name that it was opened with.</summary>
-    private static string InEnglish(string subject, Period? period, Text organisation)
+    private static string ToEnglish(string subject, Period? period, Text organisation)
     {
         var name = subject == organisation.Vi ? organisation.En : subject;
         return period is null ? name : name + Separator + period.Name.En;

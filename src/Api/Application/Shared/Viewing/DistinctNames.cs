@@ -21,29 +21,29 @@ public sealed class DistinctNames(NamesakeGroups groups, Language language, View
     /// <summary>False for a paper that was made before the year of admission became a note.</summary>
     internal bool TellsAdmission { get; init; } = true;
 
-    public string Of(PersonId person, string name) => NoteOf(person) is { } note ? $"{name} ({note})" : name;
+    public string GetName(PersonId person, string name) => NoteOf(person) is { } note ? $"{name} ({note})" : name;
 
     /// <summary>Names the subject of a case as a paper writes it.</summary>
     public string OfSubject(Subject subject)
     {
         var name = PersonNames.Written(subject.Name);
-        return subject.Person is { } person ? Of(person, name) : name;
+        return subject.Person is { } person ? GetName(person, name) : name;
     }
 
     /// <summary>For a text that has the date of birth anyway. It gets a note only if that date is not enough.</summary>
     public string BesideBirthDate(PersonId person, string name) =>
-        TellsApart(groups.Of(person), namesake => namesake.Born?.ToString()) ? name : Of(person, name);
+        TellsApart(groups.ListWith(person), namesake => namesake.Born?.ToString()) ? name : GetName(person, name);
 
     /// <summary>Puts the note into the name of a case: "Lò Văn An, năm 2026". A title without the name stays as it is.</summary>
     public string InCaseName(PersonId? subject, string caseName)
     {
-        if (subject is not { } person || Array.Find(groups.Of(person), other => other.Id == person) is not { } own)
+        if (subject is not { } person || Array.Find(groups.ListWith(person), other => other.Id == person) is not { } own)
             return caseName;
         if (NameIn(caseName) != own.Name)
             return caseName;
         var rest = caseName[own.Name.Length..];
         var period = rest.StartsWith(" (", StringComparison.Ordinal) ? rest[(rest.IndexOf(')') + 1)..] : rest;
-        return Of(person, own.Name) + period;
+        return GetName(person, own.Name) + period;
     }
 
     /// <summary>Returns the name of a case without its note and its period.</summary>
@@ -51,7 +51,7 @@ public sealed class DistinctNames(NamesakeGroups groups, Language language, View
 
     private string? NoteOf(PersonId id)
     {
-        var namesakes = groups.Of(id);
+        var namesakes = groups.ListWith(id);
         if (namesakes.Length == 0)
             return null;
         Func<PersonSummary, string?>[] descriptions = [YearOfBirth, Cell, YearAndCell, DateOfBirth, YearOfAdmission];

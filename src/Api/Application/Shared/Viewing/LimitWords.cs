@@ -26,8 +26,8 @@ internal static class LimitWords
     public static Text Left(int days) =>
         days switch
         {
-            < 0 => new($"Quá hạn {-days} ngày làm việc", $"{Plural.Of(-days, "working day")} overdue"),
+            < 0 => new($"Quá hạn {-days} ngày làm việc", $"{Plural.Format(-days, "working day")} overdue"),
             0 => new("Hạn hôm nay", "Due today"),
-            _ => new($"Còn {days} ngày làm việc", $"{Plural.Of(days, "working day")} left"),
+            _ => new($"Còn {days} ngày làm việc", $"{Plural.Format(days, "working day")} left"),
         };
 }

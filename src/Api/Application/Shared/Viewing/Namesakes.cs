@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Shared.Viewing;
 public sealed class Namesakes(PersonStore register, ViewContexts views)
 {
     /// <summary>One visit asks about the same cell several times.</summary>
-    private static readonly Recent<string, string> Spellings = new(places: 4_096, SameWords.Of);
+    private static readonly Recent<string, string> Spellings = new(places: 4_096, SameWords.Normalize);
 
     /// <param name="people">everybody whom one page lists; a person may occur several times</param>
     public async Task<DistinctNames> AmongAsync(
@@ -40,7 +40,7 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
         context ??= views.Context(views.ProvinceReader(), Language.Vietnamese);
         var known = (await register.ListedAsync(organisation, madeAt)).ToDictionary(person => person.Id);
         var listed = people.Concat(known.Values.Select(person => (Person: person.Id, person.Name))).ToList();
-        var namesakesToday = listed.SelectMany(entry => context.Namesakes.Of(entry.Person)).Distinct().ToArray();
+        var namesakesToday = listed.SelectMany(entry => context.Namesakes.ListWith(entry.Person)).Distinct().ToArray();
         foreach (var today in namesakesToday)
             if (await ThenAsync(today.Id) is { } then)
                 listed.Add((then.Id, then.Name));
@@ -96,12 +96,12 @@ public sealed class Namesakes(PersonStore register, ViewContexts views)
 
     private static IEnumerable<IGrouping<string, PersonId>> ByName(
         IEnumerable<(PersonId Person, string Name)> people
-    ) => people.DistinctBy(entry => entry.Person).GroupBy(entry => Spellings.Of(entry.Name), entry => entry.Person);
+    ) => people.DistinctBy(entry => entry.Person).GroupBy(entry => Spellings.Get(entry.Name), entry => entry.Person);
 
     private async Task<NamesakeGroups> GroupsAsync((PersonId Person, string Name)[] listed, NamesakeGroups inCells)
     {
         var known = listed
-            .SelectMany(entry => inCells.Of(entry.Person))
+            .SelectMany(entry => inCells.ListWith(entry.Person))
             .DistinctBy(person => person.Id)
             .ToDictionary(person => person.Id);
         var groups = ByName(listed.Concat(known.Values.Select(person => (person.Id, person.Name))))

@@ -84,7 +84,7 @@ public sealed record ViewContext(
     /// <summary>Returns the field as this viewer may read it, because its label could reveal a sanction.</summary>
     public Field WithSafeLabels(Field field, CaseState @case, Definition definition) =>
         field.ShownWhen is null
-        || !Viewer.IsUnconfirmed && SanctionWords.AreToldTo(Viewer.Person, @case, Organisations, Today)
+        || !Viewer.IsUnconfirmed && SanctionWords.AreVisibleTo(Viewer.Person, @case, Organisations, Today)
             ? field
             : SanctionWords.Neutral(field, definition);
 
@@ -136,7 +136,7 @@ public sealed record ViewContext(
         Organisations.AncestorsAt(id, Today) is [.., var commune, _] ? commune : id;
 
     /// <summary>The working days that count for an organisation.</summary>
-    public WorkingCalendar CalendarOf(OrganisationId id) => Calendars.Of(id, Organisations, Today);
+    public WorkingCalendar CalendarOf(OrganisationId id) => Calendars.Get(id, Organisations, Today);
 
     public string Role(string role) => Organisations.LabelOfPost(role, at: null, Today).In(Language);
 
@@ -150,7 +150,7 @@ public sealed record ViewContext(
         new(
             UserNames.GetValueOrDefault(assignee.Person),
             Names()
-                .Of(
+                .GetName(
                     assignee.Person,
                     KnownNameOf(assignee.Person) ?? AssigneeNames.GetValueOrDefault(assignee.Person, assignee.Name)
                 ),
@@ -163,7 +163,7 @@ public sealed record ViewContext(
     /// <summary>Returns the rule that names people for this viewer.</summary>
     public DistinctNames Names() => new(Namesakes, Language, this);
 
-    public string NameOf(PersonId person) => Names().Of(person, BareNameOf(person));
+    public string NameOf(PersonId person) => Names().GetName(person, BareNameOf(person));
 
     /// <summary>Returns the name without the note that tells namesakes apart.</summary>
     public string BareNameOf(PersonId person) => KnownNameOf(person) ?? "#" + person;

@@ -32,7 +32,7 @@ public sealed class ViewContexts(
             .ToArray();
         if (people.Length == 0)
             return Context(viewer, language);
-        var found = (await accounts.OfAsync(people)).Values.ToArray();
+        var found = (await accounts.ListByPeopleAsync(people)).Values.ToArray();
         var userNames = found.ToDictionary(account => account.Person, account => account.UserName);
         return Context(viewer, language, userNames) with
         {

@@ -108,7 +108,7 @@ public sealed record Viewer(
     public bool IsApprover => Posts.Any(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>Creates a viewer with the posts that the person holds on a date.</summary>
-    public static Viewer Of(
+    public static Viewer Create(
         string account,
         PersonId person,
         string userName,
@@ -159,7 +159,7 @@ public sealed record Viewer(
 
     /// <summary>Which sanctions of a cell's members, or of an organisation, the viewer may see.</summary>
     public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
-        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Of(place, Person, directory, today);
+        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Compute(place, Person, directory, today);
 
     internal Viewer WithoutAdministration() =>
         this with

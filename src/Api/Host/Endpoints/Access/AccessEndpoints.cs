@@ -72,7 +72,7 @@ internal static class AccessEndpoints
             request.Code
         );
         if (account is null)
-            return Problems.Of(refusal!, http);
+            return Problems.Create(refusal!, http);
         var token = await tokens.SignInAsync(http, account);
         return TypedResults.Ok(new SignInAnswer(token.AccessToken, token.ExpiresIn));
     }

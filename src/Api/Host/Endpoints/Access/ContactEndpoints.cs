@@ -33,7 +33,7 @@ internal static class ContactEndpoints
         int person,
         Caller caller,
         ContactQueries contacts
-    ) => caller.OkOrNotFound(await contacts.OfAsync(caller.Viewer, new(person), caller.Language));
+    ) => caller.OkOrNotFound(await contacts.FindAsync(caller.Viewer, new(person), caller.Language));
 
     /// <summary>
     /// An omitted field keeps its value, and an empty string clears it. The owner, the member's organisation

@@ -24,5 +24,5 @@ internal static class DemoEndpoints
     ) =>
         demo.On
             ? TypedResults.Ok(new Page<DemoAccountView>(await choices.AccountsAsync(http.Language()), null))
-            : Problems.Of(Refusals.NotFound, http);
+            : Problems.Create(Refusals.NotFound, http);
 }

@@ -85,7 +85,7 @@ internal static class PostEndpoints
                 )),
             ];
         var result = await bulk.HandOutAsync(
-            ActingUser.Of(caller.Viewer),
+            ActingUser.From(caller.Viewer),
             request.Way ?? "",
             [.. rows.Select(row => row with { From = request.From })],
             caller.Idempotency()

@@ -227,7 +227,7 @@ internal static class UserEndpoints
         TokenSessions tokens
     )
     {
-        var result = await commands.DoAsync(ActingUser.Of(caller.Viewer), act);
+        var result = await commands.DoAsync(ActingUser.From(caller.Viewer), act);
         if (result.Refusal is { } refusal)
             return caller.Refuse(refusal);
         caller.Http.Response.Headers.CacheControl = "no-store";
@@ -244,7 +244,7 @@ internal static class UserEndpoints
     {
         public async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> DoAsync(UserAct act)
         {
-            var result = await Commands.DoAsync(ActingUser.Of(Caller.Viewer), act, Caller.Idempotency());
+            var result = await Commands.DoAsync(ActingUser.From(Caller.Viewer), act, Caller.Idempotency());
             if (result.Refusal is { } refusal)
                 return Caller.Refuse(refusal);
             // the response may contain a password, so it must not be cached

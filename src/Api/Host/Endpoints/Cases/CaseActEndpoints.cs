@@ -133,7 +133,7 @@ internal static class CaseActEndpoints
         if (ItemOf(body.WorkItem, target.Id) is not { } item)
         {
             var sentence = new Text("Đề nghị chọn việc cần giao lại.", "Select the task to reassign.");
-            return target.Caller.Refuse(Refusal.At("workItem", "invalid", sentence));
+            return target.Caller.Refuse(Refusal.ForField("workItem", "invalid", sentence));
         }
         return await people.FindAsync(body.To) is { } to
             ? await target.DoAsync(

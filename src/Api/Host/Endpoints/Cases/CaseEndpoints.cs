@@ -84,7 +84,7 @@ internal static class CaseEndpoints
                     known.BirthDate,
                     known.Cell,
                 };
-            return Problems.Of(refusal, caller.Http, details);
+            return Problems.Create(refusal, caller.Http, details);
         }
         return await queries.CaseAsync(caller.Viewer, result.Case!.Value, caller.Language) is { } opened
             ? TypedResults.Created($"/api/cases/{opened.Id}", opened)
@@ -170,7 +170,7 @@ internal static class CaseEndpoints
         Caller caller,
         ContentQueries queries
     ) =>
-        ParseId(id) is { } @case && await queries.OfAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case && await queries.FindAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusal.NoSuchCase);
 
@@ -179,7 +179,7 @@ internal static class CaseEndpoints
         Caller caller,
         FlowchartQueries flowcharts
     ) =>
-        ParseId(id) is { } @case && await flowcharts.OfCaseAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case && await flowcharts.FindForCaseAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found.ToView())
             : caller.Refuse(Refusal.NoSuchCase);
 

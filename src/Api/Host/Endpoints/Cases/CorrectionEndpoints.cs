@@ -19,7 +19,7 @@ internal static class CorrectionEndpoints
         /// <summary>Reopens the case from the step with these values, or proposes doing so.</summary>
         public bool Reopens { get; init; }
 
-        public StepCorrection At(string step) => new(step, Data, Reason) { Reopens = Reopens };
+        public StepCorrection ToCorrection(string step) => new(step, Data, Reason) { Reopens = Reopens };
     }
 
     public sealed record CorrectionAnswerRequest([Required] bool Agrees, string? Reason);
@@ -76,7 +76,7 @@ internal static class CorrectionEndpoints
         StepCorrectionRequest body,
         Caller caller,
         CorrectionCommands corrections
-    ) => caller.OkOrRefuse(await corrections.PreviewAsync(caller.Viewer, IdOf(id), body.At(step), caller.Language));
+    ) => caller.OkOrRefuse(await corrections.PreviewAsync(caller.Viewer, IdOf(id), body.ToCorrection(step), caller.Language));
 
     /// <summary>
     /// Returns <c>corrected</c>, or <c>proposed</c> if a higher-level officer must approve. A change that affects a
@@ -92,7 +92,7 @@ internal static class CorrectionEndpoints
         CorrectionCommands corrections
     )
     {
-        var result = await corrections.CorrectAsync(caller.Viewer, IdOf(id), body.At(step), caller.Idempotency());
+        var result = await corrections.CorrectAsync(caller.Viewer, IdOf(id), body.ToCorrection(step), caller.Idempotency());
         return result is RunResult.Done done
             ? TypedResults.Ok(new StepCorrectionAnswer(done.Answer.Outcome!))
             : caller.Refuse(CaseCommands.Result(result).Refusal!);
@@ -135,7 +135,7 @@ internal static class CorrectionEndpoints
         );
 
     private static Results<NoContent, ProblemHttpResult> ResultOf(RunResult result, HttpContext http) =>
-        CaseCommands.Result(result).Refusal is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+        CaseCommands.Result(result).Refusal is { } refusal ? Problems.Create(refusal, http) : TypedResults.NoContent();
 
     /// <summary>Parses a case id. An invalid id matches no case.</summary>
     private static CaseId IdOf(string id) => CaseEndpoints.ParseId(id) ?? default;

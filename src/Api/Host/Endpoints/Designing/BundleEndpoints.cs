@@ -49,8 +49,8 @@ internal static class BundleEndpoints
         HttpContext http
     ) =>
         UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal
-            ? Problems.Of(refusal, http)
-            : TypedResults.Ok(await bundles.OfAsync(document!, http.RequestAborted));
+            ? Problems.Create(refusal, http)
+            : TypedResults.Ok(await bundles.BuildAsync(document!, http.RequestAborted));
 
     private static async Task<Results<Ok<BundlePreview>, ProblemHttpResult>> Preview(
         BundlePreviewRequest request,

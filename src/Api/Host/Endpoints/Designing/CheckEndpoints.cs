@@ -33,8 +33,8 @@ internal static class CheckEndpoints
     )
     {
         if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
-            return Problems.Of(refusal, http);
-        return TypedResults.Ok(new CheckAnswer([.. checks.Defects(document!).Select(CheckView.Of)]));
+            return Problems.Create(refusal, http);
+        return TypedResults.Ok(new CheckAnswer([.. checks.Defects(document!).Select(CheckView.From)]));
     }
 }
 

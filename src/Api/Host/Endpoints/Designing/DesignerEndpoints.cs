@@ -33,14 +33,14 @@ internal static class DesignerEndpoints
                 "procedures/{id}/stop",
                 async (string id, StopRequest request, Caller caller, RetirementCommands retiring) =>
                     caller.NoContentOrRefuse(
-                        await retiring.RetireAsync(id, request.Reason, ActingUser.Of(caller.Viewer))
+                        await retiring.RetireAsync(id, request.Reason, ActingUser.From(caller.Viewer))
                     )
             )
             .Describe("RetireProcedure", "Stop using a procedure")
             .WithTags("Publishing");
         designer
             .MapPost("procedures/{id}/use-again", async (string id, Caller caller, RetirementCommands retiring) =>
-                caller.NoContentOrRefuse(await retiring.ReinstateAsync(id, ActingUser.Of(caller.Viewer)))
+                caller.NoContentOrRefuse(await retiring.ReinstateAsync(id, ActingUser.From(caller.Viewer)))
             )
             .Describe("UseProcedureAgain", "Put a procedure back into use")
             .WithTags("Publishing");
@@ -57,7 +57,7 @@ internal static class DesignerEndpoints
         HttpContext http
     )
     {
-        var vocabulary = Vocabulary.Of(
+        var vocabulary = Vocabulary.Build(
             referenceData.Current.Directory.Known,
             referenceData.Current.Rules,
             referenceData.Current.Competence,

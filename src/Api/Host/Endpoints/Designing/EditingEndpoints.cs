@@ -100,12 +100,12 @@ internal static class EditingEndpoints
     {
         var directory = referenceData.Current.Directory;
         var context = views.Context(caller.Viewer, caller.Language);
-        var words = Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = Folded.Fold(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = directory
             .WithinAt(directory.Root, context.Today)
             .Where(id =>
                 words.Length == 0
-                || Folded.Of($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name
+                || Folded.Fold($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name
                     && words.All(word => name.Contains(word, StringComparison.Ordinal))
             );
         var (page, next) = OrganisationQueries.PageAfter(found, cursor, PageSize, directory, context.Today);
@@ -139,11 +139,11 @@ internal static class EditingEndpoints
         var context = views.Context(caller.Viewer, caller.Language);
         if (role is null || !directory.Roles.IsKnown(role))
             return caller.Refuse(
-                Refusal.At("role", "unknown-role", new("Không có chức danh này.", "There is no such post."))
+                Refusal.ForField("role", "unknown-role", new("Không có chức danh này.", "There is no such post."))
             );
         if (of is not null && !Places.IsKnown(of))
             return caller.Refuse(
-                Refusal.At("of", "unknown-place", new("Không có nơi này.", "There is no such place."))
+                Refusal.ForField("of", "unknown-place", new("Không có nơi này.", "There is no such place."))
             );
         OrganisationId[] cells =
         [
@@ -203,7 +203,7 @@ internal static class EditingEndpoints
     )
     {
         var current = referenceData.Current;
-        var (preview, refusal) = TriedDeadline.Of(
+        var (preview, refusal) = TriedDeadline.Try(
             JsonSerializer.SerializeToElement(request, JsonSerializerOptions.Web),
             request.Start ?? clock.Today,
             request.Given ?? ImmutableSortedDictionary<string, JsonElement>.Empty,
@@ -212,15 +212,15 @@ internal static class EditingEndpoints
             current.Province
         );
         return preview is null
-            ? Problems.Of(refusal!, http)
+            ? Problems.Create(refusal!, http)
             : TypedResults.Ok(
                 new DeadlinePreview(
                     preview.Due,
-                    TextView.Of(preview.Explanation),
+                    TextView.From(preview.Explanation),
                     [
                         .. preview.Reminders.Select(reminder => new ReminderView(
                             reminder.On,
-                            TextView.Of(new ReminderWords(current.Directory.Roles).Recipients(reminder.Rung))
+                            TextView.From(new ReminderWords(current.Directory.Roles).Recipients(reminder.Rung))
                         )),
                     ],
                     preview.Asks

@@ -43,7 +43,7 @@ internal static class PaperFieldEndpoints
     {
         if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
             return caller.Refuse(refusal);
-        var paper = await papers.OfAsync(document!, request.Step, request.Index, caller.Language, caller.Aborted);
+        var paper = await papers.PreviewAsync(document!, request.Step, request.Index, caller.Language, caller.Aborted);
         return caller.OkOrNotFound(paper);
     }
 
@@ -53,14 +53,14 @@ internal static class PaperFieldEndpoints
     )
     {
         if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
-            return Problems.Of(refusal, http);
+            return Problems.Create(refusal, http);
         var definition = document!.ToDefinition();
         if (definition.Papers.FirstOrDefault(paper => paper.Of is [var step] && step == request.Step) is not { } paper)
-            return Problems.Of(Refusals.NotFound, http);
+            return Problems.Create(Refusals.NotFound, http);
         var fields = PaperWording.FieldsOf(definition, paper);
         return TypedResults.Ok(
             fields
-                .Select(field => new DraftPaperField(field.Path, TextView.Of(field.Label), TextView.Of(field.Group)))
+                .Select(field => new DraftPaperField(field.Path, TextView.From(field.Label), TextView.From(field.Group)))
                 .ToArray()
         );
     }

@@ -51,7 +51,7 @@ internal static class ProcedureEndpoints
         ProcedureDescriptions descriptions,
         bool draft = false
     ) =>
-        await descriptions.OfAsync(caller.Viewer, id, draft, caller.Aborted) is { } description
+        await descriptions.FindAsync(caller.Viewer, id, draft, caller.Aborted) is { } description
             ? await PaperFiles.DownloadAsync<DescriptionPaper>(
                 caller.Http,
                 description.Title,

@@ -133,7 +133,7 @@ internal static class PublishingEndpoints
     ) =>
         await comparison.BetweenAsync(id, since ?? "", versionId, http.RequestAborted) is { } changes
             ? TypedResults.Ok(new Page<ChangeView>(changes, null))
-            : Problems.Of(Refusals.NotFound, http);
+            : Problems.Create(Refusals.NotFound, http);
 
     // the migration of cases continues if the browser disconnects, because the request is stored
     /// <summary>
@@ -176,7 +176,7 @@ internal static class PublishingEndpoints
         Caller caller,
         VersionQueries versions
     ) =>
-        await versions.OfAsync(caller.Viewer, id) is { Length: > 0 } all
+        await versions.ListAsync(caller.Viewer, id) is { Length: > 0 } all
             ? TypedResults.Ok(new Page<VersionView>(all, null))
             : caller.Refuse(Refusals.NotFound);
 

@@ -36,7 +36,7 @@ internal static class ReminderPreviewEndpoints
         if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
             return caller.Refuse(refusal);
         var reminder = new DraftReminder(request.Of ?? "", request.Row, request.Outcomes);
-        var preview = await reminders.OfAsync(document!, reminder, caller.Language, caller.Aborted);
+        var preview = await reminders.PreviewAsync(document!, reminder, caller.Language, caller.Aborted);
         return caller.OkOrNotFound(preview);
     }
 }

@@ -158,7 +158,7 @@ internal static class SimulatorEndpoints
             );
 
     private static async Task<Ok<ScenariosAnswer>> List(string id, ScenarioLibrary scenarios, HttpContext http) =>
-        TypedResults.Ok(new ScenariosAnswer(await scenarios.OfAsync(id, http.RequestAborted)));
+        TypedResults.Ok(new ScenariosAnswer(await scenarios.ListAsync(id, http.RequestAborted)));
 
     private static async Task<Results<Ok<RunAnswer>, ProblemHttpResult>> RunAll(
         string id,
@@ -170,7 +170,7 @@ internal static class SimulatorEndpoints
     {
         var definition = await simulator.DefinitionAsync(id, request.Definition, request.Version, http.RequestAborted);
         return definition.IsRefused
-            ? Problems.Of(definition.Refusal, http)
+            ? Problems.Create(definition.Refusal, http)
             : TypedResults.Ok(await scenarios.RunAllAsync(id, definition.Value, http.Language(), http.RequestAborted));
     }
 
@@ -189,6 +189,6 @@ internal static class SimulatorEndpoints
         HttpContext http
     ) =>
         await scenarios.DeleteAsync(id, name, http.RequestAborted) is { } refusal
-            ? Problems.Of(refusal, http)
+            ? Problems.Create(refusal, http)
             : TypedResults.NoContent();
 }

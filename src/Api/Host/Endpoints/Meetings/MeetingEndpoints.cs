@@ -26,7 +26,7 @@ internal static class MeetingEndpoints
         MeetingFigures figures
     ) =>
         TypedResults.Ok(
-            await figures.OfAsync(
+            await figures.CountAsync(
                 caller.Viewer,
                 QueryValues.Year(year, caller.Viewer.Today),
                 caller.Language,

@@ -64,7 +64,7 @@ internal static class FileEndpoints
     )
     {
         if (file is null)
-            return Problems.Of(Refusals.NotFound, http);
+            return Problems.Create(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
         http.Response.ContentLength = file.Size;

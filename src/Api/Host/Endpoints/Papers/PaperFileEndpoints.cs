@@ -87,7 +87,7 @@ internal static class PaperFileEndpoints
             : NotFound(caller.Http);
 
     internal static IResult NotFound(HttpContext http) =>
-        http.IsApi() ? Problems.Of(Refusals.NotFound, http) : TypedResults.NotFound();
+        http.IsApi() ? Problems.Create(Refusals.NotFound, http) : TypedResults.NotFound();
 
     /// <summary>Returns the papers that a step would issue with the values typed so far.</summary>
     private static async Task<IResult> DownloadDraft(
@@ -99,7 +99,7 @@ internal static class PaperFileEndpoints
     {
         if (!WorkItemKey.TryParse(id, out var key) || await commands.DraftedAsync(caller.Viewer, key) is not { } draft)
             return TypedResults.NotFound();
-        var preview = await previews.OfAsync(caller.Viewer, key, draft, caller.Language);
+        var preview = await previews.PreviewAsync(caller.Viewer, key, draft, caller.Language);
         var printed = preview.Papers.Select(paper => paper.Printed).ToList();
         return preview.Refusal is not null || printed.Count == 0
             ? TypedResults.NotFound()
@@ -134,7 +134,7 @@ internal static class PaperFileEndpoints
     )
     {
         var text = form[FieldPath.Name(FieldPath.Under(OverrideSheet.Prefix, TemplateKind.Html))].ToString();
-        var preview = await previews.OfAsync(
+        var preview = await previews.PreviewAsync(
             caller.Viewer,
             key,
             text,

@@ -50,7 +50,7 @@ internal static partial class PaperFiles
         var file = Responses.CreateTemporaryFile();
         try
         {
-            var format = PaperFormat.Of(http);
+            var format = PaperFormat.Detect(http);
             format.Write(file, papers, title);
             file.Position = 0;
             return TypedResults.File(file, format.ContentType, $"{NameOf(title)}.{format.Extension}");
@@ -63,7 +63,7 @@ internal static partial class PaperFiles
     }
 
     private static string NameOf(string title) =>
-        NotInNames().Replace(Folded.Of(title), "-").Trim('-') is { Length: > 0 } name
+        NotInNames().Replace(Folded.Fold(title), "-").Trim('-') is { Length: > 0 } name
             ? Spelling.Cut(name, 100)
             : "van-ban";
 

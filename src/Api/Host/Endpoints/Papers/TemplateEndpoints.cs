@@ -38,7 +38,7 @@ internal static class TemplateEndpoints
         return caseId is null && !string.IsNullOrEmpty(request.Case)
             ? caller.Refuse(Refusals.NotFound)
             : TypedResults.Ok(
-                await previews.OfAsync(caller.Viewer, key, request.Text, caseId, caller.Language, caller.Aborted)
+                await previews.PreviewAsync(caller.Viewer, key, request.Text, caseId, caller.Language, caller.Aborted)
             );
     }
 }

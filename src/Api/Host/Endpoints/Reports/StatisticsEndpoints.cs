@@ -58,14 +58,14 @@ internal static class StatisticsEndpoints
         statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "Get processing times for a procedure's steps");
         statistics
             .MapGet("step-totals", (string procedure, Caller caller, StepTotals totals) =>
-                totals.OfAsync(procedure, caller.Aborted)
+                totals.ListAsync(procedure, caller.Aborted)
             )
             .RequireAuthorization(Policies.Administrator)
             .Describe("GetStepTotals", "Get times and overdue counts by step, across all of a procedure's cases");
         statistics
             .MapGet("discipline", async (Caller caller, DisciplineFigures figures) =>
                 new Page<DisciplineHalfYear>(
-                    await figures.OfProvinceAsync(caller.Viewer, caller.Language, caller.Aborted),
+                    await figures.ListForProvinceAsync(caller.Viewer, caller.Language, caller.Aborted),
                     null
                 )
             )
@@ -138,7 +138,7 @@ internal static class StatisticsEndpoints
         if (selection.IsRefused)
             return caller.Refuse(selection.Refusal);
         var size = report.Size ?? CaseTables.PageSize;
-        return TypedResults.Ok(await tables.OfAsync(selection.Value, report.Cursor, size, caller.Aborted));
+        return TypedResults.Ok(await tables.BuildAsync(selection.Value, report.Cursor, size, caller.Aborted));
     }
 
     /// <summary>Without <c>version</c>, it counts the version in use. <c>all</c> counts every version.</summary>
@@ -161,6 +161,6 @@ internal static class StatisticsEndpoints
         );
         var query = request.ToQuery(words: null) with { View = ReportQuery.WaitsView };
         var selection = await selector.SelectAsync(caller.Viewer, query, caller.Language, caller.Aborted);
-        return caller.OkOrRefuse(selection.Map(selected => StepStatistics.Of(selected)));
+        return caller.OkOrRefuse(selection.Map(selected => StepStatistics.Build(selected)));
     }
 }

@@ -78,6 +78,6 @@ internal static class CalendarEndpoints
         HttpContext http
     ) =>
         change.IsRefused
-            ? Problems.Of(change.Refusal, http)
+            ? Problems.Create(change.Refusal, http)
             : TypedResults.Accepted($"/api/calendars/changes/{change.Value.Id}", change.Value);
 }

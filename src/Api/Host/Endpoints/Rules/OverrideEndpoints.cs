@@ -103,7 +103,7 @@ internal static class OverrideEndpoints
         OwnKinds.Find(kind) is { } known && commands.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
             ? TypedResults.Ok(
                 new OverrideFormView(
-                    OverrideFields.Of(fields, filled, views.Context(caller.Viewer, caller.Language)),
+                    OverrideFields.Build(fields, filled, views.Context(caller.Viewer, caller.Language)),
                     filled
                 )
             )
@@ -115,7 +115,7 @@ internal static class OverrideEndpoints
         OverrideRequest request,
         Caller caller,
         OverridePreviews previews
-    ) => caller.OkOrRefuse(await previews.OfAsync(caller.Viewer, kind, key, "", request, caller.Language));
+    ) => caller.OkOrRefuse(await previews.PreviewAsync(caller.Viewer, kind, key, "", request, caller.Language));
 
     /// <summary>
     /// Read the item's fields with <c>GET /api/rules/{kind}/{key}/form</c>. Send them as <c>typed</c>, with

@@ -99,6 +99,6 @@ internal static class RegulationEndpoints
         string? regulation
     ) =>
         caller.OkOrNotFound(
-            await reassessments.OfAsync(caller.Viewer, rule, regulation, caller.Language, caller.Http.RequestAborted)
+            await reassessments.FindAsync(caller.Viewer, rule, regulation, caller.Language, caller.Http.RequestAborted)
         );
 }

@@ -20,7 +20,7 @@ internal sealed partial class CodeComments(ILookup<string, XElement> members)
     }
 
     /// <summary>The summary and the remarks of a type, a property or a method.</summary>
-    public string? Of(MemberInfo member)
+    public string? FindText(MemberInfo member)
     {
         var comment = Find(member);
         return Paragraphs(MarkdownOf(comment?.Element("summary")), MarkdownOf(comment?.Element("remarks")));

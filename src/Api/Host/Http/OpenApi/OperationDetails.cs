@@ -45,7 +45,7 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         var audience = policies
             .Select(policy => WhoMayCall.GetValueOrDefault(policy))
             .LastOrDefault(who => who is not null);
-        operation.Description = CodeComments.Paragraphs(operation.Description, comments.Of(handler), audience);
+        operation.Description = CodeComments.Paragraphs(operation.Description, comments.FindText(handler), audience);
         DescribeParameters(operation, handler);
 
         // an empty requirement means that no sign-in is needed
@@ -79,7 +79,7 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         var property = groups
             .SelectMany(group => group.ParameterType.GetProperties())
             .FirstOrDefault(property => property.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
-        return property is null ? null : comments.Of(property);
+        return property is null ? null : comments.FindText(property);
     }
 
     private static OpenApiParameter IdempotencyKey() =>

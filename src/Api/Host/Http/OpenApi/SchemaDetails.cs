@@ -55,7 +55,7 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
 
     private void Complete(OpenApiSchema schema, JsonTypeInfo type, bool isRequest)
     {
-        schema.Description = comments.Of(type.Type);
+        schema.Description = comments.FindText(type.Type);
         if (comments.ExampleOf(type.Type) is { } example)
             schema.Examples = [example];
         schema.Required = new HashSet<string>();
@@ -72,7 +72,7 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
             var isRequired = isRequest ? MustBeSent(property) : IsAlwaysWritten(property);
             if (isRequired)
                 schema.Required.Add(property.Name);
-            value.Description = comments.Of((MemberInfo)property.AttributeProvider!);
+            value.Description = comments.FindText((MemberInfo)property.AttributeProvider!);
             if (value is not OpenApiSchema inline)
                 continue;
             AllowAnyProperties(inline);

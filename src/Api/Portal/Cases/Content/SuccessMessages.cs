@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Cases.Content;
 /// <summary>The message that a page shows after a redirect. The address carries only the name of the act, never a sentence.</summary>
 internal static class SuccessMessages
 {
-    public static Text? Of(string? act) =>
+    public static Text? Find(string? act) =>
         act switch
         {
             "opened" => new(

@@ -45,8 +45,8 @@ public static class DemoForms
     )
     {
         var caseId = new CaseId(id);
-        var isFollowed = FollowedCase.Of(http, caller.Viewer) == caseId;
-        return await bars.OfAsync(caller.Viewer, caseId, isFollowed, caller.Language) is { Seat: { } seat }
+        var isFollowed = FollowedCase.Find(http, caller.Viewer) == caseId;
+        return await bars.FindAsync(caller.Viewer, caseId, isFollowed, caller.Language) is { Seat: { } seat }
             ? await SignInAsync(http, seat)
             : Results.LocalRedirect($"/cases/{caseId}");
     }

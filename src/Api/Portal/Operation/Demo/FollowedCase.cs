@@ -8,7 +8,7 @@ internal static class FollowedCase
 {
     private const string Cookie = "demo-case";
 
-    public static CaseId? Of(HttpContext http, Viewer viewer) =>
+    public static CaseId? Find(HttpContext http, Viewer viewer) =>
         http.Request.Cookies[Cookie]?.Split(' ') is [var id, var person]
         && person == viewer.UserName
         && Guid.TryParse(id, out var followed)

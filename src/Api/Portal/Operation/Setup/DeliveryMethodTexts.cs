@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Operation.Setup;
 /// <summary>The ways in which accounts are handed out, as the page names them.</summary>
 internal static class DeliveryMethodTexts
 {
-    public static (Text Name, Text Consequence) Of(string method) =>
+    public static (Text Name, Text Consequence) Describe(string method) =>
         method switch
         {
             HandOutMethods.Mail => (

@@ -58,7 +58,7 @@ public abstract class PaperPageBase : PortalPage
     private protected void Respond(Result<PaperActAnswer> done, string? series = null)
     {
         if (done.Refusal is { } refusal)
-            Refuse(FormErrors.Of(refusal, Language));
+            Refuse(FormErrors.From(refusal, Language));
         else
             Go(
                 Addresses.With(

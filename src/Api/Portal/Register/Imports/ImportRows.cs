@@ -53,7 +53,7 @@ public sealed record ImportRows(
                 Listed = (await queries.RowsAsync(viewer, import.Number, state, cursor, language))!,
             };
         async Task<Page<ImportRowView>> LoadPageAsync(RowState rowState, int size = PreviewSize) =>
-            import.Counts.Of(rowState) == 0
+            import.Counts.Count(rowState) == 0
                 ? EmptyPage
                 : (await queries.RowsAsync(viewer, import.Number, rowState.Id(), null, language, size))!;
         var (cells, cellCount) = await queries.EffectsAsync(viewer, import.Number, language);

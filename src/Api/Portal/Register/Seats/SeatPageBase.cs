@@ -26,13 +26,13 @@ public abstract class SeatPageBase : PortalPage
     {
         if (Array.Find(DateFields, IsInvalidDate) is { } invalidField)
             Refuse(
-                FormErrors.At(
+                FormErrors.ForField(
                     invalidField,
                     T("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.")
                 )
             );
         else if (await Commands.SaveAsync(Viewer, change) is { } refusal)
-            Refuse(FormErrors.Of(refusal, Language));
+            Refuse(FormErrors.From(refusal, Language));
         else
             Go(Addresses.With(nextPage, ("task", BackToTask.KeyIn(Http)), ("done", "saved")));
     }

@@ -20,7 +20,7 @@ internal sealed record TypedFigure(string Name, string Label, FigureEntry Stored
     public static string? Print(decimal? number) => number?.ToString("0", CultureInfo.InvariantCulture);
 
     /// <summary>The yellow cells of a report form.</summary>
-    public static IEnumerable<TypedFigure> Of(ReportFormView form, FigurePeriod period)
+    public static IEnumerable<TypedFigure> List(ReportFormView form, FigurePeriod period)
     {
         foreach (var line in form.Lines.Where(line => line.Figure is not null))
         {
@@ -60,7 +60,7 @@ internal sealed record TypedFigure(string Name, string Label, FigureEntry Stored
                 continue;
             else if (number is null || source.Length > 0)
                 typed.Add(stored with { Number = number, Source = source });
-            else if (errors.At(sourceName) is null)
+            else if (errors.GetMessage(sourceName) is null)
                 errors = errors.With(sourceName, NoSource.In(language));
         }
         return (typed.ToImmutable(), errors);

@@ -10,7 +10,7 @@ internal static class HitWords
     public static string CountOf(HitGroup group) =>
         group.Count > HitGroup.MaxHits ? $"{HitGroup.MaxHits}+" : $"{group.Count}";
 
-    public static (Text Name, string Icon) Of(HitKind kind) =>
+    public static (Text Name, string Icon) Describe(HitKind kind) =>
         kind switch
         {
             HitKind.Member => (new("Người", "People"), "user"),

@@ -8,7 +8,7 @@ namespace Procedures.Api.Portal.Reports.Search;
 internal static partial class SearchHighlight
 {
     /// <param name="typed">from <see cref="SearchWords.Split"/></param>
-    public static RenderFragment Of(string text, string[] typed) =>
+    public static RenderFragment Render(string text, string[] typed) =>
         builder =>
         {
             foreach (var piece in Word().Split(text))

@@ -11,7 +11,7 @@ namespace Procedures.Api.Portal.Reports.Search;
 /// <summary>What the portal itself adds to the search: its pages and actions, the guide, and the situations that need no case.</summary>
 internal static class SearchablePages
 {
-    private static readonly string[] GuideTexts = [.. Guides.Parts.Select(part => Folded.Of(part.Words))];
+    private static readonly string[] GuideTexts = [.. Guides.Parts.Select(part => Folded.Fold(part.Words))];
 
     private static readonly Entry[] OfEverybody =
     [
@@ -79,7 +79,7 @@ internal static class SearchablePages
             select new SearchablePage(HitKind.Page, hit, $"{entry.Name.Vi} {entry.Name.En} {about}");
     }
 
-    public static IEnumerable<SearchablePage> OfGuide(Language language) =>
+    public static IEnumerable<SearchablePage> ListForGuide(Language language) =>
         Guides.Parts.Zip(GuideTexts, (part, text) =>
             new SearchablePage(
                 HitKind.Guide,
@@ -89,7 +89,7 @@ internal static class SearchablePages
             )
         );
 
-    public static IEnumerable<SearchablePage> OfRegister(Language language) =>
+    public static IEnumerable<SearchablePage> ListForRegister(Language language) =>
         from link in RegisterSituation.All.Select(known => known.Link)
         let situation = link.Situation
         let hit = new SearchHit(situation.Name.In(language), link.Address, situation.Follows?.In(language))

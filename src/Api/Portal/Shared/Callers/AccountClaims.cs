@@ -19,7 +19,7 @@ public static class AccountClaims
     /// <summary>The id of the session on the server.</summary>
     public const string Session = "sid";
 
-    public static IEnumerable<Claim> Of(string account, string name, string stamp, bool oneTime, string session)
+    public static IEnumerable<Claim> Build(string account, string name, string stamp, bool oneTime, string session)
     {
         yield return new Claim(Account, account);
         yield return new Claim(Name, name);

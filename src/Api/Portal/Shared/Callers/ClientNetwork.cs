@@ -6,7 +6,7 @@ namespace Procedures.Api.Portal.Shared.Callers;
 internal static class ClientNetwork
 {
     /// <summary>Groups IPv6 addresses by prefix, because one home connection has millions of them.</summary>
-    public static string Of(IPAddress? address) =>
+    public static string GetKey(IPAddress? address) =>
         address switch
         {
             null => "",

@@ -16,7 +16,7 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
     /// <summary>The viewer of this request; null when nobody is signed in or the account is closed.</summary>
     public Task<Viewer?> GetAsync() =>
         accessor.HttpContext?.User is { Identity.IsAuthenticated: true } user
-            ? OfAsync(user)
+            ? FindAsync(user)
             : Task.FromResult<Viewer?>(null);
 
     internal HttpContext Http => accessor.HttpContext!;
@@ -27,7 +27,7 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
     public bool IsOfflineCopy =>
         accessor.HttpContext?.Request is { Method: "GET" } request && request.Headers.ContainsKey("Offline-Copy");
 
-    public async Task<Viewer?> OfAsync(ClaimsPrincipal user)
+    public async Task<Viewer?> FindAsync(ClaimsPrincipal user)
     {
         if (
             user.FindFirstValue(AccountClaims.Account) is not { } id
@@ -55,7 +55,7 @@ public sealed record Caller(Viewer Viewer, HttpContext Http)
     public Language Language { get; } = Http.Language();
     public CancellationToken Aborted => Http.RequestAborted;
 
-    public ProblemHttpResult Refuse(Refusal refusal) => Problems.Of(refusal, Http);
+    public ProblemHttpResult Refuse(Refusal refusal) => Problems.Create(refusal, Http);
 
     public static async ValueTask<Caller?> BindAsync(HttpContext http, ParameterInfo parameter)
     {

@@ -62,7 +62,7 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
             || context.User.Identity?.IsAuthenticated != true
         )
             return;
-        var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().OfAsync(context.User);
+        var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().FindAsync(context.User);
         if (viewer is null || !HasPostsFor(requirement, viewer))
             return;
         if (viewer.HasOneTimePassword && !requirement.AllowsUnfinishedAccount)

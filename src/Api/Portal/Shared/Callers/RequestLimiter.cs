@@ -40,7 +40,7 @@ public sealed class RequestLimiter : IMiddleware, IDisposable
             return;
         }
         var person = context.User.FindFirstValue(AccountClaims.Account)
-            ?? "from " + ClientNetwork.Of(context.Connection.RemoteIpAddress);
+            ?? "from " + ClientNetwork.GetKey(context.Connection.RemoteIpAddress);
         using var lease = await limiter.AcquireAsync(person, cancellationToken: context.RequestAborted);
         if (lease.IsAcquired)
             await next(context);

@@ -5,10 +5,10 @@ namespace Procedures.Api.Portal.Shared.Citations;
 /// <summary>The addresses of the pages about one rule or regulation.</summary>
 internal static class RuleAddresses
 {
-    public static string OfItem(string kind, string key) => $"/rules/{kind}/{Uri.EscapeDataString(key)}";
+    public static string ForItem(string kind, string key) => $"/rules/{kind}/{Uri.EscapeDataString(key)}";
 
-    public static string OfCasesWithRule(string rule) => Addresses.With("/rules/affected-cases", ("rule", rule));
+    public static string ForCasesWithRule(string rule) => Addresses.With("/rules/affected-cases", ("rule", rule));
 
-    public static string OfCasesWithRegulation(string id) =>
+    public static string ForCasesWithRegulation(string id) =>
         Addresses.With("/rules/affected-cases", ("regulation", id));
 }

@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>The data that the page's script needs to show the result of a ballot while its votes are typed.</summary>
 internal static class BallotScriptData
 {
-    public static string Of(BallotView ballot, Language language)
+    public static string Serialize(BallotView ballot, Language language)
     {
         return JsonSerializer.Serialize(
             new

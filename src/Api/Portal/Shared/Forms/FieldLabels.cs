@@ -9,7 +9,7 @@ internal static class FieldLabels
     private const int MaxTitleLength = 36;
 
     /// <summary>The label, and whether the field may stay empty.</summary>
-    public static string Of(FieldView field, Language language) =>
+    public static string Describe(FieldView field, Language language) =>
         field switch
         {
             { Required: true } or { ReadOnly: true } or { Type: FieldType.YesNo } => field.Label,
@@ -35,6 +35,6 @@ internal static class FieldLabels
         if (!RowWindow.IsLong(field) || field.ValueWords is not { Length: > MaxSummaryLength })
             return field.ValueWords;
         var rows = field.Value!.Value.GetArrayLength();
-        return new Text($"{rows} dòng", Plural.Of(rows, "row")).In(language);
+        return new Text($"{rows} dòng", Plural.Format(rows, "row")).In(language);
     }
 }

@@ -10,7 +10,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
 
     public bool Any => Summary.Length > 0 || ByPath.Count > 0;
 
-    public static FormErrors Of(Refusal refusal, Language language) =>
+    public static FormErrors From(Refusal refusal, Language language) =>
         new(
             refusal.Sentence.In(language),
             refusal.Errors.ToDictionary(
@@ -19,7 +19,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
             )
         );
 
-    public static FormErrors At(string path, string sentence) =>
+    public static FormErrors ForField(string path, string sentence) =>
         new("", new Dictionary<string, IReadOnlyList<string>> { [path] = [sentence] });
 
     public FormErrors With(string path, string sentence) =>
@@ -47,7 +47,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
         };
 
     /// <summary>Sorts the errors in the order of the page: the dossier, the fields row by row, then the outcome and the comment.</summary>
-    public FormErrors InOrderOf(IReadOnlyList<FieldView> fields) =>
+    public FormErrors SortLike(IReadOnlyList<FieldView> fields) =>
         this with
         {
             ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(
@@ -87,5 +87,5 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
     /// <summary>The CSS class that marks a field with an error; empty if it has none.</summary>
     public string CssAt(string path) => ByPath.ContainsKey(path) ? "wrong" : "";
 
-    public string? At(string path) => ByPath.TryGetValue(path, out var sentences) ? string.Join(" ", sentences) : null;
+    public string? GetMessage(string path) => ByPath.TryGetValue(path, out var sentences) ? string.Join(" ", sentences) : null;
 }

@@ -26,7 +26,7 @@ internal static class FormLayout
     private const int FewFields = 2;
 
     /// <param name="asksMore">the page has questions besides these fields</param>
-    public static IReadOnlyList<PlacedField> Of(IEnumerable<FieldView> fields, FormErrors errors, bool asksMore)
+    public static IReadOnlyList<PlacedField> Arrange(IEnumerable<FieldView> fields, FormErrors errors, bool asksMore)
     {
         PlacedField[] placed =
         [

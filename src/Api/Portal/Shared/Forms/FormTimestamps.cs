@@ -6,7 +6,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 internal sealed class FormTimestamps(TimeProvider time) : IAntiforgeryAdditionalDataProvider
 {
     /// <summary>When the page of the posted form was opened. Null: no token was checked.</summary>
-    public static Instant? Of(HttpContext http) => http.Items[typeof(FormTimestamps)] as Instant?;
+    public static Instant? Find(HttpContext http) => http.Items[typeof(FormTimestamps)] as Instant?;
 
     public string GetAdditionalData(HttpContext context) =>
         Instant.From(time.GetUtcNow()).Milliseconds.ToString(CultureInfo.InvariantCulture);

@@ -88,7 +88,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
     {
         var request = http.Request;
         var isGuarded = HttpMethods.IsPost(request.Method) && http.GetEndpoint() is { } page && Guards(page);
-        if (!isGuarded || !request.HasFormContentType || FormTimestamps.Of(http) is not { } openedAt)
+        if (!isGuarded || !request.HasFormContentType || FormTimestamps.Find(http) is not { } openedAt)
             return null;
 
         var form = await request.ReadFormAsync(http.RequestAborted);

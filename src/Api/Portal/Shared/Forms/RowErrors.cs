@@ -32,7 +32,7 @@ internal static class RowErrors
         var named = errors with { ByPath = byPath };
         var more = new Text(
             $"Còn {omitted.Count} dòng khác cần sửa.",
-            $"{Plural.Of(omitted.Count, "more row")} to correct."
+            $"{Plural.Format(omitted.Count, "more row")} to correct."
         );
         return omitted.Count == 0 ? named : named.With(list.Id, more.In(language));
     }

@@ -20,7 +20,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
 
     public static string SearchBox(string path) => "find." + path;
 
-    public static RowWindow Of(IQueryCollection query) => new(query["list"], Numbers(query["rows"].ToString()));
+    public static RowWindow Read(IQueryCollection query) => new(query["list"], Numbers(query["rows"].ToString()));
 
     /// <summary>Returns the page that contains a row.</summary>
     public static RowWindow Around(string list, int row) =>
@@ -46,11 +46,11 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
 
     private static RowWindow Search(FieldView list, string words)
     {
-        var wanted = Folded.Of(words.Trim());
+        var wanted = Folded.Fold(words.Trim());
         var found =
             from row in list.Value!.Value.EnumerateArray().Index()
             let cells = list.Fields!.Select(column =>
-                    Folded.Of(CellWords.Of(column, row.Item.Property(column.Id), Language.Vietnamese))
+                    Folded.Fold(CellWords.Describe(column, row.Item.Property(column.Id), Language.Vietnamese))
                 )
                 .ToArray()
             let isExact = cells.Contains(wanted) || $"{row.Index + 1}" == wanted
@@ -61,7 +61,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
     }
 
     /// <summary>The address holds numbers of rows, never the name that was searched for.</summary>
-    public string At(string address) =>
+    public string AddToAddress(string address) =>
         List is null
             ? address
             : QueryHelpers.AddQueryString(

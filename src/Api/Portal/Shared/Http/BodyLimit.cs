@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Shared.Http;
 /// </summary>
 public sealed record BodyLimit(long Bytes)
 {
-    public static long? Of(HttpContext http) =>
+    public static long? Find(HttpContext http) =>
         http.Features.Get<BodyLimit>()?.Bytes
         ?? http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
 }

@@ -112,7 +112,7 @@ public static class Problems
     public static int StatusOf(string code) =>
         Statuses.GetValueOrDefault(code, StatusCodes.Status422UnprocessableEntity);
 
-    public static ProblemHttpResult Of(
+    public static ProblemHttpResult Create(
         Refusal refusal,
         HttpContext http,
         IReadOnlyDictionary<string, object?>? more = null
@@ -146,7 +146,7 @@ public static class Problems
             StatusCodes.Status401Unauthorized => SignedOut,
             StatusCodes.Status403Forbidden => Refusal.NotAllowed,
             StatusCodes.Status405MethodNotAllowed => WrongMethod,
-            StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge(BodyLimit.Of(http)),
+            StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge(BodyLimit.Find(http)),
             StatusCodes.Status415UnsupportedMediaType => WrongType,
             StatusCodes.Status429TooManyRequests => RequestLimiter.TooManyRequests,
             StatusCodes.Status503ServiceUnavailable => Busy,

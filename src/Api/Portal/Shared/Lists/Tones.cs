@@ -33,7 +33,7 @@ public static class Tones
             _ => null,
         };
 
-    public static string OfDossierLine(string state) =>
+    public static string ForDossierLine(string state) =>
         state switch
         {
             "checked" => "done",
@@ -42,7 +42,7 @@ public static class Tones
             _ => "",
         };
 
-    public static string OfCase(string state) =>
+    public static string ForCase(string state) =>
         state switch
         {
             "suspended" => "paused",

@@ -45,13 +45,13 @@ public sealed class Audience
     {
         if (isUnconfirmed && (state.Circle is not null || state.Class.IsNeedToKnow()))
             return false;
-        var scope = ReadScope.Of(person, reference.Directory, now.Day) with { Now = now };
+        var scope = ReadScope.Create(person, reference.Directory, now.Day) with { Now = now };
         if (state.Circle is not null)
         {
             var steps = CaseVisibility.StepsOf(state, scope, reference.Definitions);
             return steps is not null && (steps.Count == 0 || step is null || steps.Contains(step));
         }
-        var secrets = Secrets.Of(state, Redaction.VersionsOf(state, reference.Definitions));
+        var secrets = Secrets.Find(state, Redaction.VersionsOf(state, reference.Definitions));
         if (secrets?.HasStep(step) == true)
             return !isUnconfirmed && withSecretWork.Contains(person);
         return withWork.Contains(person) || (!state.Class.IsNeedToKnow() && scope.Covers(unitPath));

@@ -9,9 +9,9 @@ namespace Procedures.Api.Storage.Access.Secrecy;
 /// </summary>
 public sealed class CaseMarks(SettingStore settings)
 {
-    public string Of(CaseId @case) => Of(@case, settings.SubjectKey);
+    public string Compute(CaseId @case) => Compute(@case, settings.SubjectKey);
 
-    internal static string Of(CaseId @case, byte[] key)
+    internal static string Compute(CaseId @case, byte[] key)
     {
         Span<byte> id = stackalloc byte[16];
         @case.Value.TryWriteBytes(id, bigEndian: true, out _);

@@ -39,13 +39,13 @@ internal static class CaseVisibility
         if (scope.IsSystem || (@case.Circle is null && whole))
             return @case;
         if (@case.Circle is null)
-            return Redaction.Of(@case, Redaction.VersionsOf(@case, definitions), scope.Person);
+            return Redaction.ApplyFor(@case, Redaction.VersionsOf(@case, definitions), scope.Person);
         return StepsOf(@case, scope, definitions) switch
         {
             null => null,
             { Count: 0 } => @case,
             { } steps => Part(
-                Redaction.Of(
+                Redaction.ApplyFor(
                     @case with
                     {
                         Class = Confidentiality.B,

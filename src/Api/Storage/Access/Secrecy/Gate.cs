@@ -19,7 +19,7 @@ internal static class Gate
         if (scope.IsSystem)
             return cases;
         var work = Work(db, scope).Select(row => row.CaseId);
-        var named = NamedInCircle(db, scope);
+        var named = GrantedExplicitly(db, scope);
         // no path filter for a reader who sees the whole province, so lists are read in their own order and stop at the page's end
         var inUnits = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
         Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
@@ -50,10 +50,10 @@ internal static class Gate
             ? Work(db, scope)
                 .Select(row => row.CaseId)
                 .Where(id => db.Set<CaseRow>().Any(row => row.Id == id && row.Class < NeedToKnow.From))
-            : Work(db, scope).Select(row => row.CaseId).Concat(NamedInCircle(db, scope));
+            : Work(db, scope).Select(row => row.CaseId).Concat(GrantedExplicitly(db, scope));
 
     /// <summary>Returns the cases that the person may know through an explicit circle.</summary>
-    private static IQueryable<CaseId> NamedInCircle(ProceduresDb db, ReadScope scope)
+    private static IQueryable<CaseId> GrantedExplicitly(ProceduresDb db, ReadScope scope)
     {
         var person = scope.Person;
         var now = scope.Now;
@@ -113,7 +113,7 @@ internal static class Gate
                 )
                 .Where(item => item.Class >= NeedToKnow.From)
                 .Select(item => item.CaseId)
-                .Concat(NamedInCircle(db, scope));
+                .Concat(GrantedExplicitly(db, scope));
 
     /// <summary>Matches the rows of units at or below any of these paths. It uses the column's sort order.</summary>
     public static Expression<Func<T, bool>> WithinAny<T>(IEnumerable<string> paths, Expression<Func<T, string>> column)
@@ -142,18 +142,18 @@ internal static class Gate
         Expression<Func<string, bool>> range = text =>
             string.Compare(text, first) >= 0 && string.Compare(text, end) < 0;
 #pragma warning restore CA1309
-        return Of(column, range);
+        return Filter(column, range);
     }
 
     public static IQueryable<T> Matching<T>(this IQueryable<T> rows, string? query, Expression<Func<T, string>> column)
     {
-        foreach (var pattern in SearchPatterns.Of(query))
+        foreach (var pattern in SearchPatterns.Create(query))
         {
             // SQLite examines the escape character again for every row
             Expression<Func<string, bool>> matches = pattern.Contains('\\', StringComparison.Ordinal)
                 ? text => EF.Functions.Like(text, pattern, "\\")
                 : text => EF.Functions.Like(text, pattern);
-            rows = rows.Where(Of(column, matches));
+            rows = rows.Where(Filter(column, matches));
         }
         return rows;
     }
@@ -169,11 +169,11 @@ internal static class Gate
         // the plain patterns are cheaper, so they drop most rows first
         rows = rows.Matching(query, column);
         foreach (var pattern in SearchPatterns.OfWords(query, whole))
-            rows = rows.Where(Of(column, text => EF.Functions.Like(" " + text + " ", pattern, "\\")));
+            rows = rows.Where(Filter(column, text => EF.Functions.Like(" " + text + " ", pattern, "\\")));
         return rows;
     }
 
-    private static Expression<Func<T, bool>> Of<T>(
+    private static Expression<Func<T, bool>> Filter<T>(
         Expression<Func<T, string>> column,
         Expression<Func<string, bool>> test
     ) => Expression.Lambda<Func<T, bool>>(BodyWith(test, column.Body), column.Parameters);

@@ -35,7 +35,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     public bool IsUnconfirmed { get; init; }
 
     /// <summary>
-    /// The moment at which time-limited access is checked. <see cref="Of"/> sets the end of the day, and callers with a clock
+    /// The moment at which time-limited access is checked. <see cref="Create"/> sets the end of the day, and callers with a clock
     /// replace that with the exact time. If this is unset, a case's list of people with access admits nobody.
     /// </summary>
     public Instant Now { get; init; }
@@ -46,7 +46,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// <summary>The organisations where the reader works in the organisation board (the personnel department), and so may read personnel cases.</summary>
     public ImmutableArray<OrganisationId> BoardUnits { get; init; } = [];
 
-    public static ReadScope Of(PersonId person, OrganisationDirectory directory, DateOnly today)
+    public static ReadScope Create(PersonId person, OrganisationDirectory directory, DateOnly today)
     {
         var posts = directory.PostsOf(person, today).ToArray();
         return new(
@@ -98,7 +98,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
 
     /// <summary>Which sanctions of a cell's members, or of an organisation, the reader may know.</summary>
     public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
-        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Of(place, Person, directory, today);
+        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Compute(place, Person, directory, today);
 
     public bool Covers(string unitPath) => UnitPaths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
 }

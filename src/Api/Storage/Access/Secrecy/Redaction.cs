@@ -23,9 +23,9 @@ internal sealed class Redaction
     private Redaction(Secrets secrets, PersonId reader) => (this.secrets, this.reader) = (secrets, reader);
 
     /// <param name="versions">every version on which the case has run</param>
-    public static FoundCase Of(FoundCase found, IReadOnlyList<Definition> versions, PersonId reader)
+    public static FoundCase ApplyFor(FoundCase found, IReadOnlyList<Definition> versions, PersonId reader)
     {
-        if (Secrets.Of(found.State, versions) is not { } secrets)
+        if (Secrets.Find(found.State, versions) is not { } secrets)
             return found;
         var redaction = new Redaction(secrets, reader);
         foreach (var @event in found.Entries.SelectMany(entry => entry.Events))
@@ -55,9 +55,9 @@ internal sealed class Redaction
     }
 
     /// <summary>Redacts a state without its entries, for lists. It removes the open work of secret steps and what they left behind.</summary>
-    public static CaseState Of(CaseState state, IReadOnlyList<Definition> versions, PersonId reader)
+    public static CaseState ApplyFor(CaseState state, IReadOnlyList<Definition> versions, PersonId reader)
     {
-        if (Secrets.Of(state, versions) is not { } secrets)
+        if (Secrets.Find(state, versions) is not { } secrets)
             return state;
         var redaction = new Redaction(secrets, reader);
         redaction.CollectSecrets(state);

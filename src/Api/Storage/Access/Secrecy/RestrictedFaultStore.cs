@@ -20,7 +20,7 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
     /// <summary>Lists the faulty cases sorted by mark, so the order reveals nothing.</summary>
     public async Task<IReadOnlyList<(string Mark, bool IsAsked)>> ListAsync(CancellationToken cancel = default)
     {
-        var faulty = await database.ListAsync(ReadFaulty.With(), row => marks.Of(row.Case(0)), cancel);
+        var faulty = await database.ListAsync(ReadFaulty.With(), row => marks.Compute(row.Case(0)), cancel);
         var faults = new List<(string, bool)>();
         foreach (var mark in faulty.Order(StringComparer.Ordinal))
             faults.Add((mark, await settings.GetAsync(Key + mark, cancel) is not null));
@@ -29,7 +29,7 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
 
     /// <summary>Stores a repair request. It replaces any earlier request for the case.</summary>
     public Task RequestRepairAsync(RequestedRepair repair) =>
-        settings.SetAsync(Key + marks.Of(repair.Case), JsonSerializer.Serialize(repair, CaseJson.Options));
+        settings.SetAsync(Key + marks.Compute(repair.Case), JsonSerializer.Serialize(repair, CaseJson.Options));
 
     /// <summary>Returns the requested repair, or null if there is none.</summary>
     public async Task<RequestedRepair?> RequestedRepairAsync(string mark) =>

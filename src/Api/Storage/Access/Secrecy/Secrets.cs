@@ -79,7 +79,7 @@ internal sealed record Secrets
     /// <summary>
     /// Returns null if there is nothing to hide: the workflows have no secrets, or the whole case is secret and so only people with access see it.
     /// </summary>
-    public static Secrets? Of(CaseState @case, IReadOnlyList<Definition> versions)
+    public static Secrets? Find(CaseState @case, IReadOnlyList<Definition> versions)
     {
         if (@case.Class.IsNeedToKnow())
             return null;

@@ -34,7 +34,7 @@ public sealed class ContactStore(IDatabase database)
         """
     );
 
-    public async Task<Dictionary<PersonId, Contact>> OfAsync(IEnumerable<PersonId> people)
+    public async Task<Dictionary<PersonId, Contact>> ListAsync(IEnumerable<PersonId> people)
     {
         var found = new Dictionary<PersonId, Contact>();
         var queries = Reading(people, found);
@@ -47,7 +47,7 @@ public sealed class ContactStore(IDatabase database)
         database.ListAsync(ReadWithoutEmail.With(), row => row.Person(0));
 
     internal static Query[] Reading(IEnumerable<PersonId> people, Dictionary<PersonId, Contact> into) =>
-        [.. ByPeople.Of(people, row => into[row.Person(0)] = Read(row))];
+        [.. ByPeople.BuildQueries(people, row => into[row.Person(0)] = Read(row))];
 
     internal static Call SettingEmail(PersonId person, string? email) => PutEmail.With(person, email);
 

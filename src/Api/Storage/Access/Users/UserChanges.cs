@@ -138,7 +138,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
                 accounts.TryAdd(account.Person, account);
             }),
             AccountStore.ReadingShutOut(clock.Real, person => shutOut.Add(person)),
-            .. ReadPeople.Of(persons, row =>
+            .. ReadPeople.BuildQueries(persons, row =>
                 people[row.Person(0)] = (row.Text(1), row.TextOrNull(2), row.TextOrNull(3))
             ),
         ]);
@@ -169,7 +169,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             () => member,
             () => isUnderReview,
             () => sanctions,
-            (rule, on) => current.Rules.At(rule, on, current.Province).Duration.Duration.Amount
+            (rule, on) => current.Rules.GetValue(rule, on, current.Province).Duration.Duration.Amount
         );
         return Eligibility.IsBarred(Purpose.Post, from, bars);
     }
@@ -201,8 +201,8 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             StepStatements.PutPerson.With(
                 id,
                 name,
-                Folded.Of(name),
-                NameOrder.Of(name),
+                Folded.Fold(name),
+                NameOrder.GetKey(name),
                 null,
                 MemberStates.Out,
                 at,
@@ -228,7 +228,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
                 province.Code,
                 province.Name,
                 province.NameEn,
-                Folded.Of($"{province.Name} {province.NameEn} {province.Code}"),
+                Folded.Fold($"{province.Name} {province.NameEn} {province.Code}"),
                 province.Founded
             )
         );
@@ -319,7 +319,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         if (seats.Count > 0)
         {
             after = (after ?? Directory).With(new TreeChange([], [], [.. seats.Values]));
-            calls.AddRange(seats.Values.Select(RegisterRows.Of));
+            calls.AddRange(seats.Values.Select(RegisterRows.BuildCalls));
         }
         List<RoutingChange> routing = after is not null
             ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. ofAccounts]
@@ -335,7 +335,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
                     [],
                     new(
                         $"Đã giao chức danh, tài khoản cho {entries.Count} đồng chí.",
-                        $"Posts and accounts were assigned to {Plural.Of(entries.Count, "person", "people")}."
+                        $"Posts and accounts were assigned to {Plural.Format(entries.Count, "person", "people")}."
                     )
                 ),
             ];

@@ -85,7 +85,7 @@ public sealed class UserStore(
             rows = rows.Where(row => row.Account.Enabled == enabled);
         if (filter.Within is { } units)
             rows = rows.Where(Gate.WithinAny<PersonWithAccount>(units, row => row.Person.UnitPath));
-        if (Folded.Of(filter.Words).Length > 0)
+        if (Folded.Fold(filter.Words).Length > 0)
         {
             var (organisations, people) = await MatchOrganisationsAsync(filter.Words!, cancel);
             var named = rows.Matching(filter.Words, row => row.Person.Search + " " + row.Account.UserName)
@@ -103,7 +103,7 @@ public sealed class UserStore(
         var size = Cursor.Size(filter.Size);
         var page = await rows.OrderBy(row => row.Account.UserName).Take(size + 1).ToListAsync(cancel);
         return new(
-            [.. page.Take(size).Select(row => Of(row.Person, row.Account))],
+            [.. page.Take(size).Select(row => ToRow(row.Person, row.Account))],
             page.Count > size ? cursors.Write(page[size - 1].Account.UserName) : null
         );
     }
@@ -123,14 +123,14 @@ public sealed class UserStore(
             .ThenBy(row => row.Id)
             .Take(limit)
             .ToListAsync(cancel);
-        return [.. page.Select(row => Of(row, null))];
+        return [.. page.Select(row => ToRow(row, null))];
     }
 
     public async Task<UserRow?> FindAsync(PersonId person, CancellationToken cancel = default)
     {
         await using var db = database.Open();
         return await db.Persons.FirstOrDefaultAsync(row => row.Id == person, cancel) is { } found
-            ? Of(
+            ? ToRow(
                 found,
                 await db
                     .Accounts.Where(row => row.Person == person)
@@ -286,7 +286,7 @@ public sealed class UserStore(
         );
     }
 
-    private static UserRow Of(PersonRow person, AccountRow? account) =>
+    private static UserRow ToRow(PersonRow person, AccountRow? account) =>
         new(
             person.Id,
             person.Name,

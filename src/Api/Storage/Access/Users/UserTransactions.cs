@@ -23,7 +23,7 @@ public sealed class UserTransactions(IDatabase database, ReferenceDataCache refe
                 return await act(
                     new UserChanges(
                         transaction,
-                        (await referenceData.AtAsync(version, transaction.ReadAsync)).Directory,
+                        (await referenceData.GetAsync(version, transaction.ReadAsync)).Directory,
                         clock
                     )
                 );

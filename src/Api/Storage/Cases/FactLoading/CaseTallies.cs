@@ -41,7 +41,7 @@ internal static class CaseTallies
         var cases = await read.ListAsync<(string? Result, JsonElement? Meeting)>(call, row =>
             (row.TextOrNull(0), row.DecryptedTextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null)
         );
-        return CaseTally.Of(cases);
+        return CaseTally.From(cases);
     }
 
     public static Task<int> ReadAsync(Func<Query[], Task> read, OverdueFact fact) =>

@@ -109,7 +109,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     public async Task<object?> LoadAsync(FactKey key)
     {
-        if (FactQueries.Of(key, now) is not var (query, answer))
+        if (FactQueries.Find(key, now) is not var (query, answer))
             return await LoadInStepsAsync(key);
         await read([query]);
         return answer();
@@ -131,7 +131,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             SamePaperFact paper => await IsSamePaperAsync(paper),
             LastPaperDaysFact last => await PaperBookStore.LastDaysAsync(read, last.Book, last.Before),
             PaperBookClosedFact closed => await PaperBookStore.ClosedOnAsync(read, closed.Book),
-            StaysInsideFact inside => StaysInsideFact.Of(
+            StaysInsideFact inside => StaysInsideFact.IsTrueOf(
                 (await EntriesAsync(inside.Entry + 1)).Single(entry => entry.Number == inside.Entry)
             ),
             NextPaperNumberFact next => await PaperBookStore.LastAsync(read, next.Book) + 1,
@@ -168,7 +168,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     public async Task<ImmutableArray<MemberRecord>> MembersWithNumberAsync(string number)
     {
         var members = ImmutableArray.CreateBuilder<MemberRecord>();
-        var key = SameWords.Of(number);
+        var key = SameWords.Normalize(number);
         foreach (var person in (await HeldNumbers.HoldersAsync(read, HeldNumbers.OfMember, [key]))[key])
             if (MemberHistory.Final(await HistoryAsync(person)) is { } record)
                 members.Add(record);

@@ -11,7 +11,7 @@ internal readonly record struct EvaluationPoint(string Version, string Step, boo
     public static EvaluationPoint Opening(string version) => new(version, "", false);
 
     /// <summary>Null: the task is not open.</summary>
-    public static EvaluationPoint? Of(CaseState? @case, int item) =>
+    public static EvaluationPoint? Find(CaseState? @case, int item) =>
         @case?.WorkItems.GetValueOrDefault(item) is { } open
             ? new(@case.DefinitionVersion, open.Step, open.Pending is not null)
             : null;

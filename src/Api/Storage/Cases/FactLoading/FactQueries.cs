@@ -11,15 +11,15 @@ namespace Procedures.Api.Storage.Cases.FactLoading;
 internal static class FactQueries
 {
     /// <summary>Returns a fact's query and a function that gives its value afterwards. Returns null if one query is not enough.</summary>
-    public static (Query Query, Func<object?> Answer)? Of(FactKey key, Instant now) =>
+    public static (Query Query, Func<object?> Answer)? Find(FactKey key, Instant now) =>
         key switch
         {
-            MemberFact or FormerCellFact => OfPerson(HistoryOwnerOf(key)!.Value, rows => FromHistory(key, rows, now)),
-            AccountFact account => OfAccount(account),
-            RollFact roll => OfRoll(roll),
-            CellFact cell => OfCell(cell),
-            RecordsFact records => OfRecords(records),
-            UnderReviewFact review => OfReview(review),
+            MemberFact or FormerCellFact => QueryPerson(HistoryOwnerOf(key)!.Value, rows => FromHistory(key, rows, now)),
+            AccountFact account => QueryAccount(account),
+            RollFact roll => QueryRoll(roll),
+            CellFact cell => QueryCell(cell),
+            RecordsFact records => QueryRecords(records),
+            UnderReviewFact review => QueryReview(review),
             _ => null,
         };
 
@@ -41,7 +41,7 @@ internal static class FactQueries
         var requests = keys.Where(key =>
                 HistoryOwnerOf(key) is null && key is not (AccountFact or RecordsFact { Person: not null })
             )
-            .Select(key => (Key: key, Ask: Of(key, now)))
+            .Select(key => (Key: key, Ask: Find(key, now)))
             .Where(entry => entry.Ask is not null)
             .Select(entry => (entry.Key, entry.Ask!.Value.Query, entry.Ask.Value.Answer))
             .ToArray();
@@ -49,8 +49,8 @@ internal static class FactQueries
         var related = keys.OfType<RelatedFact>().ToArray();
         Query[] queries =
         [
-            .. StepStatements.ReadHistories.Of(unread, row => historyOf[row.Person(5)].Add(MemberJson.Read(row))),
-            .. StepStatements.ReadAccounts.Of(keys.OfType<AccountFact>().Select(account => account.Person), row =>
+            .. StepStatements.ReadHistories.BuildQueries(unread, row => historyOf[row.Person(5)].Add(MemberJson.Read(row))),
+            .. StepStatements.ReadAccounts.BuildQueries(keys.OfType<AccountFact>().Select(account => account.Person), row =>
                 accounts.Add(row.Person(0))
             ),
             .. records.Queries(),
@@ -87,7 +87,7 @@ internal static class FactQueries
         return DaysBeforeRegister.KnownOn(rows, ((MemberFact)key).On, now);
     }
 
-    private static (Query, Func<object?>) OfPerson(PersonId person, Func<List<MemberRow>, object?> answer)
+    private static (Query, Func<object?>) QueryPerson(PersonId person, Func<List<MemberRow>, object?> answer)
     {
         var rows = new List<MemberRow>();
         return (new(StepStatements.ReadHistory.With(person), row => rows.Add(MemberJson.Read(row))), () =>
@@ -95,13 +95,13 @@ internal static class FactQueries
         );
     }
 
-    private static (Query, Func<object?>) OfAccount(AccountFact account)
+    private static (Query, Func<object?>) QueryAccount(AccountFact account)
     {
         var hasAccount = false;
         return (new(StepStatements.ReadAccount.With(account.Person), _ => hasAccount = true), () => hasAccount);
     }
 
-    private static (Query, Func<object?>) OfReview(UnderReviewFact fact)
+    private static (Query, Func<object?>) QueryReview(UnderReviewFact fact)
     {
         var isOpen = false;
         return (
@@ -112,26 +112,26 @@ internal static class FactQueries
         );
     }
 
-    private static (Query, Func<object?>) OfRoll(RollFact roll)
+    private static (Query, Func<object?>) QueryRoll(RollFact roll)
     {
         var (query, members) = DaysBeforeRegister.Roll(roll.Cell, roll.On);
         return (query, () => members().Select(AsOnRoll).ToImmutableArray());
 
         static RollMember AsOnRoll((MemberRecord Record, bool HasMail) member) =>
-            RollMember.Of(member.Record) with
+            RollMember.From(member.Record) with
             {
                 HasMail = member.HasMail,
             };
     }
 
-    private static (Query, Func<object?>) OfCell(CellFact cell)
+    private static (Query, Func<object?>) QueryCell(CellFact cell)
     {
         var (query, members) = DaysBeforeRegister.Roll(cell.Cell, cell.On);
         var records = () => members().Select(member => member.Record);
         return (query, () => records().Where(member => !member.TemporaryHere).ToImmutableArray());
     }
 
-    private static (Query, Func<object?>) OfRecords(RecordsFact fact)
+    private static (Query, Func<object?>) QueryRecords(RecordsFact fact)
     {
         var records = ImmutableArray.CreateBuilder<RegisterRecord>();
         var call = fact.Person is { } person
@@ -160,7 +160,7 @@ internal static class FactQueries
         public ImmutableArray<RegisterRecord> Answer(RecordsFact fact) => [.. found[(fact.Person!.Value, fact.Kind)]];
 
         private IEnumerable<Query> QueriesOf(string kind, IEnumerable<PersonId> people) =>
-            StepStatements.ReadRecordsOfPeople.Of(
+            StepStatements.ReadRecordsOfPeople.BuildQueries(
                 people.Select(person => Concealed.PersonOf(kind, person)),
                 row => found[(row.RevealedPerson(5), kind)].Add(RecordOf(row, kind)),
                 kind

@@ -57,12 +57,12 @@ internal static class KeptRecordQueries
         var ending = new List<SubjectRecord>();
         if (endedBy is not null && records.Count > 0)
             await read([
-                .. ReadOfPeople.Of(
+                .. ReadOfPeople.BuildQueries(
                     people.Select(person => Concealed.PersonOf(endedBy, person)),
                     row => ending.Add(StoredOf(row)),
                     endedBy
                 ),
-                .. ReadOfPlaces.Of(places, row => ending.Add(StoredOf(row)), endedBy),
+                .. ReadOfPlaces.BuildQueries(places, row => ending.Add(StoredOf(row)), endedBy),
             ]);
 
         var endingOf = ending.ToLookup(stored => (stored.Person, stored.Organisation), stored => stored.Record);

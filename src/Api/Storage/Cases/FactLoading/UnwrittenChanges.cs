@@ -26,7 +26,7 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
     public bool ChangesOnlyCases => !changesRegister && Papers.Count == 0;
 
     /// <summary>Returns the changes of these openings, assuming that each opens its case and changes nothing else.</summary>
-    public static UnwrittenChanges Of(string procedure, IReadOnlyList<OpenCase> openings)
+    public static UnwrittenChanges From(string procedure, IReadOnlyList<OpenCase> openings)
     {
         var all = new UnwrittenChanges(new HashSet<string>());
         all.procedures.Add(procedure);
@@ -36,7 +36,7 @@ public sealed class UnwrittenChanges(IReadOnlySet<string> issuedPapers)
     }
 
     /// <summary>Combines the changes of several parts. The parts must not change afterwards.</summary>
-    public static UnwrittenChanges Of(UnwrittenChanges[] parts)
+    public static UnwrittenChanges Combine(UnwrittenChanges[] parts)
     {
         var all = new UnwrittenChanges(new HashSet<string>())
         {

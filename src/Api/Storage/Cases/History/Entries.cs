@@ -17,7 +17,7 @@ internal static class Entries
     public static CaseEntry Read(Row row) =>
         WithEvents(row, row.DecryptedBytesOrNull(7) is { } payload ? EventsOf(payload) : []);
 
-    public static ImmutableArray<CaseEvent> EventsOf(byte[] payload) => RecentEvents.Of(payload);
+    public static ImmutableArray<CaseEvent> EventsOf(byte[] payload) => RecentEvents.Get(payload);
 
     public static CaseEntry WithEvents(Row row, ImmutableArray<CaseEvent> events) =>
         new(

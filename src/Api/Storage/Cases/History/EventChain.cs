@@ -15,7 +15,7 @@ internal static class EventChain
     public static readonly byte[] Start = new byte[32];
 
     /// <summary>Returns the digest of the payload's text, regardless of how it is packed.</summary>
-    public static byte[] DigestOf(ReadOnlySpan<byte> payload) => Hashes.Of(payload);
+    public static byte[] DigestOf(ReadOnlySpan<byte> payload) => Hashes.Compute(payload);
 
     /// <summary>
     /// Appends 128 random bits as white space, which JSON ignores. Digests are not encrypted: without a salt, a thief could try names until one gives the
@@ -41,7 +41,7 @@ internal static class EventChain
                 Text(format),
             }
         );
-        return Hashes.Of(previous, envelope, digest);
+        return Hashes.Compute(previous, envelope, digest);
     }
 
     /// <summary>The unpacked payload of a row that begins with <see cref="Entries.Columns"/>. Empty if it was destroyed.</summary>

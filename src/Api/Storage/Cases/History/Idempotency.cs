@@ -23,6 +23,6 @@ public sealed record Idempotency(PersonId User, string Route, string Key, string
 
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text))[..HashBytes];
 
-    public static Idempotency Of(PersonId user, string route, string key, ReadOnlySpan<byte> body) =>
+    public static Idempotency Create(PersonId user, string route, string key, ReadOnlySpan<byte> body) =>
         new(user, route, key, Convert.ToHexStringLower(SHA256.HashData(body)));
 }

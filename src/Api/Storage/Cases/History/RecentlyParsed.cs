@@ -11,7 +11,7 @@ internal sealed class RecentlyParsed<T>(int places, Func<byte[], T> parse)
         EqualityComparer<byte[]>.Create((first, second) => first.AsSpan().SequenceEqual(second), HashOf)
     );
 
-    public T Of(byte[] packed) => packed.Length <= LargestCached ? recent.Of(packed) : parse(packed);
+    public T Get(byte[] packed) => packed.Length <= LargestCached ? recent.Get(packed) : parse(packed);
 
     private static int HashOf(byte[] packed)
     {

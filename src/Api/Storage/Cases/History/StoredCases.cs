@@ -50,7 +50,7 @@ internal static class StoredCases
         row.DecryptedBytesOrNull(column) is { } packed ? Read(packed) : null;
 
     /// <summary>Reads a state from its packed form or from the case's first entry.</summary>
-    public static CaseState Read(byte[] packed) => RecentStates.Of(packed);
+    public static CaseState Read(byte[] packed) => RecentStates.Get(packed);
 
     private static CaseState Parse(byte[] packed)
     {
@@ -74,7 +74,7 @@ internal static class StoredCases
         CaseId[] ids = [.. cases.Distinct()];
         var states = new Dictionary<CaseId, CaseState>(ids.Length);
         var closed = new Dictionary<CaseId, int>();
-        Query[] queries = [.. ReadStates.Of(ids, row =>
+        Query[] queries = [.. ReadStates.BuildQueries(ids, row =>
             {
                 if (StateOf(row, 1) is { } state)
                     states.Add(row.Case(0), state);
@@ -102,7 +102,7 @@ internal static class StoredCases
     )
     {
         var entries = versions.ToDictionary(pair => pair.Key, pair => new List<CaseEntry>(pair.Value));
-        await read([.. ReadHistories.Of(versions.Keys, row =>
+        await read([.. ReadHistories.BuildQueries(versions.Keys, row =>
             {
                 var id = row.Case(8);
                 if (row.Int(0) <= versions[id])
@@ -126,7 +126,7 @@ internal static class StoredCases
     private static async Task<Dictionary<CaseId, CaseState>> OutlinesAsync(Func<Query[], Task> read, CaseId[] cases)
     {
         var outlines = new Dictionary<CaseId, CaseState>();
-        await read([.. ReadOutlines.Of(cases, row => outlines[row.Case(13)] = new CaseState
+        await read([.. ReadOutlines.BuildQueries(cases, row => outlines[row.Case(13)] = new CaseState
                 {
                     Id = row.Case(13),
                     Procedure = row.Text(0),

@@ -23,7 +23,7 @@ internal static class CaseAccessStatements
         or exists (select 1 from circle k where k.case_id = c.id and k.part <> 'involved' and k.since <= $4 and (k.until is null or k.until > $4) and (k.person = $2 or (k.person is null and $3 like '%|' || k.part || k.organisation || '|%')))))
         """;
 
-    public static readonly Statement PutKnower = new(
+    public static readonly Statement PutGrant = new(
         """
         insert into circle (case_id, number, person, name, role, organisation, part, step, since, until, why, "by") values ($1:case, $2:int, $3:int, $4:text, $5:text, $6:int, $7:text, $8:text, $9:long, $10:long, $11:text, $12:text)
         on conflict (case_id, number) do update set until = excluded.until
@@ -46,11 +46,11 @@ internal static class CaseAccessStatements
         $"update circle set person = $3:int where case_id = $1:case and person = $2:int and part = '{Knower.Involved}'"
     );
 
-    public static IEnumerable<Call> Of(CaseState after, ProjectedRows rows, DataCipher cipher)
+    public static IEnumerable<Call> BuildCalls(CaseState after, ProjectedRows rows, DataCipher cipher)
     {
         var @case = after.Id;
-        foreach (var row in rows.Knowers)
-            yield return PutKnower.With(
+        foreach (var row in rows.AccessGrants)
+            yield return PutGrant.With(
                 row.CaseId,
                 row.Number,
                 row is { Part: Knower.Involved, Person: { } involved } ? Stored(involved, after, cipher) : row.Person,
@@ -66,7 +66,7 @@ internal static class CaseAccessStatements
             );
         foreach (var (item, person) in rows.FormerAssignees)
             yield return DropAssignee.With(@case, item, person);
-        if (!rows.CreatesCircle)
+        if (!rows.CreatesAccessList)
             yield break;
         yield return DropPast.With(@case);
         yield return ClearDoneBy.With(@case);

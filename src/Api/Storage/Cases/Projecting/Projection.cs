@@ -22,7 +22,7 @@ internal sealed record ProjectedRows(
 )
 {
     /// <summary>Who may know the case from now on, or no longer.</summary>
-    public ImmutableArray<KnowerRow> Knowers { get; init; } = [];
+    public ImmutableArray<KnowerRow> AccessGrants { get; init; } = [];
 
     /// <summary>The former assignees of work in a case with a circle. They keep no link to that work.</summary>
     public ImmutableArray<(int Item, PersonId Person)> FormerAssignees { get; init; } = [];
@@ -31,7 +31,7 @@ internal sealed record ProjectedRows(
     public ImmutableArray<PaperIssued> PapersEnteredAgain { get; init; } = [];
 
     /// <summary>The entry gives the case its first list of people with access.</summary>
-    public bool CreatesCircle { get; init; }
+    public bool CreatesAccessList { get; init; }
 
     /// <summary>The first entry that was undone, and all after it.</summary>
     public int? TakenBack { get; init; }
@@ -58,7 +58,7 @@ public sealed record MailRow(
 /// </summary>
 public static class Projection
 {
-    internal static ProjectedRows Of(
+    internal static ProjectedRows Compute(
         CaseState? before,
         CaseState after,
         CaseEntry entry,
@@ -127,10 +127,10 @@ public static class Projection
             VoidMeetingsFrom(before, entry)
         )
         {
-            Knowers = (before?.Circle ?? after.Circle) is null ? [] : [.. Knowers(before, after, entry)],
+            AccessGrants = (before?.Circle ?? after.Circle) is null ? [] : [.. ProjectAccessGrants(before, after, entry)],
             FormerAssignees = [.. formerAssignees],
             PapersEnteredAgain = [.. entry.Events.Only<PaperIssued>().Where(issued => issued.Replaces is not null)],
-            CreatesCircle = before is { Circle: null } && after.Circle is not null,
+            CreatesAccessList = before is { Circle: null } && after.Circle is not null,
             TakenBack = firstUndone,
             Moved = [.. Moved(before, after, firstUndone is not null)],
         };
@@ -197,7 +197,7 @@ public static class Projection
     /// <summary>
     /// Returns the circle's rows that the entry changed. A removed row ends at the entry's time, unless it had expired earlier.
     /// </summary>
-    private static IEnumerable<KnowerRow> Knowers(CaseState? before, CaseState after, CaseEntry entry)
+    private static IEnumerable<KnowerRow> ProjectAccessGrants(CaseState? before, CaseState after, CaseEntry entry)
     {
         var previous = before?.Circle ?? CircleChanged.NoCircle;
         var circle = after.Circle ?? CircleChanged.NoCircle;
@@ -205,10 +205,10 @@ public static class Projection
             yield break;
         foreach (var row in circle.Values)
             if (previous.GetValueOrDefault(row.Id) != row)
-                yield return KnowerRow.Of(after.Id, row, row.Until);
+                yield return KnowerRow.From(after.Id, row, row.Until);
         foreach (var row in previous.Values)
             if (!circle.ContainsKey(row.Id))
-                yield return KnowerRow.Of(
+                yield return KnowerRow.From(
                     after.Id,
                     row,
                     row.Until is { } expiry && expiry < entry.At ? expiry : entry.At
@@ -423,7 +423,7 @@ public static class Projection
         MailRow RowOf(Recipient to, string kind, string step, MailModel content)
         {
             var key = @event is Reminded reminder
-                ? ReminderKey.Of(after.Id, reminder, to.Person)
+                ? ReminderKey.Create(after.Id, reminder, to.Person)
                 : string.Create(CultureInfo.InvariantCulture, $"{after.Id}/{entry.Number}.{index}/{to.Person}");
             return new(key, kind, after.Id, ClassOf(step, after.Class, definition), to.Person, to.Name, content);
         }

@@ -152,6 +152,6 @@ internal sealed class BlockOpener(
                 calls.Add(call);
             block.MarkOpened(opening);
         }
-        return block.Finish([.. JoinedCalls.Of(plan.Before), .. calls.Finish(), .. plan.After]);
+        return block.Finish([.. JoinedCalls.Join(plan.Before), .. calls.Finish(), .. plan.After]);
     }
 }

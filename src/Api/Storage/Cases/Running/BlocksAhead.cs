@@ -130,12 +130,12 @@ internal sealed class BlocksAhead : IAsyncDisposable
                 : [.. uncommitted, parallelBlock.PlannedChanges];
             return new(
                 next,
-                UnwrittenChanges.Of(procedure, next.Openings),
+                UnwrittenChanges.From(procedure, next.Openings),
                 decide(
                     next,
                     new(
                         last?.Numbers,
-                        parts.Length > 0 ? UnwrittenChanges.Of(parts) : null,
+                        parts.Length > 0 ? UnwrittenChanges.Combine(parts) : null,
                         parallelBlock?.Plan.Size ?? 0
                     )
                 )

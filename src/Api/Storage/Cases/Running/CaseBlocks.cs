@@ -78,16 +78,16 @@ internal sealed class CaseBlocks(
         if (await sent.HasArrivedAsync(transaction))
             return sent.Results;
         var (cases, version) = await ReadCasesAsync(transaction, commands);
-        var current = await referenceData.AtAsync(version, transaction.ReadAsync);
+        var current = await referenceData.GetAsync(version, transaction.ReadAsync);
         var now = clock.Now;
         var knownFacts = new Dictionary<FactKey, object?>();
         var prefetcher = new FactPrefetcher(transaction.ReadAsync, now, knownFacts);
         var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
         var pendingRows = new List<Task<StepRows>>(commands.Count);
-        Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, now.Day);
+        Asker AskerOf(CaseState @case) => Asker.From(@case, current.Directory, now.Day);
         EvaluationPoint? PointOf(int commandIndex) =>
             commands[commandIndex].Command is CompleteWorkItem done
-                ? EvaluationPoint.Of(cases[commandIndex].State, done.WorkItem)
+                ? EvaluationPoint.Find(cases[commandIndex].State, done.WorkItem)
                 : null;
         for (var position = 0; position < commands.Count; position++)
         {
@@ -139,7 +139,7 @@ internal sealed class CaseBlocks(
             {
                 var snapshot = current;
                 Task<StepRows> BuildRowsAsync() =>
-                    entryRows.OfAsync(before, accepted, command, definition, snapshot, loader, unitPath, head, null);
+                    entryRows.BuildCallsAsync(before, accepted, command, definition, snapshot, loader, unitPath, head, null);
                 // register rows must read the register's history right now; all other rows are built in parallel with the next decision
                 if (accepted.Events.Any(@event => @event is RegisterChanged))
                 {
@@ -176,7 +176,7 @@ internal sealed class CaseBlocks(
     {
         var stored = new Dictionary<CaseId, StoredCase>();
         long version = 0;
-        await transaction.ReadAsync([.. StepStatements.ReadCases.Of(commands.Select(command => command.Case), Add)]);
+        await transaction.ReadAsync([.. StepStatements.ReadCases.BuildQueries(commands.Select(command => command.Case), Add)]);
         return ([.. commands.Select(command => stored.GetValueOrDefault(command.Case))], version);
 
         void Add(Row row)

@@ -60,7 +60,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         OfferResult Evaluate(Facts facts)
         {
             facts.SkipsExamples = !withExamples;
-            return OfferWork.Look(@case, definition, facts, workItem, by, clock.Now, typed);
+            return OfferWork.Preview(@case, definition, facts, workItem, by, clock.Now, typed);
         }
     }
 
@@ -69,7 +69,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     {
         var current = await referenceData.RefreshAsync(default);
         var definition = VersionOf(@case, current);
-        OfferResult Evaluate(Facts facts) => PaperPlan.Look(@case, definition, facts, by, entry, clock.Now);
+        OfferResult Evaluate(Facts facts) => PaperPlan.Preview(@case, definition, facts, by, entry, clock.Now);
         return (PaperPlan)await EvaluateAsync(current, @case.Id, by, Evaluate, default);
     }
 
@@ -102,7 +102,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return [.. results.Cast<Offered>().Select(result => result.Offer)];
 
         OfferResult Evaluate(SheetDryRun row, Definition definition, Facts facts) =>
-            OfferWork.Look(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed, row.SharesExamples);
+            OfferWork.Preview(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed, row.SharesExamples);
     }
 
     /// <summary>Returns the short offer that a long sheet shows for each row.</summary>
@@ -115,7 +115,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return [.. results.Cast<OfferedLine>()];
 
         OfferResult Evaluate(SheetDryRun row, Definition definition, Facts facts) =>
-            RowWork.Look(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed);
+            RowWork.Preview(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed);
     }
 
     private async Task<OfferResult[]> EvaluateSheetAsync(
@@ -129,7 +129,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return await EvaluateManyAsync(current, [.. rows.Select(RequestOf)], cancel, withExamples);
 
         OfferRequest RequestOf(SheetDryRun row) =>
-            new(row.Case, row.By, EvaluationPoint.Of(row.Case, row.Item.Id), facts =>
+            new(row.Case, row.By, EvaluationPoint.Find(row.Case, row.Item.Id), facts =>
                 evaluate(row, VersionOf(row.Case, current), facts)
             );
     }
@@ -143,7 +143,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         foreach (var (@case, item) in votes)
         {
             OfferResult Evaluate(Facts knownFacts) =>
-                WaitingVote.Look(@case, VersionOf(@case, current), knownFacts, item.Id, clock.Now);
+                WaitingVote.Preview(@case, VersionOf(@case, current), knownFacts, item.Id, clock.Now);
             found.Add((WaitingVote)await EvaluateAsync(current, @case.Id, Actor.Clock, Evaluate, default, facts));
         }
         return found;
@@ -165,7 +165,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                     by,
                     new EvaluationPoint(row.State.DefinitionVersion, row.Step, false),
                     facts =>
-                        RowWork.LookAtDecided(row.State, VersionOf(row.State, current), facts, row.Step, by, clock.Now)
+                        RowWork.PreviewDecided(row.State, VersionOf(row.State, current), facts, row.Step, by, clock.Now)
                 )),
             ],
             cancel
@@ -207,7 +207,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             {
                 // the facts that the first row needed are already loaded
                 var knownFacts = requestedKeys.Distinct().ToDictionary(key => key, _ => (object?)null);
-                Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, clock.Today);
+                Asker AskerOf(CaseState @case) => Asker.From(@case, current.Directory, clock.Today);
                 await new FactPrefetcher(database.Reader(cancel), clock.Now, knownFacts).LearnAsync(
                     step,
                     AskerOf(first.Case),
@@ -290,7 +290,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     {
         var current = await referenceData.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
-        OfferResult Evaluate(Facts facts) => OfferWork.LookAtInterrupt(@case, definition, facts, command, clock.Now);
+        OfferResult Evaluate(Facts facts) => OfferWork.PreviewInterrupt(@case, definition, facts, command, clock.Now);
         return (OfferedInterrupt)await EvaluateAsync(current, @case.Id, command.By, Evaluate, cancel);
     }
 
@@ -305,7 +305,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var definition = VersionOf(@case, current);
-        OfferResult Evaluate(Facts facts) => OfferWork.LookAtCompetence(@case, definition, facts, on, clock.Now);
+        OfferResult Evaluate(Facts facts) => OfferWork.PreviewCompetence(@case, definition, facts, on, clock.Now);
         return ((OfferedCompetence)await EvaluateAsync(current, @case.Id, Actor.Clock, Evaluate, cancel)).Row;
     }
 
@@ -317,7 +317,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
 
         OfferRequest RequestOf(CaseState @case, DateOnly on) =>
             new(@case, Actor.Clock, new EvaluationPoint(@case.DefinitionVersion, Step: "", Confirms: false), facts =>
-                OfferWork.LookAtCompetence(@case, VersionOf(@case, current), facts, on, clock.Now)
+                OfferWork.PreviewCompetence(@case, VersionOf(@case, current), facts, on, clock.Now)
             );
     }
 
@@ -334,7 +334,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         if (current.Definitions.Latest(procedure) is not { } definition)
             return null;
         OfferResult Evaluate(Facts facts) =>
-            OfferWork.LookAtStart(definition, facts, organisation, subject, by, clock.Now);
+            OfferWork.PreviewStart(definition, facts, organisation, subject, by, clock.Now);
         return ((Offered)await EvaluateAsync(current, default, by, Evaluate, cancel)).Offer;
     }
 
@@ -364,7 +364,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             {
                 Case = @case,
                 Viewer = by.Person is { } person
-                    ? ReadScope.Of(person, current.Directory, clock.Today) with
+                    ? ReadScope.Create(person, current.Directory, clock.Today) with
                     {
                         HidesRestricted = by.IsUnconfirmed,
                     }

@@ -26,12 +26,12 @@ internal static class EffectRows
         var dissolutions = new List<(OrganisationId From, DateOnly On)>();
         foreach (var effect in effects.OfType<TreeEffect>())
         {
-            var change = effect.Change(TreeLook.Of(tree, now));
-            rows.AddRange(VoteBaseStore.Adding(VoteBaseChange.OfSeats(change.Seats, tree), now));
+            var change = effect.Change(TreeLook.Create(tree, now));
+            rows.AddRange(VoteBaseStore.Adding(VoteBaseChange.ListForSeats(change.Seats, tree), now));
             tree = tree.With(change);
             foreach (var organisation in change.Organisations)
             {
-                rows.AddRange(RegisterRows.Of(organisation));
+                rows.AddRange(RegisterRows.BuildCalls(organisation));
                 if (directory.Find(organisation.Id) is not null)
                     rows.AddRange(
                         RegisterRows.Moving(
@@ -41,9 +41,9 @@ internal static class EffectRows
                     );
             }
             foreach (var post in change.Posts)
-                rows.Add(RegisterRows.Of(post));
+                rows.Add(RegisterRows.BuildCalls(post));
             foreach (var seat in change.Seats)
-                rows.Add(RegisterRows.Of(seat));
+                rows.Add(RegisterRows.BuildCalls(seat));
             if (change.PeopleGoTo is not null)
                 dissolutions.Add((effect.Organisation!.Value, effect.From));
         }

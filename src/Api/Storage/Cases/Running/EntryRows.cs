@@ -16,7 +16,7 @@ namespace Procedures.Api.Storage.Cases.Running;
 /// <summary>Turns a decision into all the rows of its entry.</summary>
 internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseClock clock)
 {
-    public async Task<StepRows> OfAsync(
+    public async Task<StepRows> BuildCallsAsync(
         CaseState? before,
         Accepted accepted,
         Command command,
@@ -49,19 +49,19 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         var rows = new StepRows(database.Cipher);
         rows.AddEntry(after.Id, entry, head, isSecret: after.Class.IsNeedToKnow());
         rows.AddCase(before, after, path, moved);
-        rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
+        rows.AddProjected(after, entry, Projection.Compute(before, after, entry, definition, path, moved), clock.Real);
         if (before is not null)
             rows.AddRange(LeftDrafts.FollowingCampaign(before, entry));
         if (before?.Parts is not null)
-            rows.AddRange(await InterruptedDrafts.OfAsync(before, after, entry, loader));
+            rows.AddRange(await InterruptedDrafts.BuildCallsAsync(before, after, entry, loader));
         // Where a procedure is off, a running case emails only what people do in it.
         var isByClock = before is not null && command.By.Person is null;
-        var isSilent = isByClock && !current.InUse.At(after.Procedure, after.Organisation, now.Day);
+        var isSilent = isByClock && !current.InUse.IsInUse(after.Procedure, after.Organisation, now.Day);
         if (isSilent)
             rows.Add(StepStatements.OutdateRemindersAndNotices.With(after.Id, entry.Number));
-        foreach (var task in before is null ? [] : MovedTask.In(entry, before, after))
+        foreach (var task in before is null ? [] : MovedTask.List(entry, before, after))
         {
-            rows.AddRange(LeftDrafts.Of(task, after, definition, now.Day));
+            rows.AddRange(LeftDrafts.BuildCalls(task, after, definition, now.Day));
             if (!isSilent)
                 rows.AddRange(MovedWorkStore.Noting(after.Id, task.After.Id, entry, task.GainedBy, task.LostBy));
         }
@@ -69,14 +69,14 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             before,
             after,
             before?.IsClosed == true && !after.IsClosed && definition.Start.Single && after.Occasion is null
-                ? SubjectKeys.Of(after.Subject, settings.SubjectKey)
+                ? SubjectKeys.Create(after.Subject, settings.SubjectKey)
                 : subjectKey,
             isNamesake
         );
         // nobody opens a second case under the corrected name
         if (HasCorrectedDetails(entry) && !after.IsClosed && definition.Start.Single && after.Occasion is null)
         {
-            var key = Concealed.SubjectKey(after.Procedure, SubjectKeys.Of(after.Subject, settings.SubjectKey));
+            var key = Concealed.SubjectKey(after.Procedure, SubjectKeys.Create(after.Subject, settings.SubjectKey));
             rows.Add(StepStatements.EnsureOpenSubject.With(after.Procedure, key, after.Id));
         }
         if (occasionKey is not null)
@@ -84,13 +84,13 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                 StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
             );
         foreach (var undone in entry.Events.Only<RegisterUndone>())
-            rows.AddRange(await UndoRows.OfAsync(undone, after.Id, entry.Number, current.Directory, loader, now));
+            rows.AddRange(await UndoRows.BuildCallsAsync(undone, after.Id, entry.Number, current.Directory, loader, now));
         if (entry.Events.Any(@event => @event is RegisterChanged))
             await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
         rows.AddRange(
             SubCaseCalls
-                .OfSubCase(before, accepted, path, moved, current.Directory, now.Day)
-                .Concat(SubCaseCalls.OfCampaigns(before, after, entry, definition, current, now.Day))
+                .CallsForSubCase(before, accepted, path, moved, current.Directory, now.Day)
+                .Concat(SubCaseCalls.CallsForCampaigns(before, after, entry, definition, current, now.Day))
         );
         foreach (var file in loader.Files)
             rows.Add(

@@ -109,7 +109,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             decision,
             definition,
             decision is Accepted accepted
-                ? () => entryRows.OfAsync(before, accepted, command, definition, current, loader, unitPath, head, null)
+                ? () => entryRows.BuildCallsAsync(before, accepted, command, definition, current, loader, unitPath, head, null)
                 : null
         );
     }

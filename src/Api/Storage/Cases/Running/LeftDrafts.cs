@@ -66,7 +66,7 @@ internal static class LeftDrafts
     }
 
     /// <summary>The calls must follow the entry's rows of assignees.</summary>
-    public static IEnumerable<Call> Of(MovedTask task, CaseState @case, Definition definition, DateOnly today)
+    public static IEnumerable<Call> BuildCalls(MovedTask task, CaseState @case, Definition definition, DateOnly today)
     {
         var item = task.After;
         if (!MayBePassedOn(item, @case, definition))

@@ -104,14 +104,14 @@ internal sealed class OpeningBlock
     public byte[] KeyOf(OpenCase opening) =>
         subjectKeys.TryGetValue(opening.Id, out var known)
             ? known
-            : subjectKeys[opening.Id] = SubjectKeys.Of(opening.Subject, opening.Occasion, hashingKey);
+            : subjectKeys[opening.Id] = SubjectKeys.Create(opening.Subject, opening.Occasion, hashingKey);
 
     /// <summary>Describes the later cases of this block, so that the prefetcher can predict which facts they will need.</summary>
     public IEnumerable<Asker> AskersAfter(OpenCase opening, OrganisationDirectory directory, DateOnly today) =>
         Plan
             .Openings.SkipWhile(candidate => !ReferenceEquals(candidate, opening))
             .Skip(1)
-            .Select(next => Asker.Of(next, directory, today));
+            .Select(next => Asker.From(next, directory, today));
 
     /// <summary>Returns the case that already has this key: a stored one, or one of this block.</summary>
     public CaseId? ExistingCaseOf(byte[] subjectKey) =>

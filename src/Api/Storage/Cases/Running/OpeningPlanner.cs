@@ -34,11 +34,11 @@ internal sealed class OpeningPlanner(
     )
     {
         var subjectKey = block?.KeyOf(command)
-            ?? SubjectKeys.Of(command.Subject, command.Occasion, settings.SubjectKey);
+            ?? SubjectKeys.Create(command.Subject, command.Occasion, settings.SubjectKey);
         var (version, openCase) = block is null
             ? await ReadVersionAndOpenCaseAsync(read, procedure, subjectKey, command)
             : (block.RegisterVersion, block.ExistingCaseOf(subjectKey));
-        var current = await referenceData.AtAsync(version, read);
+        var current = await referenceData.GetAsync(version, read);
         if (current.Definitions.Latest(procedure) is not { } definition)
             return (new RunResult.NotFound(), null);
         // This same command has already opened the case, but its answer was lost.
@@ -48,7 +48,7 @@ internal sealed class OpeningPlanner(
         )
             return (await RepeatAnswerAsync(read, command.Id), null);
         // A running case may still open the cases that follow from it. The morning's job and campaigns choose their places beforehand.
-        if (command.By.Person is not null && !current.InUse.At(procedure, command.Organisation, clock.Today))
+        if (command.By.Person is not null && !current.InUse.IsInUse(procedure, command.Organisation, clock.Today))
             return (new RunResult.Refused(NotInUse), null);
         isNamesake &= command.Subject.Kind == Subject.Applicant;
         var commandKey = subjectKey;
@@ -79,7 +79,7 @@ internal sealed class OpeningPlanner(
             occasionKey =
                 command.Occasion?.Key == occasion.Key
                     ? commandKey
-                    : SubjectKeys.Of(command.Subject, occasion, settings.SubjectKey);
+                    : SubjectKeys.Create(command.Subject, occasion, settings.SubjectKey);
             // a case that is opened only once per occasion cannot be open twice
             subjectKey = null;
             // a block has already looked up the occasions that it was given
@@ -111,7 +111,7 @@ internal sealed class OpeningPlanner(
         if (command.IsPreview)
             return (done, null);
         block?.Unwritten.Add(accepted);
-        var rows = await entryRows.OfAsync(
+        var rows = await entryRows.BuildCallsAsync(
             before: null,
             accepted,
             command,
@@ -182,7 +182,7 @@ internal sealed class OpeningPlanner(
         await loader.AddAsync(facts, [new CaseNumberFact(definition.Prefix, now.Day.Year)]);
         var preloadedCount = loader.RequestedKeys.Count;
         var point = EvaluationPoint.Opening(definition.VersionId);
-        var asker = Asker.Of(command, current.Directory, now.Day);
+        var asker = Asker.From(command, current.Directory, now.Day);
         block?.Prefetcher.AddPrefetched(point, asker, facts, block.PrecedingChanges);
         var decision = await EngineCalls.DecideAsync(
             () => Engine.Decide(null, definition, facts, command, now),

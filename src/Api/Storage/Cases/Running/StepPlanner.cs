@@ -38,7 +38,7 @@ internal sealed class StepPlanner(
             return new(new RunResult.NotFound());
 
         var now = clock.Now;
-        var current = uncommittedData ?? await referenceData.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
+        var current = uncommittedData ?? await referenceData.GetAsync(stored.ReferenceVersion, transaction.ReadAsync);
         var definition = EngineCalls.DefinitionFor(command, stored.State, current.Definitions);
         var loader = new FactLoader(transaction.ReadAsync, now) { Case = id };
         var step = new Step(transaction, stored, definition, current, loader, now);
@@ -120,7 +120,7 @@ internal sealed class StepPlanner(
         if (await FindSuccessorAsync(transaction.ReadAsync, step.Before, accepted.State, definition) is { } successor)
             return (successor, null);
 
-        var rows = await entryRows.OfAsync(
+        var rows = await entryRows.BuildCallsAsync(
             step.Before,
             accepted,
             command,
@@ -183,8 +183,8 @@ internal sealed class StepPlanner(
             if (found is not [.., var other] || other == step.Before.Id)
                 continue;
             return step.Definition.Class.IsNeedToKnow()
-                ? new(Refusal.At(field, Refusal.SpeakFirst.Code, Refusal.SpeakFirst.Sentence))
-                : new(Refusal.At(field, OpeningPlanner.AlreadyOpen.Code, OpeningPlanner.AlreadyOpen.Sentence), other);
+                ? new(Refusal.ForField(field, Refusal.SpeakFirst.Code, Refusal.SpeakFirst.Sentence))
+                : new(Refusal.ForField(field, OpeningPlanner.AlreadyOpen.Code, OpeningPlanner.AlreadyOpen.Sentence), other);
         }
         return null;
     }
@@ -199,7 +199,7 @@ internal sealed class StepPlanner(
     {
         if (!before.IsClosed || after.IsClosed || !definition.Start.Single || after.Occasion is not null)
             return null;
-        var key = SubjectKeys.Of(after.Subject, settings.SubjectKey);
+        var key = SubjectKeys.Create(after.Subject, settings.SubjectKey);
         var open = await read.ListAsync(StepStatements.ReadingOpenSubject(after.Procedure, key), row => row.Case(0));
         if (open is not [var other, ..])
             return null;
@@ -241,7 +241,7 @@ internal sealed class StepPlanner(
     {
         foreach (var handOver in accepted.Events.Only<PapersHandedOver>())
         {
-            var takeOver = TakeOverPapers.Of(accepted.State, handOver, by);
+            var takeOver = TakeOverPapers.Create(accepted.State, handOver, by);
             rows.AddRange(
                 await joined.TakenOverAsync(step.Transaction, handOver, takeOver, step.ReferenceData, step.Now)
             );

@@ -53,15 +53,15 @@ internal sealed class StepRows(DataCipher cipher)
                 EventChain.Format,
                 digest,
                 Head,
-                cipher.Encrypt(Packed.Of(payload))
+                cipher.Encrypt(Packed.Pack(payload))
             )
         );
     }
 
     public void AddCase(CaseState? before, CaseState after, string unitPath, bool moved)
     {
-        var state = after.IsClosed || after.Version == 1 ? null : cipher.Encrypt(Packed.Of(CaseJson.WriteUtf8(after)));
-        var digest = after.IsClosed ? Hashes.Of(CaseJson.WriteUtf8(after)) : null;
+        var state = after.IsClosed || after.Version == 1 ? null : cipher.Encrypt(Packed.Pack(CaseJson.WriteUtf8(after)));
+        var digest = after.IsClosed ? Hashes.Compute(CaseJson.WriteUtf8(after)) : null;
         var faults = after.Faults.Count();
         var isRestricted = after.Class.IsNeedToKnow();
         if (before is null)
@@ -183,7 +183,7 @@ internal sealed class StepRows(DataCipher cipher)
                         assignee.Returned
                     )
             );
-        calls.AddRange(CaseAccessStatements.Of(after, rows, cipher));
+        calls.AddRange(CaseAccessStatements.BuildCalls(after, rows, cipher));
         // the work comes back with its drafts when a closing in bulk or a migration is undone, or a voided part is done again
         var keepsDrafts = entry.Events is [ClosedInBulk or CaseMigrated, ..] || entry.Events.Only<PartVoided>().Any();
         foreach (var item in rows.WorkItems)
@@ -282,7 +282,7 @@ internal sealed class StepRows(DataCipher cipher)
 
     /// <summary>A new case has no rows yet, so its first entry uses a plain insert.</summary>
     private static Statement UpsertFor(CaseEntry entry, Statement upsert) =>
-        entry.Number == 1 ? upsert.OfNew() : upsert;
+        entry.Number == 1 ? upsert.ForNew() : upsert;
 
     private static Call AddingPaper(PaperRow paper) =>
         StepStatements.InsertPaper.With(
@@ -380,8 +380,8 @@ internal sealed class StepRows(DataCipher cipher)
             foreach (var row in MemberHistory.Change(history, effect, now, cause))
                 Append(row);
         }
-        calls.AddRange(RegisterRows.Of(earlierRows, added, directory, now));
-        calls.AddRange(VoteBaseStore.Adding(VoteBaseChange.OfMember(earlierRows, added, directory, now), now));
+        calls.AddRange(RegisterRows.BuildCalls(earlierRows, added, directory, now));
+        calls.AddRange(VoteBaseStore.Adding(VoteBaseChange.ListForMember(earlierRows, added, directory, now), now));
 
         void Append(MemberRow row)
         {

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Cases.Running;
 /// <summary>Builds the rows that undo what a case wrote in the register. They go in the commit of the step that voids it.</summary>
 internal static class UndoRows
 {
-    public static async Task<List<Call>> OfAsync(
+    public static async Task<List<Call>> BuildCallsAsync(
         RegisterUndone undone,
         CaseId @case,
         int entry,
@@ -24,14 +24,14 @@ internal static class UndoRows
         foreach (var person in undone.People)
         {
             var history = await loader.HistoryAsync(person);
-            var added = MemberUndo.Of(history, causes, directory, now, cause).Rows;
-            calls.AddRange(RegisterRows.Of(history, added, directory, now));
-            calls.AddRange(VoteBaseStore.Adding(VoteBaseChange.OfMember(history, added, directory, now), now));
-            calls.AddRange(RecordRows.Undoing(await RecordRows.OfAsync(loader, person), causes, now, cause));
+            var added = MemberUndo.BuildRows(history, causes, directory, now, cause).Rows;
+            calls.AddRange(RegisterRows.BuildCalls(history, added, directory, now));
+            calls.AddRange(VoteBaseStore.Adding(VoteBaseChange.ListForMember(history, added, directory, now), now));
+            calls.AddRange(RecordRows.Undoing(await RecordRows.ListAsync(loader, person), causes, now, cause));
         }
         calls.AddRange(HeldNumbers.FollowingRestoredRecords(undone.People));
         foreach (var organisation in undone.Organisations)
-            calls.AddRange(RecordRows.Undoing(await RecordRows.OfAsync(loader, organisation), causes, now, cause));
+            calls.AddRange(RecordRows.Undoing(await RecordRows.ListAsync(loader, organisation), causes, now, cause));
         return calls;
     }
 }

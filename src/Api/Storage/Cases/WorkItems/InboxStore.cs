@@ -165,7 +165,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
                 at,
                 @case,
                 item,
-                .. SearchPatterns.Of(words).Concat(Enumerable.Repeat("%", MaxWords)).Take(MaxWords),
+                .. SearchPatterns.Create(words).Concat(Enumerable.Repeat("%", MaxWords)).Take(MaxWords),
             ]),
             size,
             cancel
@@ -219,7 +219,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         return [.. entries.Select(WithLimit)];
 
         InboxEntry WithLimit(InboxEntry entry) =>
-            IsRunning(entry) ? entry with { Binding = limits.Of(WorkOf(entry)).Binding } : entry;
+            IsRunning(entry) ? entry with { Binding = limits.Compute(WorkOf(entry)).Binding } : entry;
 
         static bool IsRunning(InboxEntry entry) => entry is { DoneAt: null, IsSuspended: false };
 
@@ -244,7 +244,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var names = new Dictionary<CaseId, string>();
-        await database.ReadAllAsync(CampaignNames.Of(launching, row => names.TryAdd(row.Case(0), row.Text(1))), cancel);
+        await database.ReadAllAsync(CampaignNames.BuildQueries(launching, row => names.TryAdd(row.Case(0), row.Text(1))), cancel);
         return names;
     }
 
@@ -275,7 +275,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     {
         // a person without work has no row
         var loads = people.Distinct().ToDictionary(person => person, _ => (0, 0));
-        var queries = load.Of(loads.Keys, row => loads[row.Person(0)] = (row.Int(1), row.Int(2)), today);
+        var queries = load.BuildQueries(loads.Keys, row => loads[row.Person(0)] = (row.Int(1), row.Int(2)), today);
         await database.ReadAllAsync(queries, cancel);
         return loads;
     }

@@ -48,7 +48,7 @@ internal sealed class ListedLimits
     {
         var cases = listed.Where(MayHaveMoreLimits).Select(work => work.Case);
         var timers = new List<Timer>();
-        await database.ReadAllAsync(ReadTimers.Of(cases, row => timers.Add(TimerOf(row))), cancel);
+        await database.ReadAllAsync(ReadTimers.BuildQueries(cases, row => timers.Add(TimerOf(row))), cancel);
         return new(referenceData, timers);
 
         bool MayHaveMoreLimits(ListedWork work) =>
@@ -56,9 +56,9 @@ internal sealed class ListedLimits
             && (definition.Spans.Any(span => !span.ComesByItself) || IsPlainVote(work, definition));
     }
 
-    public WorkLimits Of(ListedWork work) =>
+    public WorkLimits Compute(ListedWork work) =>
         referenceData.Definitions.Find(work.DefinitionVersion) is { } definition
-            ? WorkLimits.Of(work.Step, Running(work, definition), definition)
+            ? WorkLimits.Compute(work.Step, Running(work, definition), definition)
             : WorkLimits.None;
 
     private IEnumerable<TimeLimit> Running(ListedWork work, Definition definition)

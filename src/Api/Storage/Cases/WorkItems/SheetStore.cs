@@ -144,7 +144,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         {
             var state = StoredCases.Read(row.State);
             if (!row.SeesRestrictedSteps)
-                state = Redaction.Of(state, Redaction.VersionsOf(state, definitions), scope.Person);
+                state = Redaction.ApplyFor(state, Redaction.VersionsOf(state, definitions), scope.Person);
             return new(state, state.WorkItems[row.Item], row.Draft);
         }
     }
@@ -160,7 +160,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         var wanted = items.ToHashSet();
         var cases = items.Select(item => item.Case);
         await database.ReadAllAsync(
-            ReadFormerRows.Of(cases, AddIfWanted, scope.Person, InboxStore.LostPostsOf(scope)),
+            ReadFormerRows.BuildQueries(cases, AddIfWanted, scope.Person, InboxStore.LostPostsOf(scope)),
             cancel
         );
         return found;

@@ -156,16 +156,16 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 
     /// <summary>What a procedure suggests about somebody, each with its key.</summary>
     public Task<List<(StoredSuggestion Suggestion, byte[] Key)>> AboutAsync(string procedure, PersonId person) =>
-        database.ListAsync(About.With(procedure, person), row => (Of(row), row.Bytes(11)));
+        database.ListAsync(About.With(procedure, person), row => (FromRow(row), row.Bytes(11)));
 
     public Task<List<StoredSuggestion>> WaitingAsync(string procedure) =>
-        database.ListAsync(OfProcedure.With(procedure), Of);
+        database.ListAsync(OfProcedure.With(procedure), FromRow);
 
     /// <summary>Returns those of the people about whom the register has recorded something since an instant.</summary>
     public async Task<List<PersonId>> ChangedAsync(PersonId[] people, Instant since)
     {
         var changed = new List<PersonId>();
-        await database.ReadAllAsync(ReadChanged.Of(people, row => changed.Add(row.Person(0)), since));
+        await database.ReadAllAsync(ReadChanged.BuildQueries(people, row => changed.Add(row.Person(0)), since));
         return changed;
     }
 
@@ -184,7 +184,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     /// <summary>
     /// Returns the suggestions that wait for a holder of these posts, the oldest first. Nobody decides on a suggestion about themselves.
     /// </summary>
-    public async Task<ImmutableArray<StoredSuggestion>> OfAsync(
+    public async Task<ImmutableArray<StoredSuggestion>> ListAsync(
         SuggestionReader reader,
         long after,
         int count,
@@ -197,7 +197,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
             [
                 .. reader.Posts.Select(post => new Query(
                     Read.With(post.Organisation, post.Role, after, count, reader.Person, reader.HiddenAsText),
-                    row => found.Add(Of(row))
+                    row => found.Add(FromRow(row))
                 )),
             ]
         );
@@ -220,13 +220,13 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     }
 
     public async Task<StoredSuggestion?> FindAsync(long id, CancellationToken cancel) =>
-        await database.OneAsync<StoredSuggestion?>(One.With(id), Of, cancel);
+        await database.OneAsync<StoredSuggestion?>(One.With(id), FromRow, cancel);
 
     /// <returns>false when somebody else has answered it meanwhile</returns>
     public async Task<bool> DismissAsync(long id, Instant now, PersonId by, string why, CancellationToken cancel) =>
         await database.TryWriteAsync(Dismiss.With(id, now, by, why), cancel);
 
-    private static StoredSuggestion Of(Row row) =>
+    private static StoredSuggestion FromRow(Row row) =>
         new(
             row.Long(0),
             row.Text(1),
@@ -259,7 +259,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         // aliases are scattered, so a range of ids cannot find them
         var queries =
             kind == RecordKinds.Sanction && database.Cipher.IsOn
-                ? StepStatements.ReadRecordsOfPeople.Of(people.Select(database.Cipher.AliasOf), Add, kind)
+                ? StepStatements.ReadRecordsOfPeople.BuildQueries(people.Select(database.Cipher.AliasOf), Add, kind)
                 :
                 [
                     new Query(
@@ -277,5 +277,5 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     }
 
     /// <summary>The key that the case gets when somebody opens it.</summary>
-    public byte[] KeyOf(Subject subject, Occasion occasion) => SubjectKeys.Of(subject, occasion, settings.SubjectKey);
+    public byte[] KeyOf(Subject subject, Occasion occasion) => SubjectKeys.Create(subject, occasion, settings.SubjectKey);
 }

@@ -66,7 +66,7 @@ public sealed class TaskDraftStore(IDatabase database, TimeProvider time)
         var cases = items.Select(item => item.Case);
         await database.ReadAsync(
             default,
-            [.. ReadOfCases.Of(cases, row => saved[new(row.Case(4), row.Int(5))] = DraftOf(row), person)]
+            [.. ReadOfCases.BuildQueries(cases, row => saved[new(row.Case(4), row.Int(5))] = DraftOf(row), person)]
         );
         foreach (var key in items)
             Cached.Put((key.Case, key.Item, person), saved.GetValueOrDefault(key));

@@ -80,7 +80,7 @@ public sealed class DataCipher
     internal string DecryptJson(string stored) => IsOn && stored is ['"', .. var text, '"'] ? Decrypt(text) : stored;
 
     /// <summary>The number under which a restricted case or a sanction names a person.</summary>
-    internal PersonId AliasOf(PersonId person) => aliases?.Of(person) ?? person;
+    internal PersonId AliasOf(PersonId person) => aliases?.Get(person) ?? person;
 
     internal PersonId PersonBehind(PersonId stored) => aliases?.Behind(stored) ?? stored;
 

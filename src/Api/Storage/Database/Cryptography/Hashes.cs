@@ -15,11 +15,11 @@ internal static class Hashes
     private static (byte[] Key, IncrementalHash Hash)? keyed;
 
     /// <summary>Hashes the concatenation of the parts.</summary>
-    public static byte[] Of(
+    public static byte[] Compute(
         ReadOnlySpan<byte> first,
         ReadOnlySpan<byte> second = default,
         ReadOnlySpan<byte> third = default
-    ) => Of(plain ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256), first, second, third);
+    ) => Compute(plain ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256), first, second, third);
 
     /// <summary>Computes the HMAC of the concatenated parts.</summary>
     public static byte[] Keyed(byte[] key, ReadOnlySpan<byte> first, ReadOnlySpan<byte> second = default)
@@ -29,10 +29,10 @@ internal static class Hashes
             keyed?.Hash.Dispose();
             keyed = (key, IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, key));
         }
-        return Of(keyed.Value.Hash, first, second, default);
+        return Compute(keyed.Value.Hash, first, second, default);
     }
 
-    private static byte[] Of(
+    private static byte[] Compute(
         IncrementalHash hash,
         ReadOnlySpan<byte> first,
         ReadOnlySpan<byte> second,

@@ -19,7 +19,7 @@ internal sealed class PersonAliases(byte[] key)
     private readonly ConcurrentDictionary<int, int> people = [];
 
     /// <summary>A number that no person can have stays as it is.</summary>
-    public PersonId Of(PersonId person) =>
+    public PersonId Get(PersonId person) =>
         person.Value is >= 0 and < Count
             ? new(~aliases.GetOrAdd(person.Value, number => Permute(number, forwards: true)))
             : person;

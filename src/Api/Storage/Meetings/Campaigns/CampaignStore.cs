@@ -214,7 +214,7 @@ public sealed class CampaignStore(IDatabase database)
     public async Task<bool> AnyActiveAsync(CancellationToken cancel) => await database.AnyAsync(ReadAny.With(), cancel);
 
     /// <summary>The steps of a case that have been launched.</summary>
-    public Task<ImmutableArray<StoredCampaign>> OfAsync(CaseId @case, CancellationToken cancel = default) =>
+    public Task<ImmutableArray<StoredCampaign>> ListForCaseAsync(CaseId @case, CancellationToken cancel = default) =>
         ListAsync(ReadOne.With(@case), cancel);
 
     /// <summary>
@@ -258,10 +258,10 @@ public sealed class CampaignStore(IDatabase database)
     }
 
     /// <summary>The whole campaigns, in the same order.</summary>
-    public async Task<StoredCampaign[]> OfAsync(CampaignHead[] heads, CancellationToken cancel)
+    public async Task<StoredCampaign[]> ListWholeAsync(CampaignHead[] heads, CancellationToken cancel)
     {
         var found = new Dictionary<(CaseId, string), StoredCampaign>();
-        var queries = ReadMany.Of(heads.Select(head => head.Id), row => found[(row.Case(0), row.Text(1))] = Read(row));
+        var queries = ReadMany.BuildQueries(heads.Select(head => head.Id), row => found[(row.Case(0), row.Text(1))] = Read(row));
         await database.ReadAsync(cancel, [.. queries]);
         return [.. heads.Select(head => found.GetValueOrDefault((head.Id, head.Step))).OfType<StoredCampaign>()];
     }
@@ -286,7 +286,7 @@ public sealed class CampaignStore(IDatabase database)
     {
         // many subjects belong to the same cell
         var places = new Dictionary<OrganisationId, (string Path, OrganisationId Grassroots)>();
-        var calls = JoinedCalls.Of(
+        var calls = JoinedCalls.Join(
             block.Select(subject =>
                 InsertScopeRow.With(
                     campaign.Id,
@@ -635,7 +635,7 @@ public sealed class CampaignStore(IDatabase database)
         var found = new HashSet<CaseId>();
         CaseId[] ids = [.. launching];
         var queries = paths.SelectMany(path =>
-            ReadWithRowsInUnit.Of(ids, row => found.Add(row.Case(0)), path, UnitPaths.EndOf(path))
+            ReadWithRowsInUnit.BuildQueries(ids, row => found.Add(row.Case(0)), path, UnitPaths.EndOf(path))
         );
         await database.ReadAllAsync(queries, cancel);
         return found;

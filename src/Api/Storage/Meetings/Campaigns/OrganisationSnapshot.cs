@@ -28,13 +28,13 @@ public sealed class OrganisationSnapshot
         string path = OrganisationDirectory.Everywhere
     )
     {
-        var snapshot = await OfRecordsAsync(database, on, cancel, path);
+        var snapshot = await FromRecordsAsync(database, on, cancel, path);
         await database.ReadAsync(cancel, new Query(ReadMembers.With(path), snapshot.AddCount));
         return snapshot;
     }
 
     /// <summary>As <see cref="ReadAsync"/>, but no member is counted.</summary>
-    internal static async Task<OrganisationSnapshot> OfRecordsAsync(
+    internal static async Task<OrganisationSnapshot> FromRecordsAsync(
         IDatabase database,
         DateOnly on,
         CancellationToken cancel,

@@ -53,7 +53,7 @@ public sealed class ScopeStore(IDatabase database)
 
     /// <summary>The organisations' congresses and profiles, without their members.</summary>
     public Task<OrganisationSnapshot> RecordsAsync(DateOnly on) =>
-        OrganisationSnapshot.OfRecordsAsync(database, on, default);
+        OrganisationSnapshot.FromRecordsAsync(database, on, default);
 
     /// <summary>The people of a unit, page by page. A page is valid until the next one is asked for.</summary>
     /// <param name="plain">read only name, state and cell, not the whole record</param>

@@ -49,7 +49,7 @@ internal static class SubCaseCalls
     /// the opener counts the whole block.
     /// </summary>
     /// <param name="moved">the step has moved the case to another place in the tree</param>
-    public static IEnumerable<Call> OfSubCase(
+    public static IEnumerable<Call> CallsForSubCase(
         CaseState? before,
         Accepted accepted,
         string unitPath,
@@ -73,7 +73,7 @@ internal static class SubCaseCalls
             var row = RowOf(after, campaign, unitPath, grassroots);
             var earlier = before.CountedBy().FirstOrDefault(counting => counting.Case == campaign.Case);
             if (campaign.Case == adopter && !campaign.HasLeft)
-                adoption.AddRange(OfAdoption(row));
+                adoption.AddRange(CallsForAdoption(row));
             else if (earlier is null)
                 continue;
             else if (campaign.HasLeft)
@@ -97,7 +97,7 @@ internal static class SubCaseCalls
         SubCaseStatements.PutOf(row).Values.SequenceEqual(SubCaseStatements.PutOf(other).Values);
 
     /// <summary>The row has no case yet, so it is found by its key. If it is missing, the subject came after the launch.</summary>
-    private static Call[] OfAdoption(SubCaseRow row)
+    private static Call[] CallsForAdoption(SubCaseRow row)
     {
         object?[] key = [row.Parent, row.Step, row.Row, row.Row];
         return
@@ -109,7 +109,7 @@ internal static class SubCaseCalls
         ];
     }
 
-    /// <summary>Whether it is one of the calls by which <see cref="OfSubCase"/> counts a case again.</summary>
+    /// <summary>Whether it is one of the calls by which <see cref="CallsForSubCase"/> counts a case again.</summary>
     public static bool IsRecount(Call call) =>
         call.Statement == SubCaseStatements.LockCase
         || call.Statement == SubCaseStatements.UncountCase
@@ -131,7 +131,7 @@ internal static class SubCaseCalls
     }
 
     /// <summary>Returns the calls for the campaigns that the entry launches, adjusts or ends.</summary>
-    public static IEnumerable<Call> OfCampaigns(
+    public static IEnumerable<Call> CallsForCampaigns(
         CaseState? before,
         CaseState after,
         CaseEntry entry,
@@ -183,7 +183,7 @@ internal static class SubCaseCalls
                             yield return SubCaseStatements.Resume.With(after.Id, step);
                     break;
                 case ScopeAdjusted adjusted:
-                    foreach (var call in OfScopeChanges(after, adjusted, referenceData, today))
+                    foreach (var call in CallsForScopeChanges(after, adjusted, referenceData, today))
                         yield return call;
                     break;
             }
@@ -204,7 +204,7 @@ internal static class SubCaseCalls
                 yield return SubCaseStatements.End.With(after.Id, step);
     }
 
-    private static IEnumerable<Call> OfScopeChanges(
+    private static IEnumerable<Call> CallsForScopeChanges(
         CaseState after,
         ScopeAdjusted adjusted,
         ReferenceData referenceData,

@@ -38,13 +38,13 @@ internal sealed class SubCaseCount(CaseId parent, string step)
     private static IEnumerable<((OrganisationId Organisation, string Counted) Key, int By)> Changes(
         SubCaseRow row,
         int by
-    ) => Of(row).Prepend("").Select(countKey => ((row.Grassroots, countKey), by));
+    ) => ListKeys(row).Prepend("").Select(countKey => ((row.Grassroots, countKey), by));
 
-    /// <summary>Checks whether two rows are equal in everything that <see cref="Of"/> reads.</summary>
+    /// <summary>Checks whether two rows are equal in everything that <see cref="ListKeys"/> reads.</summary>
     private static bool AreAlike(SubCaseRow row, SubCaseRow other) =>
         (
             row.Grassroots,
-            ScopeKey.Of(row.Row).Opens,
+            ScopeKey.From(row.Row).Opens,
             row.State,
             row.Reason,
             row.Added,
@@ -56,7 +56,7 @@ internal sealed class SubCaseCount(CaseId parent, string step)
         )
             == (
                 other.Grassroots,
-                ScopeKey.Of(other.Row).Opens,
+                ScopeKey.From(other.Row).Opens,
                 other.State,
                 other.Reason,
                 other.Added,
@@ -69,9 +69,9 @@ internal sealed class SubCaseCount(CaseId parent, string step)
         && row.Milestones.AsSpan().SequenceEqual(other.Milestones.AsSpan());
 
     /// <summary>Returns the count keys of a row, prefixed with its procedure's index unless that is 0.</summary>
-    private static IEnumerable<string> Of(SubCaseRow row)
+    private static IEnumerable<string> ListKeys(SubCaseRow row)
     {
-        var opens = ScopeKey.Of(row.Row).Opens;
+        var opens = ScopeKey.From(row.Row).Opens;
         return opens == 0
             ? CountKeysOf(row)
             : CountKeysOf(row).Select(countKey => string.Create(CultureInfo.InvariantCulture, $"{opens}:{countKey}"));

@@ -194,7 +194,7 @@ public sealed class SubCaseStore(IDatabase database)
     )
     {
         var counts = new List<((CaseId, string) Of, (string, int) One)>();
-        var queries = SubCaseStatements.WithinMany.Of(
+        var queries = SubCaseStatements.WithinMany.BuildQueries(
             launching,
             row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))),
             path,

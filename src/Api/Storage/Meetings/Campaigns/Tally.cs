@@ -68,7 +68,7 @@ public sealed class Tally(DateOnly today, int? opens = null)
                 .Where(group => most.Among.Contains(group.Key.Result))
                 .GroupBy(group => group.Key.Group)
                 .ToDictionary(group => group.Key, group => group.Sum(pair => pair.Value));
-            Allowed[result.Id] = Allowance.Of(
+            Allowed[result.Id] = Allowance.Compute(
                 cap,
                 sizes,
                 campaign.Groups is { } order && rule(order).Content is ListRule list ? list.Items : []

@@ -140,7 +140,7 @@ public sealed class RatingStore(IDatabase database)
     /// <summary>Returns the next page of ratings in one organisation, after a given record.</summary>
     /// <param name="path">the path as <see cref="CountAsync"/> returns it</param>
     /// <param name="grade">null: all</param>
-    public async Task<List<StoredRating>> AtAsync(
+    public async Task<List<StoredRating>> ListAsync(
         int year,
         string path,
         string @object,
@@ -153,7 +153,7 @@ public sealed class RatingStore(IDatabase database)
         await database.ListAsync(ReadPlace.With(year, @object, grade, underReview, path, after, count), Rating, cancel);
 
     /// <summary>All who were rated in these places, by place.</summary>
-    public async Task<ILookup<string, StoredRating>> AtAsync(
+    public async Task<ILookup<string, StoredRating>> ListAsync(
         int year,
         IReadOnlyCollection<string> paths,
         string @object,
@@ -163,7 +163,7 @@ public sealed class RatingStore(IDatabase database)
     )
     {
         var ratings = new List<(string Path, StoredRating Rating)>();
-        var queries = ReadPlaces.Of(
+        var queries = ReadPlaces.BuildQueries(
             paths,
             row => ratings.Add((row.Text(8), Rating(row))),
             year,
@@ -185,9 +185,9 @@ public sealed class RatingStore(IDatabase database)
             row.Text(3),
             row.Text(4),
             row.Text(5),
-            Value.At(data.RootElement, "points").Number,
-            Value.At(data.RootElement, "decisionNo").Print() is { Length: > 0 } number ? number : null,
-            Value.At(data.RootElement, "decisionDate").Day,
+            Value.GetValue(data.RootElement, "points").Number,
+            Value.GetValue(data.RootElement, "decisionNo").Print() is { Length: > 0 } number ? number : null,
+            Value.GetValue(data.RootElement, "decisionDate").Day,
             !row.IsNull(7)
         );
     }
@@ -196,7 +196,7 @@ public sealed class RatingStore(IDatabase database)
     /// Returns the ratings below a unit that were given within a group of similar posts. A raised rating comes from a review after the list
     /// was decided.
     /// </summary>
-    public async Task<List<(string Group, string Grade, bool IsRaised)>> InGroupsAsync(
+    public async Task<List<(string Group, string Grade, bool IsRaised)>> ListByGroupAsync(
         int year,
         string @object,
         string path,
@@ -207,8 +207,8 @@ public sealed class RatingStore(IDatabase database)
         await database.ReadAsync(cancel, new Query(ReadGroups.With(year, @object, path, UnitPaths.EndOf(path)), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(1));
-                if (Value.At(data.RootElement, "group").Print() is { Length: > 0 } group)
-                    rated.Add((group, row.Text(0), Value.At(data.RootElement, "how").Print() == "review"));
+                if (Value.GetValue(data.RootElement, "group").Print() is { Length: > 0 } group)
+                    rated.Add((group, row.Text(0), Value.GetValue(data.RootElement, "how").Print() == "review"));
             }));
         return rated;
     }
@@ -222,7 +222,7 @@ public sealed class RatingStore(IDatabase database)
         PersonId[] ids = [.. persons.Distinct()];
         var years = new List<(PersonId Person, long Id, RatedYear Year)>();
         var awards = new Dictionary<PersonId, int>();
-        Query[] queries = [.. ReadYears.Of(ids, row =>
+        Query[] queries = [.. ReadYears.BuildQueries(ids, row =>
             {
                 using var data = JsonDocument.Parse(row.Text(3));
                 years.Add(
@@ -231,15 +231,15 @@ public sealed class RatingStore(IDatabase database)
                         row.Long(5),
                         new(
                             row.Int(1),
-                            Value.At(data.RootElement, "notRated").IsEmpty ? row.TextOrNull(2) : null,
+                            Value.GetValue(data.RootElement, "notRated").IsEmpty ? row.TextOrNull(2) : null,
                             !row.IsNull(4)
                         )
                     )
                 );
-            }), .. ReadAwards.Of(ids, row =>
+            }), .. ReadAwards.BuildQueries(ids, row =>
             {
                 using var data = JsonDocument.Parse(row.Text(2));
-                if (Value.At(data.RootElement, "kind").Print() == "five-years")
+                if (Value.GetValue(data.RootElement, "kind").Print() == "five-years")
                     awards[row.Person(0)] = Math.Max(row.Int(1), awards.GetValueOrDefault(row.Person(0)));
             })];
         await database.ReadAllAsync(queries, cancel);
@@ -254,13 +254,13 @@ public sealed class RatingStore(IDatabase database)
     }
 
     /// <summary>Returns every rating row of a person, the latest year first. Within a year the rows are in writing order.</summary>
-    public async Task<List<RatingHistoryRow>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
+    public async Task<List<RatingHistoryRow>> ListForPersonAsync(PersonId person, CancellationToken cancel = default) =>
         await database.ListAsync(ReadPerson.With(person), HistoryRowOf, cancel);
 
     private static RatingHistoryRow HistoryRowOf(Row row)
     {
         using var data = JsonDocument.Parse(row.Text(3));
-        string? TextAt(string name) => Value.At(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
+        string? TextAt(string name) => Value.GetValue(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
         return new(
             row.Int(0),
             row.Text(1),
@@ -269,9 +269,9 @@ public sealed class RatingStore(IDatabase database)
             TextAt("self"),
             TextAt("cell"),
             TextAt("how"),
-            Value.At(data.RootElement, "points").Number,
+            Value.GetValue(data.RootElement, "points").Number,
             TextAt("decisionNo"),
-            Value.At(data.RootElement, "decisionDate").Day,
+            Value.GetValue(data.RootElement, "decisionDate").Day,
             row.TextOrNull(4),
             row.Instant(5).Day,
             row.Text(6)

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Operation.Backup;
 /// <summary>A table as a backup copies it, from either database into either.</summary>
 internal sealed record BackupTable(string Name, string[] Columns, Column[] Types)
 {
-    public static BackupTable Of(IEntityType type)
+    public static BackupTable From(IEntityType type)
     {
         // computed columns are not copied, because the database computes them again
         var columns = type.GetProperties()

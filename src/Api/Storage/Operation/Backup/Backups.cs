@@ -164,7 +164,7 @@ public sealed class Backups
             ? new(vi, en)
             : new(
                 $"{vi}\n{others} tệp khác trong thư mục này cần khóa trước đây: đề nghị giữ cả khóa đó.",
-                $"{en}\n{Plural.Of(others, "other file")} in this folder {Plural.Word(others, "needs", "need")} an earlier key. Keep that key too."
+                $"{en}\n{Plural.Format(others, "other file")} in this folder {Plural.Word(others, "needs", "need")} an earlier key. Keep that key too."
             );
     }
 
@@ -331,7 +331,7 @@ public sealed class Backups
     private async Task CopyAsync(IStore from, IStore to, CancellationToken cancel)
     {
         await using var db = from.Open();
-        var tables = db.Model.GetEntityTypes().Select(BackupTable.Of).ToArray();
+        var tables = db.Model.GetEntityTypes().Select(BackupTable.From).ToArray();
         // delete the rows that the migrations have inserted
         await to.WriteAsync([.. tables.Select(table => new Statement($"delete from {table.Name}").With())], cancel);
         await db.Database.OpenConnectionAsync(cancel);

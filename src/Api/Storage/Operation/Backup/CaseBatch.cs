@@ -116,7 +116,7 @@ internal static class CaseBatch
             Of(ReadFrozenPapers, (@case, row) => @case.AddPaper(row)),
             Of(ReadItems, (@case, row) => @case.Tables.Put(WorkItemOf(@case, row))),
             Of(ReadAssignees, (@case, row) => @case.Tables.Put(AssigneeOf(@case.Id, row))),
-            Of(ReadAccessList, (@case, row) => @case.Tables.Put(KnowerOf(@case.Id, row))),
+            Of(ReadAccessList, (@case, row) => @case.Tables.Put(ReadAccessGrant(@case.Id, row))),
             Of(ReadDeadlines, (@case, row) => @case.Tables.Put(DeadlineOf(@case, row))),
             Of(ReadPapers, (@case, row) => @case.Tables.Put(PaperOf(@case.Id, row))),
             Of(ReadMeetings, (@case, row) => @case.Tables.Put(MeetingOf(@case.Id, row))),
@@ -177,7 +177,7 @@ internal static class CaseBatch
             Returned = row.Flag(6),
         };
 
-    private static KnowerRow KnowerOf(CaseId id, Row row) =>
+    private static KnowerRow ReadAccessGrant(CaseId id, Row row) =>
         new()
         {
             CaseId = id,

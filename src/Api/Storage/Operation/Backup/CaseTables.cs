@@ -42,9 +42,9 @@ internal sealed class CaseTables
             Put(row);
         foreach (var left in rows.FormerAssignees)
             assignees.Remove(left);
-        foreach (var row in rows.Knowers)
+        foreach (var row in rows.AccessGrants)
             Put(row);
-        if (rows.CreatesCircle)
+        if (rows.CreatesAccessList)
         {
             foreach (var past in assignees.Where(pair => pair.Value.Box == WorkItemAssigneeRow.Past).ToArray())
                 assignees.Remove(past.Key);

@@ -37,7 +37,7 @@ internal sealed class IndexVerification(IDatabase database)
         if (waiting?.Contains(key) != false || stored.AlteredPapers.Count > 0)
             return true;
         var passages = new CaseTexts(state, stored.History, definitions).Read(stored.IntactPapers);
-        IndexedText[] expected = [.. IndexedText.OfCase(state, passages)];
+        IndexedText[] expected = [.. IndexedText.ListForCase(state, passages)];
         return IndexedText.AreStored(expected, stored.Indexed, database.Cipher) || await IsQueuedAsync(key);
     }
 
@@ -73,7 +73,7 @@ internal sealed class IndexVerification(IDatabase database)
     {
         var people = await database.ListAsync(
             ReadPersons.With(after, count),
-            row => (Id: row.Person(0), Texts: IndexedText.OfPerson(row)),
+            row => (Id: row.Person(0), Texts: IndexedText.ListForPerson(row)),
             cancel
         );
         if (people.Count == 0)

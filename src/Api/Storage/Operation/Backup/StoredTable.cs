@@ -76,7 +76,7 @@ internal sealed class StoredTable
         var read = store is SqliteStore ? SqliteColumns.With(name) : PostgresColumns.With(name, schema);
         var stored = await store.ListAsync(read, row => row.Text(0));
         await using var db = store.Open();
-        var known = BackupTable.Of(db.Model.GetEntityTypes().Single(table => table.GetTableName() == name));
+        var known = BackupTable.From(db.Model.GetEntityTypes().Single(table => table.GetTableName() == name));
         return known
             .Columns.Zip(known.Types, (column, type) => (Name: column.Trim('"'), Type: type))
             .Where(column => stored.Contains(column.Name))

@@ -107,7 +107,7 @@ public sealed class Verification(
                     progress.Advance(found[at].Count(@case => !@case.IsRestricted));
             });
             foreach (var @case in found.SelectMany(batch => batch))
-                findings.Add(@case.Found, @case.IsRestricted ? new CaseMarks(settings).Of(@case.Id) : null);
+                findings.Add(@case.Found, @case.IsRestricted ? new CaseMarks(settings).Compute(@case.Id) : null);
             if (ids.Count < BlockSize)
                 break;
             last = ids[^1];
@@ -141,16 +141,16 @@ public sealed class Verification(
     private static async Task WriteAsync(VerifyReport report, TextWriter log)
     {
         await log.WriteLineAsync(
-            $"{Plural.Of(report.Cases, "case")}, {Plural.Of(report.Entries, "entry", "entries")}, "
-                + $"{Plural.Of(report.WorkItems, "task")}, {Plural.Of(report.Deadlines, "deadline")}, "
-                + $"{Plural.Of(report.Mails, "email")}, {Plural.Of(report.Papers, "paper")}, "
-                + $"{Plural.Of(report.Meetings, "meeting")}, "
-                + $"{Plural.Of(report.MemberRows, "register row")} replayed, {Plural.Of(report.Anchors, "anchor")}"
+            $"{Plural.Format(report.Cases, "case")}, {Plural.Format(report.Entries, "entry", "entries")}, "
+                + $"{Plural.Format(report.WorkItems, "task")}, {Plural.Format(report.Deadlines, "deadline")}, "
+                + $"{Plural.Format(report.Mails, "email")}, {Plural.Format(report.Papers, "paper")}, "
+                + $"{Plural.Format(report.Meetings, "meeting")}, "
+                + $"{Plural.Format(report.MemberRows, "register row")} replayed, {Plural.Format(report.Anchors, "anchor")}"
         );
         await log.WriteLineAsync("any restricted cases were checked too, but are not counted");
         foreach (var fault in report.Faults)
             await log.WriteLineAsync(fault);
-        await log.WriteLineAsync(report.IsWhole ? "everything agrees" : Plural.Of(report.Wrong, "disagreement"));
+        await log.WriteLineAsync(report.IsWhole ? "everything agrees" : Plural.Format(report.Wrong, "disagreement"));
     }
 
     /// <summary>A concurrent change can make a case look wrong, so such a case is checked again: a real fault shows every time.</summary>
@@ -225,7 +225,7 @@ public sealed class Verification(
             state = entry.ApplyTo(before);
             replayed.Apply(
                 entry.Number,
-                Projection.Of(
+                Projection.Compute(
                     before,
                     state,
                     entry,
@@ -255,7 +255,7 @@ public sealed class Verification(
         if (stored.State is { } packed)
             return Packed.Open(packed).SequenceEqual(CaseJson.WriteUtf8(state));
         return state.IsClosed
-            ? Hashes.Of(CaseJson.WriteUtf8(state)).AsSpan().SequenceEqual(stored.StateDigest)
+            ? Hashes.Compute(CaseJson.WriteUtf8(state)).AsSpan().SequenceEqual(stored.StateDigest)
             : stored.Version == 1;
     }
 
@@ -266,7 +266,7 @@ public sealed class Verification(
         var subject = stored.History[0].Events.OfType<CaseOpened>().Single().Subject;
         return stored.Openings is [var opening]
             && opening.Period == occasion.Period?.Id
-            && opening.Key.AsSpan().SequenceEqual(SubjectKeys.Of(subject, occasion, settings.SubjectKey));
+            && opening.Key.AsSpan().SequenceEqual(SubjectKeys.Create(subject, occasion, settings.SubjectKey));
     }
 
     private async Task VerifyRegisterAsync(CaseId id, CaseEntry entry, VerifyTally findings, CancellationToken cancel)
@@ -282,7 +282,7 @@ public sealed class Verification(
         if (found < effects)
             findings.Add(
                 id,
-                $"entry {entry.Number} made {Plural.Of(effects, "register change")}, but the register has {found}"
+                $"entry {entry.Number} made {Plural.Format(effects, "register change")}, but the register has {found}"
             );
     }
 
@@ -308,7 +308,7 @@ public sealed class Verification(
             if (found != ofSubject.Count())
                 findings.Add(
                     id,
-                    $"entry {entry.Number} created {Plural.Of(ofSubject.Count(), "record")}, but the register has {found}"
+                    $"entry {entry.Number} created {Plural.Format(ofSubject.Count(), "record")}, but the register has {found}"
                 );
         }
     }

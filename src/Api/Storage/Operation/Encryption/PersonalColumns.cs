@@ -16,7 +16,7 @@ internal static class PersonalColumns
     private const string IsSanction = $"kind = '{RecordKinds.Sanction}'";
 
     private static readonly (string, Column)[] OfCase = [("id", Case)];
-    private static readonly (string, Column)[] OfKnower = [("case_id", Case), ("number", Int)];
+    private static readonly (string, Column)[] OfAccessGrant = [("case_id", Case), ("number", Int)];
     private static readonly (string, Column)[] OfRow = [("id", Long)];
     private static readonly (string, Column)[] OfLine = [("import", Int), ("number", Int)];
     private static readonly (string, Column)[] OfAct = [("number", Int)];
@@ -40,14 +40,14 @@ internal static class PersonalColumns
         {
             Rewrite = SubjectKey,
         },
-        new("circle", "person", Int, OfKnower)
+        new("circle", "person", Int, OfAccessGrant)
         {
             Filter =
                 $"part = '{Knower.Involved}' and (person < 0 or exists (select 1 from {CaseRows.ForSystem} c where c.id = case_id and c.{ByClass.NeedToKnow}))",
             Rewrite = Alias,
         },
-        new("circle", "name", Str, OfKnower),
-        new("circle", "why", Str, OfKnower),
+        new("circle", "name", Str, OfAccessGrant),
+        new("circle", "why", Str, OfAccessGrant),
         new(
             "meetings",
             "sheet",

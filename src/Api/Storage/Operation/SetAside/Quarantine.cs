@@ -100,7 +100,7 @@ public sealed class Quarantine(SetbackStore store, IDatabase database, TimeProvi
         while (ended.TryDequeue(out var attempt))
             if (!await TryEndAsync(attempt))
                 break;
-        return await store.OfAsync(kind, cancel);
+        return await store.ListAsync(kind, cancel);
     }
 
     private async Task CountCrashesOnceAsync(CancellationToken cancel)

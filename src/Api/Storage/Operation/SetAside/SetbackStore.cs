@@ -53,7 +53,7 @@ public sealed class SetbackStore(IDatabase database, TimeProvider time)
         await WriteAsync(old.Select(row => Delete.With(SetbackPrefix + row.Key)));
     }
 
-    internal Task<Dictionary<string, Setbacks>> OfAsync(WorkKind kind, CancellationToken cancel) =>
+    internal Task<Dictionary<string, Setbacks>> ListAsync(WorkKind kind, CancellationToken cancel) =>
         ReadAsync<Setbacks>($"{SetbackPrefix}{kind.Id}/", cancel);
 
     internal Task SaveAsync(WorkKind kind, string key, Setbacks setbacks) =>

@@ -129,7 +129,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     public Call Requeuing(WebhookId id) => Requeue.With(id.Case, id.Number, clock.Real);
 
     /// <summary>Returns a case's messages. The caller has checked the gate for the case.</summary>
-    public async Task<IReadOnlyList<Webhook>> OfCaseAsync(CaseId id) =>
+    public async Task<IReadOnlyList<Webhook>> ListForCaseAsync(CaseId id) =>
         await database.ListAsync(ReadOfCase.With(id), Read);
 
     /// <summary>The failed messages of ordinary cases, then those that are being tried again.</summary>

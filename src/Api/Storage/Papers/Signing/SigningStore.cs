@@ -117,7 +117,7 @@ public sealed class SigningStore(IDatabase database)
     public async Task<Dictionary<WorkItemKey, SubmittedItem>> ItemsAsync(IEnumerable<CaseId> cases)
     {
         var items = new List<SubmittedItem>();
-        var queries = ReadItems.Of(cases, row =>
+        var queries = ReadItems.BuildQueries(cases, row =>
             items.Add(new(new(row.Case(0), row.Int(1)), row.Text(2), row.Text(3), row.Text(4)))
         );
         await database.ReadAllAsync(queries);

@@ -70,14 +70,14 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
     /// <summary>Adds everybody who shares a name or a number with one of these lines.</summary>
     public async Task AddMatchingAsync(IReadOnlyCollection<SoughtPerson> lines)
     {
-        var memberNumbers = lines.Select(line => SameWords.Of(line.MemberNumber)).Where(number => number.Length > 0);
+        var memberNumbers = lines.Select(line => SameWords.Normalize(line.MemberNumber)).Where(number => number.Length > 0);
         var holders = await HeldNumbers.HoldersAsync(read, HeldNumbers.OfMember, memberNumbers);
         var found = holders.SelectMany(people => people).ToList();
         Query[] queries =
         [
-            .. ByName.Of(lines.Select(line => Folded.Of(line.Name)).Where(soughtNames.Add), Add),
-            .. ByPersonalKey.Of(lines.Select(line => line.Keys.Personal).Where(key => key != 0), Add),
-            .. ByCardKey.Of(lines.Select(line => line.Keys.Card).Where(key => key != 0), Add),
+            .. ByName.BuildQueries(lines.Select(line => Folded.Fold(line.Name)).Where(soughtNames.Add), Add),
+            .. ByPersonalKey.BuildQueries(lines.Select(line => line.Keys.Personal).Where(key => key != 0), Add),
+            .. ByCardKey.BuildQueries(lines.Select(line => line.Keys.Card).Where(key => key != 0), Add),
         ];
         if (queries.Length > 0)
             await read(queries);
@@ -113,8 +113,8 @@ public sealed class CandidatePeople(Func<Query[], Task> read, DateOnly on)
             var cards = new Dictionary<PersonId, (long Personal, long Card)>();
             var records = new Dictionary<PersonId, (string Json, bool CoversDay)>();
             await read([
-                .. ReadCards.Of(block, row => cards[row.Person(0)] = (row.LongOrNull(1) ?? 0, row.LongOrNull(2) ?? 0)),
-                .. ReadHistories.Of(block, row => Choose(records, row)),
+                .. ReadCards.BuildQueries(block, row => cards[row.Person(0)] = (row.LongOrNull(1) ?? 0, row.LongOrNull(2) ?? 0)),
+                .. ReadHistories.BuildQueries(block, row => Choose(records, row)),
             ]);
             foreach (var person in block.Where(records.ContainsKey))
             {

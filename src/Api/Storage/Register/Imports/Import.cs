@@ -61,7 +61,7 @@ public sealed record ImportCounts(
     /// <summary>What confirming would write.</summary>
     public int ToWrite => New + Changed;
 
-    public int Of(RowState state) =>
+    public int Count(RowState state) =>
         state switch
         {
             RowState.New => New,

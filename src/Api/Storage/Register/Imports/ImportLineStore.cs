@@ -40,7 +40,7 @@ public static class ImportLineStore
     );
 
     /// <summary>Returns a page of the lines in a state, after a given line number.</summary>
-    public static async Task<(ImmutableArray<ImportLine> Lines, int? Next)> OfAsync(
+    public static async Task<(ImmutableArray<ImportLine> Lines, int? Next)> ListAsync(
         IDatabase database,
         int import,
         RowState state,

@@ -69,10 +69,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         {
             var rows = FollowedHistory.Follow(found.History, found.Known.Record, row.Record, import.AsOf, now, cause);
             await transaction.WriteAsync([
-                .. RegisterRows.Of(found.History, rows, directory, now),
+                .. RegisterRows.BuildCalls(found.History, rows, directory, now),
                 .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>(),
             ]);
-            bases.AddRange(VoteBaseChange.OfMember(found.History, [.. rows], directory, now, firstLists));
+            bases.AddRange(VoteBaseChange.ListForMember(found.History, [.. rows], directory, now, firstLists));
             if (found.Known.Record.Cell != row.Record.Cell)
                 moved.Add(row.Person);
             written++;
@@ -139,10 +139,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
             }
             var email = row.Remarks.Changes.FirstOrDefault(change => change.Field == Comparison.Email);
             await transaction.WriteAsync([
-                .. RegisterRows.Of(found.History, rows, directory, now),
+                .. RegisterRows.BuildCalls(found.History, rows, directory, now),
                 .. email is null ? Array.Empty<Call>() : [ImportStatements.PutEmail.With(row.Person, email.Old)],
             ]);
-            bases.AddRange(VoteBaseChange.OfMember(found.History, [.. rows], directory, now, firstLists));
+            bases.AddRange(VoteBaseChange.ListForMember(found.History, [.. rows], directory, now, firstLists));
             undoneCount++;
         }
         await transaction.WriteAsync([ImportStatements.AnnulCards.With(import.Number, importCause)]);
@@ -196,7 +196,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
             if (byCell.TryGetValue(row.Organisation(0), out var known) && known.From <= from)
                 return;
             var only = new MemberRow(MemberJson.Read(row.DecryptedText(2)), from, null, now, Cause: "");
-            foreach (var change in VoteBaseChange.OfMember([], [only], directory, now, firstLists))
+            foreach (var change in VoteBaseChange.ListForMember([], [only], directory, now, firstLists))
                 if (known is null || change.From < known.From)
                     byCell[only.Cell] = change;
         }
@@ -221,7 +221,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Mem
         {
             var rows = new List<MemberRow>();
             await transaction.ReadAsync([
-                .. StepStatements.ReadHistories.Of(block, row => rows.Add(MemberJson.Read(row))),
+                .. StepStatements.ReadHistories.BuildQueries(block, row => rows.Add(MemberJson.Read(row))),
             ]);
             await transaction.WriteAsync([
                 .. rows.Where(row => row.Cause == importCause).Select(AsRemoved).Select(RegisterRows.MemberCall),

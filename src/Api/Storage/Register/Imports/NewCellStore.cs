@@ -57,7 +57,7 @@ public static class NewCellStore
     {
         if (cells.Length == 0)
             return null;
-        await transaction.WriteAsync([.. cells.SelectMany(OrganisationRows.Of)]);
+        await transaction.WriteAsync([.. cells.SelectMany(OrganisationRows.BuildCalls)]);
         return directory.Replacing(cells, []);
     }
 }

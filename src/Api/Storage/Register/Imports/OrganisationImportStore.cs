@@ -85,7 +85,7 @@ public static class OrganisationImportStore
                         after.TryGetValue(organisation.Id, out var previous) ? ImportJson.Write(previous) : null
                     )
                 );
-                calls.AddRange(OrganisationRows.Of(organisation));
+                calls.AddRange(OrganisationRows.BuildCalls(organisation));
                 after[organisation.Id] = organisation;
             }
         }
@@ -146,7 +146,7 @@ public static class OrganisationImportStore
                 {
                     FormerNames = organisation.FormerNames,
                 };
-            calls.AddRange(OrganisationRows.Of(after[id]));
+            calls.AddRange(OrganisationRows.BuildCalls(after[id]));
             undoneCount++;
         }
         await transaction.WriteAsync(calls);

@@ -24,22 +24,22 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
             : await settings.GetOrAddKeyAsync(Setting, cancel);
 
     /// <summary>Hashes a personal number. Returns 0 if there is none.</summary>
-    public long Personal(string? number) => Of('p', number);
+    public long Personal(string? number) => Get('p', number);
 
-    public long Card(string? number) => Of('c', number);
+    public long Card(string? number) => Get('c', number);
 
     /// <summary>Returns the keys by which a person is matched.</summary>
     public static PersonKeys Keys(string name, KnownDay? born, string? memberNumber, long personal, long card) =>
         new(
             personal,
             card,
-            memberNumber is null ? 0 : UnkeyedHash(SameWords.Of(memberNumber)),
-            UnkeyedHash(SameWords.Of(name)),
-            UnkeyedHash(Folded.Of(name)),
+            memberNumber is null ? 0 : UnkeyedHash(SameWords.Normalize(memberNumber)),
+            UnkeyedHash(SameWords.Normalize(name)),
+            UnkeyedHash(Folded.Fold(name)),
             born
         );
 
-    private long Of(char kind, string? number)
+    private long Get(char kind, string? number)
     {
         if (string.IsNullOrWhiteSpace(number))
             return 0;

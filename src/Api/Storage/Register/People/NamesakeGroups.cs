@@ -37,22 +37,22 @@ public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, Namesake
     public bool IsEmpty => byPerson.Values.All(group => group.Length == 1);
 
     /// <summary>Returns the person and their namesakes; empty if they have none.</summary>
-    public PersonSummary[] Of(PersonId person) =>
+    public PersonSummary[] ListWith(PersonId person) =>
         byPerson.GetValueOrDefault(person) switch
         {
-            null => others?.Of(person) ?? [],
+            null => others?.ListWith(person) ?? [],
             [_] => [],
             var group => group,
         };
 
     internal static Query Reading(List<PersonSummary> people) =>
-        new(InCells.With(), row => people.Add(PersonSummary.Of(row)));
+        new(InCells.With(), row => people.Add(PersonSummary.From(row)));
 
     internal static NamesakeGroups ByCell(IEnumerable<PersonSummary> people) =>
         new(
             people
                 .Where(person => IsListed(person.State))
-                .GroupBy(person => (person.Cell, SameWords.Of(person.Name)))
+                .GroupBy(person => (person.Cell, SameWords.Normalize(person.Name)))
                 .Select(group => group.ToArray())
                 .Where(group => group.Length > 1)
         );
@@ -63,7 +63,7 @@ public sealed class NamesakeGroups(IEnumerable<PersonSummary[]> groups, Namesake
         if (before is not null && DetailsOf(before) == DetailsOf(after))
             return [];
         return new[] { before ?? after, after }
-            .Select(record => (record.Cell, Search: Folded.Of(record.Name)))
+            .Select(record => (record.Cell, Search: Folded.Fold(record.Name)))
             .Distinct()
             .Select(place => InvalidateIfShared.With(place.Cell, place.Search, after.Id));
 

@@ -19,7 +19,7 @@ public sealed record PersonSummary(PersonId Id, string Name, string State, Organ
     )
     {
         var found = new Dictionary<PersonId, PersonSummary>();
-        foreach (var query in ById.Of(people, row => found[row.Person(0)] = Of(row)))
+        foreach (var query in ById.BuildQueries(people, row => found[row.Person(0)] = From(row)))
             await read([query]);
         return found;
     }
@@ -28,17 +28,17 @@ public sealed record PersonSummary(PersonId Id, string Name, string State, Organ
     public static async Task<List<PersonSummary>> NamedAsync(IDatabase database, IEnumerable<string> names)
     {
         var found = new List<PersonSummary>();
-        foreach (var query in ByName.Of(names.Select(name => Folded.Of(name)), row => found.Add(Of(row))))
+        foreach (var query in ByName.BuildQueries(names.Select(name => Folded.Fold(name)), row => found.Add(From(row))))
             await database.ReadAsync(default, query);
         return found;
     }
 
-    internal static PersonSummary? At(IEnumerable<MemberRow> history, Instant knownAt) =>
+    internal static PersonSummary? FromHistory(IEnumerable<MemberRow> history, Instant knownAt) =>
         MemberHistory.AsOf(history, knownAt.Day, knownAt) is { } record
             ? new(record.Id, record.Name, record.State, record.Cell, record.Born) { Joined = record.JoinDate }
             : null;
 
-    internal static PersonSummary Of(Row row)
+    internal static PersonSummary From(Row row)
     {
         KnownDay? born = row.DayOrNull(4) is { } day ? new KnownDay(day, (KnownPart)row.Int(5)) : null;
         return new(row.Person(0), row.Text(1), row.Text(2), row.Organisation(3), born) { Joined = row.DayOrNull(6) };

@@ -17,9 +17,9 @@ public sealed class CaseDeliveries(CaseId @case)
     private readonly Dictionary<(int Entry, PersonId Person), MailDelivery> notices = [];
 
     /// <summary>Returns null for an event that is no reminder or notice to this person.</summary>
-    public MailDelivery? Of(CaseEntry entry, CaseEvent sent, PersonId to) =>
+    public MailDelivery? Find(CaseEntry entry, CaseEvent sent, PersonId to) =>
         sent is Reminded reminded
-            ? reminders.GetValueOrDefault(ReminderKey.Of(@case, reminded, to))
+            ? reminders.GetValueOrDefault(ReminderKey.Create(@case, reminded, to))
             : notices.GetValueOrDefault((entry.Number, to));
 
     internal void AddReminder(string key, MailDelivery delivery) => reminders[key] = delivery;

@@ -146,7 +146,7 @@ public sealed class DigestStore(IDatabase database)
     )
     {
         var summaries = new Dictionary<CaseId, CaseSummary>();
-        await database.ReadAllAsync(ReadSummaries.Of(cases, Add), cancel);
+        await database.ReadAllAsync(ReadSummaries.BuildQueries(cases, Add), cancel);
         return summaries;
 
         void Add(Row row) => summaries.Add(row.Case(0), CaseSummary.Read(row));
@@ -248,7 +248,7 @@ public sealed class DigestStore(IDatabase database)
             var of = row.Text(2);
             var due = row.Day(5);
             var (isWork, every) = ScheduleOf(summary.DefinitionVersion, of, due);
-            if (!isWork || !referenceData.InUse.At(row.Text(17), summary.Organisation, today))
+            if (!isWork || !referenceData.InUse.IsInUse(row.Text(17), summary.Organisation, today))
                 return;
             var secret = ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
             Found.Add(
@@ -332,6 +332,6 @@ public sealed class DigestStore(IDatabase database)
         private int Every(ImmutableArray<LadderRung> rows, DateOnly on) =>
             rows.Select(reminder => reminder.Again).FirstOrDefault(again => again?.Channel == "digest") is { } repeat
                 ? repeat.Every.Amount
-                : referenceData.Rules.At("digest.repeat", on, referenceData.Province).Duration.Duration.Amount;
+                : referenceData.Rules.GetValue("digest.repeat", on, referenceData.Province).Duration.Duration.Amount;
     }
 }

@@ -25,7 +25,7 @@ public sealed class MailChoiceStore(IDatabase database)
     public async Task<Dictionary<PersonId, MailChoice>> AllAsync(CancellationToken cancel) =>
         (await database.ListAsync(ReadAll.With(), row => (row.Person(2), Read(row)), cancel)).ToDictionary();
 
-    public async Task<MailChoice> OfAsync(PersonId person) =>
+    public async Task<MailChoice> GetAsync(PersonId person) =>
         (await database.ListAsync(ReadOne.With(person), Read)).SingleOrDefault(MailChoice.Default);
 
     internal static Call Setting(PersonId person, MailChoice choice) => Put.With(person, choice.Rhythm, choice.Phone);

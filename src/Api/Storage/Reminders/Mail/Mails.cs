@@ -53,7 +53,7 @@ public sealed record ReminderMail(int Deadline, string Of, int Rung, DateOnly On
 /// <summary>The key that makes a reminder go out once per schedule row and person. If the deadline moves to another day, it goes out again.</summary>
 internal static class ReminderKey
 {
-    public static string Of(CaseId @case, Reminded reminded, PersonId to)
+    public static string Create(CaseId @case, Reminded reminded, PersonId to)
     {
         // another version of the procedure may have another reminder at the same position
         var day = reminded.IsDesigned ? reminded.On.ToString(".yyyyMMdd", CultureInfo.InvariantCulture) : "";

@@ -134,7 +134,7 @@ public sealed class MorningStore(
             cancel
         );
         var limits = await LimitsAsync(unmailed.Select(line => line.Listed), cancel);
-        return unmailed.ToLookup(line => line.Person, line => (line.Place, limits.Of(line.Listed).Binding?.Due));
+        return unmailed.ToLookup(line => line.Person, line => (line.Place, limits.Compute(line.Listed).Binding?.Due));
     }
 
     /// <summary>The people who have gained or lost a task, and have not been told.</summary>
@@ -152,7 +152,7 @@ public sealed class MorningStore(
         var limits = await LimitsAsync(rows.Select(row => row.Listed), cancel);
         var ordered =
             from row in rows
-            let ofRow = limits.Of(row.Listed)
+            let ofRow = limits.Compute(row.Listed)
             orderby ofRow.Binding?.Due ?? DateOnly.MaxValue
             select row.Work with
             {
@@ -245,7 +245,7 @@ public sealed class MorningStore(
         var open = new HashSet<(PersonId, CaseId, int)>();
         var named = tasks.ToHashSet();
         var cases = named.Select(task => task.Case);
-        var queries = ReadAssigned.Of(cases, row => open.Add((row.Person(0), row.Case(1), row.Int(2))));
+        var queries = ReadAssigned.BuildQueries(cases, row => open.Add((row.Person(0), row.Case(1), row.Int(2))));
         await database.ReadAllAsync(queries, cancel);
         open.IntersectWith(named);
         return open;

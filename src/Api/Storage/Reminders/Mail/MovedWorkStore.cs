@@ -87,7 +87,7 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
     public Task PostponeAsync(PersonId person, Instant until, CancellationToken cancel) =>
         database.WriteAsync([Postpone.With(person, until)], cancel);
 
-    public async Task<List<MovedWork>> OfAsync(PersonId person, DateOnly today, CancellationToken cancel)
+    public async Task<List<MovedWork>> ListAsync(PersonId person, DateOnly today, CancellationToken cancel)
     {
         var current = referenceData.Current;
         var lostPosts = current.Directory.LostPostsOf(person, today);
@@ -97,7 +97,7 @@ public sealed class MovedWorkStore(IDatabase database, ReferenceDataCache refere
             cancel
         );
         var limits = await ListedLimits.ReadAsync(database, current, rows.Select(row => row.Listed), cancel);
-        return rows.ConvertAll(row => row.Work with { Due = limits.Of(row.Listed).Binding?.Due });
+        return rows.ConvertAll(row => row.Work with { Due = limits.Compute(row.Listed).Binding?.Due });
 
         MovedWork WorkOf(Row row) =>
             new(row.Case(0), row.Int(2), row.Int(6), row.Text(3), row.Organisation(10))

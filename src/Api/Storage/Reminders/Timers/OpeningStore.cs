@@ -81,7 +81,7 @@ public sealed class OpeningStore(IDatabase database)
     )
     {
         var records = new List<(OrganisationId Of, RegisterRecord Record)>();
-        var queries = ReadRecordsOfKind.Of(
+        var queries = ReadRecordsOfKind.BuildQueries(
             organisations,
             row => records.Add((row.Organisation(5), RecordOf(row))),
             kind

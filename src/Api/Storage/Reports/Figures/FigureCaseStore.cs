@@ -89,7 +89,7 @@ public sealed class FigureCaseStore(
     /// <summary>Returns the cases of each figure. A figure that cannot be known for the period is missing.</summary>
     /// <param name="path">the unit's own path</param>
     /// <param name="only">null: all figures that count cases</param>
-    public async Task<IReadOnlyDictionary<string, IReadOnlyList<FigureCase>>> OfAsync(
+    public async Task<IReadOnlyDictionary<string, IReadOnlyList<FigureCase>>> ListAsync(
         string path,
         FigurePeriod period,
         DateOnly today,
@@ -215,8 +215,8 @@ public sealed class FigureCaseStore(
         var circulation = row.Case(0);
         var cells = row.Long(5);
         using var shown = JsonDocument.Parse(row.DecryptedTextOrNull(3) ?? "{}");
-        var reached = Value.At(shown.RootElement, "reached").Whole ?? 0;
-        var expected = Value.At(shown.RootElement, "expected").Whole ?? 0;
+        var reached = Value.GetValue(shown.RootElement, "reached").Whole ?? 0;
+        var expected = Value.GetValue(shown.RootElement, "expected").Whole ?? 0;
         var rowCounts = new FigureNumber(row.Int(4) == 0 ? 0 : reached * cells, expected * cells);
         circulations[circulation] = circulations.TryGetValue(circulation, out var before)
             ? before with
@@ -246,7 +246,7 @@ public sealed class FigureCaseStore(
             var coversAll = unit == directory.Root || path.StartsWith(unitPath, StringComparison.Ordinal);
             if (!coversAll && !unitPath.StartsWith(path, StringComparison.Ordinal) || covered.Contains(unit))
                 continue;
-            if (await campaigns.OfAsync([head], cancel) is not [var stored] || stored.Class.IsNeedToKnow())
+            if (await campaigns.ListWholeAsync([head], cancel) is not [var stored] || stored.Class.IsNeedToKnow())
                 continue;
             var call = ReadCongresses.With(
                 stored.Id,
@@ -297,7 +297,7 @@ public sealed class FigureCaseStore(
     public async Task<Dictionary<CaseId, FigureCaseName>> NamesAsync(IEnumerable<CaseId> ids, CancellationToken cancel)
     {
         var names = new Dictionary<CaseId, FigureCaseName>();
-        var queries = ReadNames.Of(ids, row =>
+        var queries = ReadNames.BuildQueries(ids, row =>
             names[row.Case(0)] = new(row.Text(1), row.DecryptedText(2), row.TextOrNull(3))
         );
         await database.ReadAllAsync(queries, cancel);

@@ -22,7 +22,7 @@ public sealed class FigureEntryStore(IDatabase database)
     );
 
     /// <summary>Returns an organisation's current entries.</summary>
-    public async Task<ImmutableArray<FigureEntry>> OfAsync(
+    public async Task<ImmutableArray<FigureEntry>> ListAsync(
         OrganisationId organisation,
         CancellationToken cancel = default
     )

@@ -38,7 +38,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     };
 
     /// <summary>Returns an organisation's locked figures, or null if it has not locked them.</summary>
-    public async Task<FigureLock?> OfAsync(
+    public async Task<FigureLock?> FindAsync(
         OrganisationId organisation,
         FigurePeriod period,
         CancellationToken cancel = default

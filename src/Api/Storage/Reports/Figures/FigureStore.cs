@@ -105,7 +105,7 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
     {
         var profiles = new Dictionary<OrganisationId, CellProfile>();
         var seats = new Dictionary<OrganisationId, int>();
-        await database.ReadAllAsync(ReadProfiles.Of(organisations, Add, on), cancel);
+        await database.ReadAllAsync(ReadProfiles.BuildQueries(organisations, Add, on), cancel);
         return new(profiles, seats);
 
         void Add(Row row)
@@ -113,7 +113,7 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
             using var data = JsonDocument.Parse(row.Text(2));
             if (row.Text(0) == RecordKinds.Profile)
                 profiles[row.Organisation(1)] = CellProfile.Read(data.RootElement);
-            else if (Value.At(data.RootElement, "seats").Whole is { } seatCount)
+            else if (Value.GetValue(data.RootElement, "seats").Whole is { } seatCount)
                 seats[row.Organisation(1)] = seatCount;
             else
                 seats.Remove(row.Organisation(1));
@@ -137,7 +137,7 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
         IEnumerable<Query> Periods(string[] procedures, Period[] periods) =>
             periods.Length == 0
                 ? []
-                : ReadPeriods.Of(
+                : ReadPeriods.BuildQueries(
                     procedures,
                     row => withCases.Add(row.Text(0)),
                     periods[0].Id,
@@ -154,7 +154,7 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
         var owed = new Dictionary<string, int>();
         var held = new Dictionary<string, int>();
         IEnumerable<Query> CountHeld(string[] procedures, Period[] periods) =>
-            ReadHeld.Of(
+            ReadHeld.BuildQueries(
                 procedures,
                 row =>
                 {
@@ -252,6 +252,6 @@ public sealed class FigureStore(IDatabase database, OverdueTaskStore overdueTask
             start <= today && start.AddMonths(months).AddDays(-1) <= period.Last;
             start = start.AddMonths(months)
         )
-            yield return MeetingPeriods.Of(start, months);
+            yield return MeetingPeriods.GetPeriod(start, months);
     }
 }

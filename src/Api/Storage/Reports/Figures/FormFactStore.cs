@@ -38,7 +38,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
     );
 
     /// <summary>Returns a period's counts, by the organisation where each was recorded.</summary>
-    public async Task<ImmutableArray<NotedFigure>> OfAsync(FigurePeriod period, CancellationToken cancel)
+    public async Task<ImmutableArray<NotedFigure>> ListAsync(FigurePeriod period, CancellationToken cancel)
     {
         var counts = new Dictionary<(OrganisationId, string), long>();
         foreach (var (path, count) in (await ratings.CountAsync(RatingForm.YearOf(period), cancel)).All)
@@ -46,15 +46,15 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         await database.ReadAsync(
             cancel,
             new(ReadKind.With(RecordKinds.Award, period.First, period.Last), row =>
-                CountRecord(row, data => ServiceForm.AwardOf(!row.IsNull(0), Value.At(data, "form").Print()))
+                CountRecord(row, data => ServiceForm.AwardOf(!row.IsNull(0), Value.GetValue(data, "form").Print()))
             ),
             new(ReadKind.With(RecordKinds.Badge, period.First, period.Last), row =>
                 CountRecord(row, data =>
-                    Value.At(data, "milestone").Whole is { } years ? ServiceForm.BadgeOf(years) : null
+                    Value.GetValue(data, "milestone").Whole is { } years ? ServiceForm.BadgeOf(years) : null
                 )
             ),
             new(ReadCards.With(period.First, period.Last), row =>
-                CountRecord(row, data => Value.At(data, "reason").Print() switch
+                CountRecord(row, data => Value.GetValue(data, "reason").Print() switch
                     {
                         // an incoming member's card was issued elsewhere
                         "brought" => null,
@@ -88,18 +88,18 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         var admissions = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Admissions);
         PersonId[] admitted = [.. people];
         var caseQueries = admissions.SelectMany(procedure =>
-            ReadCases.Of(admitted, row => cases[row.Case(0)] = row.Person(1), procedure)
+            ReadCases.BuildQueries(admitted, row => cases[row.Case(0)] = row.Person(1), procedure)
         );
         await database.ReadAllAsync(caseQueries, cancel);
         var formData = new Dictionary<PersonId, AdmittedPerson>();
-        Query[] entryQueries = [.. ReadFirst.Of(cases.Keys, row =>
+        Query[] entryQueries = [.. ReadFirst.BuildQueries(cases.Keys, row =>
             {
                 foreach (var done in Entries.Read(row).Events.OfType<WorkItemCompleted>())
                     if (done.Data.Property("education") is { } education)
                         formData[cases[row.Case(8)]] = new(
-                            Value.At(done.Data, "youthUnion").YesNo,
+                            Value.GetValue(done.Data, "youthUnion").YesNo,
                             Value.From(education).Print(),
-                            Value.At(done.Data, "religion").Print()
+                            Value.GetValue(done.Data, "religion").Print()
                         );
             })];
         await database.ReadAllAsync(entryQueries, cancel);

@@ -83,7 +83,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         await database.ReadAsync(cancel, new Query(ReadAll.With(), histories.Add));
         var periods = histories.End();
         return new(
-            MemberBook.Of(periods),
+            MemberBook.From(periods),
             histories.Rows,
             histories.Last,
             [.. histories.Recent.Where(id => id > histories.Last - Overlap)]
@@ -147,7 +147,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         private void FinishPerson()
         {
             People.Add(history[0].Person);
-            periods.AddRange(CountedMember.Of(history, Always));
+            periods.AddRange(CountedMember.ListFromHistory(history, Always));
             history.Clear();
         }
     }

@@ -82,10 +82,10 @@ public sealed class FollowUpStore(IDatabase database)
     );
 
     /// <summary>By case and deadline, the latest first.</summary>
-    public async Task<ILookup<(CaseId, int), FollowUp>> OfAsync(IEnumerable<OverdueItem> items)
+    public async Task<ILookup<(CaseId, int), FollowUp>> ListAsync(IEnumerable<OverdueItem> items)
     {
         var found = new List<((CaseId, int) Key, FollowUp Urging)>();
-        var queries = ReadOfCases.Of(items.Select(item => item.Case.Id), row =>
+        var queries = ReadOfCases.BuildQueries(items.Select(item => item.Case.Id), row =>
             found.Add(((row.Case(8), row.Int(9)), Read(row)))
         );
         await database.ReadAllAsync(queries);
@@ -103,7 +103,7 @@ public sealed class FollowUpStore(IDatabase database)
     )
     {
         var followedUp = new HashSet<PersonId>();
-        Query[] queries = [.. ReadFollowedUp.Of(people, row => followedUp.Add(row.Person(0)), day)];
+        Query[] queries = [.. ReadFollowedUp.BuildQueries(people, row => followedUp.Add(row.Person(0)), day)];
         if (queries.Length > 0)
             await (transaction?.ReadAsync(queries) ?? database.ReadAsync(default, queries));
         return followedUp;

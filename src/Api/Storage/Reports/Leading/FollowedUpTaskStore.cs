@@ -42,7 +42,7 @@ public sealed class FollowedUpTaskStore(IDatabase database)
     );
 
     /// <summary>The follow-ups about figures, in all units, that were sent or are promised from a date on.</summary>
-    public Task<List<(FollowUp Urging, string Name)>> OfFiguresAsync(DateOnly since) =>
+    public Task<List<(FollowUp Urging, string Name)>> ListForFiguresAsync(DateOnly since) =>
         database.ListAsync(ReadOfFigures.With(since), row => (FollowUpStore.Read(row), row.Text(8)));
 
     /// <summary>The follow-ups from a date on, and older ones whose work is still open.</summary>

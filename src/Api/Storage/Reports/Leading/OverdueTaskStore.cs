@@ -103,7 +103,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         ReadAsync([ReadFollowedUp.With(today, followUp.Person, followUp.Day)], today);
 
     /// <summary>Returns all deadlines of these cases, passed or not.</summary>
-    public Task<List<OverdueItem>> OfCasesAsync(IEnumerable<CaseId> cases, DateOnly today) =>
+    public Task<List<OverdueItem>> ListForCasesAsync(IEnumerable<CaseId> cases, DateOnly today) =>
         ReadAsync(ReadOfCases.Calls(cases, today), today);
 
     /// <summary>Returns the statutory deadlines of the whole province that have not passed, the earliest first.</summary>
@@ -146,7 +146,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         if (arrivedOn <= item.Due)
             return false;
         var current = referenceData.Current;
-        var time = current.Rules.At(CatchUpRule, today, current.Province).Duration.Duration;
+        var time = current.Rules.GetValue(CatchUpRule, today, current.Province).Duration.Duration;
         return today <= DeadlineArithmetic.Due(arrivedOn, time, current.CalendarOf(item.Case.Organisation, today));
     }
 
@@ -169,7 +169,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         {
             if (row.Flag(12) && automaticSpans.Contains(row.Text(10)))
                 return;
-            if (!inUse.At(row.Text(5), row.Organisation(4), today))
+            if (!inUse.IsInUse(row.Text(5), row.Organisation(4), today))
                 return;
             if (items is not [.., var last] || last.Case.Id != row.Case(0) || last.Deadline != row.Int(9))
                 items.Add(ItemOf(row));

@@ -29,10 +29,10 @@ public sealed class CaseTextStore(IDatabase database, ReferenceDataCache referen
             return [];
         var histories = ids.ToDictionary(id => id, _ => new List<CaseEntry>());
         var papers = new List<FrozenPaper>();
-        var readingHistories = StoredCases.ReadHistories.Of(ids, row =>
+        var readingHistories = StoredCases.ReadHistories.BuildQueries(ids, row =>
             histories[row.Case(row.LastColumn)].Add(Entries.Read(row))
         );
-        var readingPapers = ReadPapers.Of(withPapers ? ids : [], row => papers.Add(FrozenPaperStore.Read(row)));
+        var readingPapers = ReadPapers.BuildQueries(withPapers ? ids : [], row => papers.Add(FrozenPaperStore.Read(row)));
         await database.ReadAsync(cancel, [.. readingHistories, .. readingPapers]);
         // another host may have published the version of one of these cases
         var definitions = (await referenceData.RefreshAsync(cancel)).Definitions;

@@ -42,7 +42,7 @@ internal sealed partial class CaseTexts(
         var isHidden = state.Class.IsNeedToKnow() || state.Circle is not null || state.Outcome == CaseEnds.Discarded;
         if (isHidden || versions is not [.., var latestVersion])
             return [];
-        var redacted = Redaction.Of(state, versions, reader: default);
+        var redacted = Redaction.ApplyFor(state, versions, reader: default);
         var hidden = PrivateValues().ToArray();
         var hiddenPaths = hidden.Select(entered => entered.Path).ToHashSet();
         var typed =
@@ -51,11 +51,11 @@ internal sealed partial class CaseTexts(
             select new CasePassage(TextKind.Typed, entered.Field.Label, entered.Value.GetString()!);
         if (!hidden.All(IsRecognisableInPrint))
             return [.. typed];
-        return [.. typed, .. OfPapers(redacted, papers, [.. hidden.SelectMany(AsPrinted)])];
+        return [.. typed, .. ListForPapers(redacted, papers, [.. hidden.SelectMany(AsPrinted)])];
     }
 
     /// <summary>A list is left out, because most readers may see only some of its rows.</summary>
-    private IEnumerable<CasePassage> OfPapers(CaseState redacted, IEnumerable<FrozenPaper> papers, string[] hidden) =>
+    private IEnumerable<CasePassage> ListForPapers(CaseState redacted, IEnumerable<FrozenPaper> papers, string[] hidden) =>
         from frozen in papers.OrderBy(paper => paper.Paper, StringComparer.Ordinal)
         where frozen is { IsOpen: true, Listed: 0 }
         let numbers = string.Join(", ", ValidNumbers(frozen, redacted))

@@ -25,7 +25,7 @@ internal sealed record IndexRow(TextHead Head, long Seal, string Terms, long Id)
 /// <summary>A text that belongs in the search index.</summary>
 internal sealed record IndexedText(TextHead Head, string Words)
 {
-    /// <summary>The columns of persons that <see cref="OfPerson"/> reads.</summary>
+    /// <summary>The columns of persons that <see cref="ListForPerson"/> reads.</summary>
     public const string PersonColumns = "id, search, state, cell";
 
     /// <summary>Every row has this term, so that "verify" can count the rows of the full-text index.</summary>
@@ -45,7 +45,7 @@ internal sealed record IndexedText(TextHead Head, string Words)
     };
 
     /// <summary>Only a member has a text.</summary>
-    public static IndexedText[] OfPerson(Row person)
+    public static IndexedText[] ListForPerson(Row person)
     {
         var head = new TextHead(new(Case: null, person.Person(0)), TextKind.Name, person.Organisation(3), Day: null);
         return MemberStates.IsMember(person.Text(2)) ? [new(head, person.Text(1))] : [];
@@ -54,9 +54,9 @@ internal sealed record IndexedText(TextHead Head, string Words)
     /// <summary>Nearly all cases recur. They are found by their member, unit, procedure or period.</summary>
     public static bool HasTitle(CaseState @case) => @case.Occasion?.Period is null && !@case.Class.IsNeedToKnow();
 
-    public static string TitleOf(CaseState @case) => Folded.Of($"{@case.Number} {@case.Title} {@case.Subject.Name}");
+    public static string TitleOf(CaseState @case) => Folded.Fold($"{@case.Number} {@case.Title} {@case.Subject.Name}");
 
-    public static IEnumerable<IndexedText> OfCase(CaseState @case, CasePassage[] passages)
+    public static IEnumerable<IndexedText> ListForCase(CaseState @case, CasePassage[] passages)
     {
         var day = @case.Occasion?.Period?.Start ?? @case.OpenedAt.Day;
         var head = new TextHead(new(@case.Id, Person: null), TextKind.Title, @case.Organisation, day);

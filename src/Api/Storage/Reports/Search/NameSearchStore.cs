@@ -23,12 +23,12 @@ public sealed class NameSearchStore(IDatabase database)
             .Where(PersonRow.IsMember);
         if (places is not null)
             members = members.Where(row => EF.Parameter(places).Contains(row.UnitPath));
-        var name = Folded.Of(words);
+        var name = Folded.Fold(words);
         var exact = await ReadAsync(members.Where(row => row.Search == name));
         if (exact.Count > 0)
             return exact;
         var beginning = await WithWordsAsync(areWhole: false);
-        var areWhole = beginning.All(member => !name.Split(' ').Except(Folded.Of(member.Name).Split(' ')).Any());
+        var areWhole = beginning.All(member => !name.Split(' ').Except(Folded.Fold(member.Name).Split(' ')).Any());
         if (beginning.Count < most || areWhole)
             return beginning;
         var whole = await WithWordsAsync(areWhole: true);

@@ -60,9 +60,9 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
         await database.ReadAsync(
             cancel,
             [
-                .. ReadPersons.Of(people, row => wanted.AddRange(IndexedText.OfPerson(row))),
-                .. ReadOfPersons.Of(people, row => stored.Add(IndexRow.Read(row))),
-                .. ReadOfCases.Of(cases, row => stored.Add(IndexRow.Read(row))),
+                .. ReadPersons.BuildQueries(people, row => wanted.AddRange(IndexedText.ListForPerson(row))),
+                .. ReadOfPersons.BuildQueries(people, row => stored.Add(IndexRow.Read(row))),
+                .. ReadOfCases.BuildQueries(cases, row => stored.Add(IndexRow.Read(row))),
             ]
         );
         await database.WriteAsync([.. Replacing(stored, wanted), .. SearchQueue.Removing(waiting.Keys)], cancel);
@@ -80,7 +80,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
             .Except(unchanged.Select(pair => pair.Row))
             .Select(row => Remove.With((int)row.Head.Kind, row.Id));
         var adding = wanted.Except(unchanged.Select(pair => pair.Text)).Select(text => text.Inserting(database.Cipher));
-        return removing.Concat(JoinedCalls.Of(adding));
+        return removing.Concat(JoinedCalls.Join(adding));
     }
 
     /// <summary>A case that is set aside gets no rows.</summary>
@@ -94,7 +94,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
         async Task ReadAsync(CaseId[] batch)
         {
             var found = await texts.ReadAsync(batch, withPapers: true, cancel);
-            IndexedText[] ofBatch = [.. found.SelectMany(@case => IndexedText.OfCase(@case.State, @case.Passages))];
+            IndexedText[] ofBatch = [.. found.SelectMany(@case => IndexedText.ListForCase(@case.State, @case.Passages))];
             wanted.AddRange(ofBatch);
         }
     }

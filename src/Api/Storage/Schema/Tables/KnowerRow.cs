@@ -22,7 +22,7 @@ internal sealed record KnowerRow
     public string? Why { get; init; }
     public required string By { get; init; }
 
-    public static KnowerRow Of(CaseId @case, Knower knower, Instant? until) =>
+    public static KnowerRow From(CaseId @case, Knower knower, Instant? until) =>
         new()
         {
             CaseId = @case,

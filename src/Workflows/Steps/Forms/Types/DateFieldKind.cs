@@ -28,13 +28,13 @@ internal sealed class DateFieldKind : FieldKind
                 $"must not be in the future (today is {today.Print()})."
             );
         foreach (var term in input.Field.NotBefore)
-            if (term.Of(input.Values).Day is { } first && day < first)
+            if (term.Evaluate(input.Values).Day is { } first && day < first)
                 input.RefuseAsSubject(
                     $"không được trước {input.NameOf(term).Vi} ({first.Print()}).",
                     $"must not be before {input.NameOf(term).En} ({first.Print()})."
                 );
         foreach (var term in input.Field.NotAfter)
-            if (term.Of(input.Values).Day is { } last && day > last)
+            if (term.Evaluate(input.Values).Day is { } last && day > last)
                 input.RefuseAsSubject(
                     $"không được sau {input.NameOf(term).Vi} ({last.Print()}).",
                     $"must not be after {input.NameOf(term).En} ({last.Print()})."
@@ -43,8 +43,8 @@ internal sealed class DateFieldKind : FieldKind
 
     internal override JsonNode Invent(Field field, ExampleSources sources)
     {
-        var first = field.NotBefore.Select(term => term.Of(sources.Values).Day).Max();
-        var last = field.NotAfter.Select(term => term.Of(sources.Values).Day).Min();
+        var first = field.NotBefore.Select(term => term.Evaluate(sources.Values).Day).Max();
+        var last = field.NotAfter.Select(term => term.Evaluate(sources.Values).Day).Min();
         var day = first > sources.Today ? first.Value : sources.Today;
         return (last < day ? last.Value : day).ToIso();
     }

@@ -12,7 +12,7 @@ public abstract class FieldKind
     /// <summary>The type's name in the designer.</summary>
     public abstract Text Name { get; }
 
-    public static FieldKind Of(FieldType type) => All[(int)type];
+    public static FieldKind Get(FieldType type) => All[(int)type];
 
     /// <summary>The type's name in JSON: longText, yesNo.</summary>
     public static string IdOf(FieldType type) => JsonNamingPolicy.CamelCase.ConvertName(type.ToString());

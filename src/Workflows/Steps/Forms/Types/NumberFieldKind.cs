@@ -29,20 +29,20 @@ internal class NumberFieldKind : FieldKind
         if (input.Field.Max is { } max && number > max)
             input.Refuse($"không được lớn hơn {InWords(max).Vi}.", $"must not be more than {InWords(max).En}.");
         foreach (var term in input.Field.NotBefore)
-            if (term.Of(input.Values).Number is { } least && number < least)
+            if (term.Evaluate(input.Values).Number is { } least && number < least)
                 input.RefuseAsSubject(
-                    $"({Numbers.Of(number).Vi}) không được ít hơn {input.NameOf(term).Vi} ({Numbers.Of(least).Vi}).",
-                    $"({Numbers.Of(number).En}) must not be less than {input.NameOf(term).En} ({Numbers.Of(least).En})."
+                    $"({Numbers.Format(number).Vi}) không được ít hơn {input.NameOf(term).Vi} ({Numbers.Format(least).Vi}).",
+                    $"({Numbers.Format(number).En}) must not be less than {input.NameOf(term).En} ({Numbers.Format(least).En})."
                 );
         foreach (var term in input.Field.NotAfter)
-            if (term.Of(input.Values).Number is { } most && number > most)
+            if (term.Evaluate(input.Values).Number is { } most && number > most)
                 input.RefuseAsSubject(
-                    $"({Numbers.Of(number).Vi}) không được nhiều hơn {input.NameOf(term).Vi} ({Numbers.Of(most).Vi}).",
-                    $"({Numbers.Of(number).En}) must not be more than {input.NameOf(term).En} ({Numbers.Of(most).En})."
+                    $"({Numbers.Format(number).Vi}) không được nhiều hơn {input.NameOf(term).Vi} ({Numbers.Format(most).Vi}).",
+                    $"({Numbers.Format(number).En}) must not be more than {input.NameOf(term).En} ({Numbers.Format(most).En})."
                 );
 
         Text InWords(decimal limit) =>
-            IsYear(input.Field) ? new(limit.ToString("0", CultureInfo.InvariantCulture)) : Numbers.Of(limit);
+            IsYear(input.Field) ? new(limit.ToString("0", CultureInfo.InvariantCulture)) : Numbers.Format(limit);
     }
 
     /// <summary>A year has no thousands separator.</summary>

@@ -15,7 +15,7 @@ internal sealed class RepeatFieldKind : FieldKind
         [
             .. field
                 .Fields.Where(column => column is { HasTotal: true, Private: false })
-                .Select(column => Of(column.Type).Print(column, ColumnTotals.Of(column, value), names)),
+                .Select(column => Get(column.Type).Print(column, ColumnTotals.Sum(column, value), names)),
         ];
         if (rows.Length > 0 && totals.Length > 0)
             rows = [.. rows, $"{(names.English ? "total" : "tổng cộng")} {string.Join(", ", totals)}"];
@@ -30,7 +30,7 @@ internal sealed class RepeatFieldKind : FieldKind
         if (list.GetArrayLength() > FormReader.MaxRows)
             return sent.Refuse(
                 $"nhiều quá {FormReader.MaxRows} dòng.",
-                $"the maximum is {Numbers.Of(FormReader.MaxRows).En} rows."
+                $"the maximum is {Numbers.Format(FormReader.MaxRows).En} rows."
             );
         var rows = list.EnumerateArray()
             .Select((row, i) => FieldConversion.Group(sent.Field.Fields, row, $"{sent.Path}[{i}].", sent.Errors))
@@ -64,13 +64,13 @@ internal sealed class RepeatFieldKind : FieldKind
 
     private static void CheckTotal(Field column, JsonArray rows, CheckedField input)
     {
-        var total = ColumnTotals.Of(column, JsonSerializer.SerializeToElement(rows)).GetDecimal();
-        if (column.TotalEquals!.Of(input.Values).Number is not { } expected || expected == total)
+        var total = ColumnTotals.Sum(column, JsonSerializer.SerializeToElement(rows)).GetDecimal();
+        if (column.TotalEquals!.Evaluate(input.Values).Number is not { } expected || expected == total)
             return;
         var other = input.NameOf(column.TotalEquals);
         input.Refuse(
-            $"tổng cộng ({Numbers.Of(total).Vi}) phải bằng {other.Vi} ({Numbers.Of(expected).Vi}).",
-            $"the total ({Numbers.Of(total).En}) must equal {other.En} ({Numbers.Of(expected).En})."
+            $"tổng cộng ({Numbers.Format(total).Vi}) phải bằng {other.Vi} ({Numbers.Format(expected).Vi}).",
+            $"the total ({Numbers.Format(total).En}) must equal {other.En} ({Numbers.Format(expected).En})."
         );
     }
 
@@ -79,7 +79,7 @@ internal sealed class RepeatFieldKind : FieldKind
         var firstRows = new Dictionary<string, int>();
         foreach (var (index, row) in rows.Index())
         {
-            var key = RowKeys.Of(row![column.Id]?.ToString());
+            var key = RowKeys.Create(row![column.Id]?.ToString());
             if (key.Length == 0 || firstRows.TryAdd(key, index + 1))
                 continue;
             var cell = input with { Field = column, Path = $"{input.Path}[{index}].{column.Id}" };

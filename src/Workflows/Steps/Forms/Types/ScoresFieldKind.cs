@@ -8,7 +8,7 @@ internal sealed class ScoresFieldKind : FieldKind
     public override Text Name => new("Chấm điểm", "Scores");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
-        Value.At(value, Scores.Sum).Number?.ToString("#,0.##", names.Numbers) ?? "";
+        Value.GetValue(value, Scores.Sum).Number?.ToString("#,0.##", names.Numbers) ?? "";
 
     internal override JsonNode? Convert(SentValue sent) =>
         TypedScores.Read(sent.Field, sent.Json, sent.Path, sent.Errors);

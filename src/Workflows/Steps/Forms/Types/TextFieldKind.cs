@@ -13,7 +13,7 @@ internal class TextFieldKind(int longest = FieldConversion.TextLength, bool hasL
         if (text.Length > longest)
             return sent.Refuse(
                 $"dài quá {longest.ToString("#,0", Vietnamese.Culture)} ký tự.",
-                $"use {Numbers.Of(longest).En} characters or fewer."
+                $"use {Numbers.Format(longest).En} characters or fewer."
             );
         return text.Length == 0 ? null : text;
     }

@@ -12,7 +12,7 @@ internal static class ClosingActs
     public static readonly Act[] All =
     [
         new("close-in-bulk", 3, CloseAsync, CaseActs.IsOpen),
-        new("undo-closing", 3, UndoAsync, @case => ClosingReasons.Of(@case) is not null),
+        new("undo-closing", 3, UndoAsync, @case => ClosingReasons.Find(@case) is not null),
     ];
 
     /// <summary>Closes the cases of one procedure in the organisation of the case, with their sub-cases.</summary>

@@ -76,7 +76,7 @@ internal static class MeetingActs
 
     private static JsonNode? WithOneAbsent(Visit meeting, Dice dice)
     {
-        var roll = Value.At(meeting.Data, MeetingFields.Roll).ToJson();
+        var roll = Value.GetValue(meeting.Data, MeetingFields.Roll).ToJson();
         if (roll is JsonArray rows && dice.Pick(rows) is { } row)
             row[MeetingFields.State] = "absent";
         return roll;
@@ -91,7 +91,7 @@ internal static class MeetingActs
         var data = new JsonObject
         {
             [VoteSheetFields.For] = inFavour - moved,
-            [VoteSheetFields.Against] = Value.At(visit.Data, VoteSheetFields.Against).Whole + moved,
+            [VoteSheetFields.Against] = Value.GetValue(visit.Data, VoteSheetFields.Against).Whole + moved,
         };
         await CorrectingActs.CorrectAsync(turn, turn.Staff.ProvincialOfficer, step, data, reopens: moved == inFavour);
     }

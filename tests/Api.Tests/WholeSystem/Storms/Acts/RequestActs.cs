@@ -32,7 +32,7 @@ internal static class RequestActs
         new("answer-request", 8, turn => CompleteAsync(turn, RequestSteps.Send), IsToAnswer),
         new("pass-request-on", 2, turn => CompleteAsync(turn, RequestSteps.PassOn), IsToAnswer),
         new("return-answer", 3, ReturnAsync, @case =>
-            !@case.IsClosed && IsAnswer(@case) && RequestAnswer.Of(@case).IsSent
+            !@case.IsClosed && IsAnswer(@case) && RequestAnswer.FromCase(@case).IsSent
         ),
         new("close-request", 1, turn => RaiseAsync(turn, RequestSteps.Close), WaitsAt(RequestSteps.Collect)),
         new("stop-repeating", 1, turn => RaiseAsync(turn, RequestSteps.StopRepeating), WaitsAt(RequestSteps.Repeat)),

@@ -160,7 +160,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
     private void AddItemsOfSitting()
     {
         if (
-            Sitting.Of(turn.Case, turn.Definition) is not { } sitting
+            Sitting.Find(turn.Case, turn.Definition) is not { } sitting
             || sitting.Step.TakesVotes
             || !sitting.HasItemsAt(item)
             || item.Pending is not null

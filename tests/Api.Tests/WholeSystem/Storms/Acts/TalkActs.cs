@@ -67,7 +67,7 @@ internal static class TalkActs
     private static async Task<CaseQuestion?> OpenQuestionAsync(Turn turn)
     {
         var entries = (await turn.Desk.Cases.ReadAsync(turn.Case.Id)).Entries;
-        return Exchange.In(entries).FirstOrDefault(exchange => exchange.IsOpen)?.Question;
+        return Exchange.List(entries).FirstOrDefault(exchange => exchange.IsOpen)?.Question;
     }
 
     private static string WorkAndDeadlines(CaseState @case) =>

@@ -65,7 +65,7 @@ internal sealed class FigureChecks(Turn turn)
         var decided =
             from @case in admissions
             // closing a stale case leaves its decision in the register
-            where !@case.IsClosed || @case.Visits.ContainsKey("ceremony") || ClosingReasons.Of(@case) is not null
+            where !@case.IsClosed || @case.Visits.ContainsKey("ceremony") || ClosingReasons.Find(@case) is not null
             where
                 @case.Papers.Any(paper =>
                     paper is { Step: "decision", Lapsed: false } && paper.Date.Year == turn.Today.Year

@@ -60,7 +60,7 @@ internal sealed partial class MailChecks(Office office, TrackedCases cases)
             var deliveries = await office.Get<DeliveryStore>().OfCaseAsync(ofCase.Key);
             foreach (var promise in ofCase)
             {
-                var delivery = deliveries.Of(promise.Entry, promise.Sent, promise.To);
+                var delivery = deliveries.Find(promise.Entry, promise.Sent, promise.To);
                 if (delivery?.State == "gathering")
                 {
                     await CheckWaitAsync(promise, delivery.Reason);
@@ -101,7 +101,7 @@ internal sealed partial class MailChecks(Office office, TrackedCases cases)
         Require(waited <= LongestWaitInDays, "a reminder or notice waits for ever", promise, reason);
         if (HasDayOff(promise.To))
             return;
-        var rhythm = (await office.Get<MailChoiceStore>().OfAsync(promise.To)).Rhythm;
+        var rhythm = (await office.Get<MailChoiceStore>().GetAsync(promise.To)).Rhythm;
         var isTrue = reason switch
         {
             MailReasons.Weekly => rhythm == MailChoice.Weekly,
@@ -127,7 +127,7 @@ internal sealed partial class MailChecks(Office office, TrackedCases cases)
                 || deadline?.Due != ((Reminded)promise.Sent).Due,
             MailReasons.Restricted => promise.WasRestricted || IsRestricted(@case, promise.Sent),
             MailReasons.SwitchedOff => isOld
-                || !office.Reference.InUse.At(@case.Procedure, @case.Organisation, office.Today),
+                || !office.Reference.InUse.IsInUse(@case.Procedure, @case.Organisation, office.Today),
             MailReasons.Unreachable => isOld || !office.Users.Contains(promise.To),
             _ => delivery.Reason is MailReasons.TakenBack or MailReasons.NoAddress or MailReasons.UrgentOnly,
         };
@@ -154,7 +154,7 @@ internal sealed partial class MailChecks(Office office, TrackedCases cases)
             Compared++;
             var calendar = office.Reference.CalendarOf(@case.Organisation, office.Today);
             var daysLeft = WorkLimits
-                .Of(item, @case, definition)
+                .Compute(item, @case, definition)
                 .All.Select(limit => limit.DaysLeft(office.Today, calendar))
                 .ToArray();
             var statedDays = DaysIn(text);

@@ -127,7 +127,7 @@ internal sealed class ReportChecks(Turn turn)
         var parts = path.Split('.', 2);
         if (@case.Written.GetValueOrDefault(parts[0]) is not { } visit || IsRestricted(@case, parts[0], visit.Outcome))
             return Value.Empty;
-        return Value.At(visit.Data, parts[1]);
+        return Value.GetValue(visit.Data, parts[1]);
     }
 
     private bool IsRestricted(CaseState @case, string step, string outcome = "") =>

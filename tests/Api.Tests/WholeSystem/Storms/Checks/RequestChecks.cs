@@ -65,7 +65,7 @@ internal sealed class RequestChecks(Turn turn)
             answers[asking]
                 .Where(answer => Sees(answer.Organisation) && answer.Outcome != CaseEnds.Discarded)
                 .SelectMany(answer =>
-                    RequestAnswer.Of(answer) switch
+                    RequestAnswer.FromCase(answer) switch
                     {
                         { Values: { } values } => [values],
                         { IsSent: true } => SentTo(answer.Id),

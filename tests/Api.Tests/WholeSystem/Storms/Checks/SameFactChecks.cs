@@ -44,12 +44,12 @@ internal sealed class SameFactChecks(Office office, TrackedCases cases)
     private async Task CheckMeetingAsync(CaseState meeting)
     {
         if (
-            Sitting.Of(meeting, DefinitionOf(meeting)) is not { IsRecorded: true } sitting
+            Sitting.Find(meeting, DefinitionOf(meeting)) is not { IsRecorded: true } sitting
             || meeting.Outcome == CaseEnds.Discarded
         )
             return;
         var held = meeting.Visits[sitting.Step.Id];
-        var inMinutes = Value.At(held.Record!.Value, SittingFields.Items).Items.OfType<ObjectValue>().ToArray();
+        var inMinutes = Value.GetValue(held.Record!.Value, SittingFields.Items).Items.OfType<ObjectValue>().ToArray();
         foreach (var (index, item) in sitting.Items.Index())
         {
             var listed = Value.TextAt(inMinutes[index].Json, "result");
@@ -68,17 +68,17 @@ internal sealed class SameFactChecks(Office office, TrackedCases cases)
         Compared++;
         Agree("the day of a meeting", meeting, item.Number, held.EventDate, vote.EventDate);
         Agree("the place of a meeting", meeting, item.Number, PlaceIn(held.Data), PlaceIn(vote.Data));
-        var chair = Value.At(vote.Data, VoteSheetFields.Chair).Whole;
-        if (chair != Value.At(held.Data, GradedFields.StandIn).Whole)
+        var chair = Value.GetValue(vote.Data, VoteSheetFields.Chair).Whole;
+        if (chair != Value.GetValue(held.Data, GradedFields.StandIn).Whole)
             Agree(
                 "the chair of a meeting",
                 meeting,
                 item.Number,
-                Value.At(held.Data, VoteSheetFields.Chair).Whole,
+                Value.GetValue(held.Data, VoteSheetFields.Chair).Whole,
                 chair
             );
         var fitsRoll =
-            Value.At(vote.Data, VoteSheetFields.Present).Whole <= Value.At(held.Record!.Value, "attended").Whole;
+            Value.GetValue(vote.Data, VoteSheetFields.Present).Whole <= Value.GetValue(held.Record!.Value, "attended").Whole;
         Agree("the number present", meeting, item.Number, true, fitsRoll);
         if (vote is not { Vote: { } count, Outcome: Vote.Reached or Vote.NotReached })
             return;

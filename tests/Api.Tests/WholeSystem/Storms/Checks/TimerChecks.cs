@@ -41,7 +41,7 @@ internal sealed class TimerChecks(Turn turn)
             Require(deadline.Passed == deadline.Due < turn.Today, "the timer does not enforce the day that is shown");
         if (deadline.Length is { Unit: DeadlineUnit.WorkingDays } length)
         {
-            var calendar = turn.Office.Reference.Calendars.Of(@case.Organisation, turn.Tree, turn.Today);
+            var calendar = turn.Office.Reference.Calendars.Get(@case.Organisation, turn.Tree, turn.Today);
             var counted = DeadlineArithmetic.Due(deadline.Start, length, calendar);
             Require(
                 deadline.Due == calendar.AddWorkingDays(counted, deadline.ExtendedBy + deadline.RestedFor),

@@ -49,7 +49,7 @@ public sealed class PaperEntryCommands(
         var form = await FormAsync(state.Value, request, context);
         if (form.Errors() is { Count: > 0 } errors)
             return Refusal.Invalid(errors.ToImmutableSortedDictionary());
-        var commands = form.Commands(Actors.At(viewer, state.Value.Organisation, context));
+        var commands = form.Commands(Actors.FromViewer(viewer, state.Value.Organisation, context));
         var act = new ManyCommands(
             [.. commands.Select(command => (id, command))],
             [TaskDraftStore.Dropping(id, DraftItem, viewer.Person)]
@@ -66,7 +66,7 @@ public sealed class PaperEntryCommands(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return CommandResult.Refused(Refusal.NoSuchCase);
-        var by = Actors.At(viewer, found.State.Organisation, views.Context(viewer, Language.Vietnamese));
+        var by = Actors.FromViewer(viewer, found.State.Organisation, views.Context(viewer, Language.Vietnamese));
         return CaseCommands.Result(await runner.RunAsync(id, new ObjectToPaperEntry(reason) { By = by }, idempotency));
     }
 
@@ -92,9 +92,9 @@ public sealed class PaperEntryCommands(
 
     private async Task<PaperEntryForm> FormAsync(CaseState state, PaperEntryRequest request, ViewContext context)
     {
-        var arePapersChecked = Value.At(request.Papers ?? CaseJson.Empty, PaperEntryRequest.Checked).YesNo == true;
+        var arePapersChecked = Value.GetValue(request.Papers ?? CaseJson.Empty, PaperEntryRequest.Checked).YesNo == true;
         var entry = new PaperEntry(request.Until, request.Steps ?? CaseJson.Empty, arePapersChecked);
-        var plan = await dryRun.PaperPlanAsync(state, Actors.At(context.Viewer, state.Organisation, context), entry);
+        var plan = await dryRun.PaperPlanAsync(state, Actors.FromViewer(context.Viewer, state.Organisation, context), entry);
         var offers = await namesakes.MarkAsync([.. plan.Steps.Select(step => step.Offer)], context);
         var steps = plan.Steps.Zip(offers, (step, offer) => step with { Offer = offer });
         return new(state, views.Definition(state), request, plan with { Steps = [.. steps] });

@@ -38,7 +38,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         new(
             CaseViews.Reference(@case, definition, context),
             [.. plan.Steps.Select(step => ViewOf(step, withExamples, context))],
-            FieldViews.Of(PaperFields(), FormSources.None with { Values = Papers }, context),
+            FieldViews.Build(PaperFields(), FormSources.None with { Values = Papers }, context),
             Errors()
                 .ToDictionary(error => error.Key, error => (IReadOnlyList<string>)[.. error.Value.Select(context.Say)])
         );
@@ -65,7 +65,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
             )
                 errors[$"{OfSteps}.{step.Item.Step}.{path}"] = sentences;
         }
-        if (!plan.Papers.IsEmpty && Value.At(Papers, PaperEntryRequest.Checked).YesNo != true)
+        if (!plan.Papers.IsEmpty && Value.GetValue(Papers, PaperEntryRequest.Checked).YesNo != true)
             errors[$"{OfPapers}.{PaperEntryRequest.Checked}"] = [PapersUnchecked];
         return errors;
     }
@@ -76,7 +76,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         if (step.Command is null)
             yield break;
         var typed = (request.Steps ?? CaseJson.Empty).Property(step.Item.Step) ?? CaseJson.Empty;
-        if (step.Offer.Options[PaperEntry.DoneBy].Length > 1 && Value.At(typed, PaperEntry.DoneBy).Whole is null)
+        if (step.Offer.Options[PaperEntry.DoneBy].Length > 1 && Value.GetValue(typed, PaperEntry.DoneBy).Whole is null)
             yield return (PaperEntry.DoneBy, ChooseAuthor);
         var outcomes = step
             .Offer.Step!.Field(PaperEntry.Outcome)!
@@ -93,7 +93,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
     {
         var scans =
             from line in ScannedLines()
-            let files = Value.At(Papers, FieldOf(line)).Items.Select(file => file.Print()).ToImmutableArray()
+            let files = Value.GetValue(Papers, FieldOf(line)).Items.Select(file => file.Print()).ToImmutableArray()
             where !files.IsEmpty
             select new AddScans(new(line.Code), files) { By = officer };
         return DoneSteps.Select(step => (Command)step.Command!).Concat(scans);
@@ -105,7 +105,7 @@ internal sealed class PaperEntryForm(CaseState @case, Definition definition, Pap
         var officer = new Assignee(context.Viewer.Person, context.Viewer.Name, "", @case.Organisation, Holder.OnBehalf);
         var item = step.Item with { Assignees = [officer], ClaimedBy = null };
         var draft = new FormDraft(step.Form, null, null, null, 0, item.Version);
-        var task = WorkItemViews.Of(
+        var task = WorkItemViews.Build(
             step.Case,
             item,
             definition,

@@ -17,7 +17,7 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
 
     /// <summary>Prints each list once, with all rows. A blank in a list, or in a field that all rows share, is asked for once.</summary>
     /// <param name="sharedFields">the ids of the fields at the head of the sheet</param>
-    public async Task<StepPreview> OfSheetAsync(
+    public async Task<StepPreview> PreviewSheetAsync(
         Viewer viewer,
         IEnumerable<(WorkItemKey Key, CompleteRequest Request)> rows,
         IReadOnlyCollection<string> sharedFields,
@@ -34,8 +34,8 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         )
         {
             var first = list.FirstOrDefault(row => !row.Step.IsSketch, list.First());
-            var listedCases = list.Select(row => ListedCase.Of(row.Step.Case, row.Paper));
-            var listed = ListedCases.InOrder(listedCases, first.Paper.Date, context);
+            var listedCases = list.Select(row => ListedCase.From(row.Step.Case, row.Paper));
+            var listed = ListedCases.Sort(listedCases, first.Paper.Date, context);
             var paper = await previews.PrintAsync(first.Step, first.Paper, context, listed);
             // a row that is still wrong lacks its computed values, and nobody should type those
             previewed.Add(list.Any(row => row.Step.IsSketch) ? paper with { Blanks = [] } : paper);
@@ -50,7 +50,7 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
     /// <summary>
     /// Prints the papers of an agenda's lines. Their blanks for the time and place of the meeting are shared.
     /// </summary>
-    public async Task<IReadOnlyList<PreviewedPaper>> OfAgendaAsync(
+    public async Task<IReadOnlyList<PreviewedPaper>> PreviewAgendaAsync(
         Viewer viewer,
         IEnumerable<(WorkItemKey Key, CompleteRequest Request)> lines,
         Language language

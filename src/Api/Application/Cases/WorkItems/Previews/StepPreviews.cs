@@ -59,7 +59,7 @@ public sealed class StepPreviews(
     ViewContexts views
 )
 {
-    public async Task<StepPreview> OfAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
+    public async Task<StepPreview> PreviewAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return new([], Refusal.AlreadyDone);
@@ -82,7 +82,7 @@ public sealed class StepPreviews(
     }
 
     /// <summary>Prints what a step would issue, once a dry run has accepted it.</summary>
-    public async Task<StepPreview> OfAsync(Viewer viewer, ReadyDocument ready, Language language)
+    public async Task<StepPreview> PreviewAsync(Viewer viewer, ReadyDocument ready, Language language)
     {
         var item = ready.Case.State.WorkItems[ready.Work.Item];
         var context = views.Context(viewer, language);
@@ -169,7 +169,7 @@ public sealed class StepPreviews(
     )
     {
         var by = Actors.For(context.Viewer, found.State, item, context);
-        return TriedStep.Of(found, by, events, isSketch, context);
+        return TriedStep.From(found, by, events, isSketch, context);
     }
 
     /// <summary>
@@ -181,11 +181,11 @@ public sealed class StepPreviews(
         if (
             request.Passages is not null
             || await commands.DraftedAsync(viewer, key) is not { Passages: { Count: > 0 } saved } drafted
-            || await OfAsync(viewer, key, request, Language.Vietnamese) is not { Refusal: null } sent
+            || await PreviewAsync(viewer, key, request, Language.Vietnamese) is not { Refusal: null } sent
         )
             return request;
         var draft = drafted with { Outcome = drafted.Outcome ?? request.Outcome };
-        var written = await OfAsync(viewer, key, draft, Language.Vietnamese);
+        var written = await PreviewAsync(viewer, key, draft, Language.Vietnamese);
 
         var passages = saved.ToDictionary();
         foreach (var passage in sent.Passages.Where(passage => saved.ContainsKey(passage.Id)))
@@ -203,16 +203,16 @@ public sealed class StepPreviews(
         if (
             request.Passages is not { Count: > 0 } written
             || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
-            || await OfAsync(viewer, key, request, Language.Vietnamese) is not { Refusal: null } preview
+            || await PreviewAsync(viewer, key, request, Language.Vietnamese) is not { Refusal: null } preview
         )
             return null;
         var known = preview
             .Passages.Select(passage => passage.Id)
             .Concat(preview.Blanks.SelectMany(blank => (string[])[blank.Id, blank.ChoiceId]))
-            .Concat(SavedPassages.Of(open).Keys);
+            .Concat(SavedPassages.Find(open).Keys);
         if (written.Keys.Except(known).FirstOrDefault() is not { } unknown)
             return null;
-        return Refusal.At(
+        return Refusal.ForField(
             "passages",
             "unknown-passage",
             new(

@@ -36,7 +36,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
             Step: step.Id,
             Outcome: outcome ?? "",
             Data: data,
-            On: StepDay.In(data, step) ?? context.Today,
+            On: StepDay.Find(data, step) ?? context.Today,
             At: context.Now,
             By: context.Viewer.Person,
             How: "",
@@ -49,7 +49,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
             Next = finishesPart ? partsLeft[1].Id : null,
             Seat = seat,
             Handler = seat?.Organisation ?? directAssignee?.Organisation,
-            Passages = SavedPassages.Sorted(request.Passages) ?? SavedPassages.Of(open),
+            Passages = SavedPassages.Sorted(request.Passages) ?? SavedPassages.Find(open),
         };
     }
 

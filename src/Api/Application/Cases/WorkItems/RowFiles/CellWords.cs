@@ -7,13 +7,13 @@ namespace Procedures.Api.Application.Cases.WorkItems.RowFiles;
 /// <summary>The value of a column as people read it.</summary>
 public static class CellWords
 {
-    public static string Of(FieldView column, JsonElement? value, Language language) =>
+    public static string Describe(FieldView column, JsonElement? value, Language language) =>
         value switch
         {
             null => "",
             { ValueKind: JsonValueKind.Array } list => string.Join(
                 "; ",
-                list.EnumerateArray().Select(item => Of(column, item, language))
+                list.EnumerateArray().Select(item => Describe(column, item, language))
             ),
             { ValueKind: JsonValueKind.True } => new Text("Có", "Yes").In(language),
             { ValueKind: JsonValueKind.False } => new Text("Không", "No").In(language),

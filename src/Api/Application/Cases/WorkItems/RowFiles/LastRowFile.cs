@@ -18,7 +18,7 @@ public sealed record LastRowFile(JsonArray? Before, IReadOnlyList<string> Unused
     private const int MaxUnused = 30;
 
     /// <summary>Null if the list's last change was not a file.</summary>
-    public static LastRowFile? Of(FieldView list)
+    public static LastRowFile? Find(FieldView list)
     {
         if (
             list.Value is not { ValueKind: JsonValueKind.Array } rows

@@ -60,13 +60,13 @@ public sealed class RowExport(CaseStore cases, ListExporter lists)
 
     private static SheetValue CellOf(FieldView column, JsonElement row, Language language)
     {
-        if (FieldViews.At(row, column.Id) is not { } cell)
+        if (FieldViews.GetValue(row, column.Id) is not { } cell)
             return default;
         if (column.IsNumeric && FormReader.NumberOf(cell) is { } number)
             return (decimal?)number;
         if (column.Type == FieldType.Date && Value.From(cell).Day is { } day)
             return (DateOnly?)day;
-        return CellWords.Of(column, cell, language);
+        return CellWords.Describe(column, cell, language);
     }
 
     private sealed class FormRows(ExportTable export) : IListExport

@@ -116,7 +116,7 @@ public static class RowImport
         );
     }
 
-    private static string KeyIn(JsonObject row, FieldView key) => RowKeys.Of(row[key.Id]?.ToString());
+    private static string KeyIn(JsonObject row, FieldView key) => RowKeys.Create(row[key.Id]?.ToString());
 
     private static Text? ReadColumn(FieldView column, Cell[] cells, JsonObject[] rows, DateOnly today)
     {

@@ -13,7 +13,7 @@ internal sealed record ActorCategory(string Id, Text Name)
     private static readonly ActorCategory Automatic = new("automatic", new("Tự động", "Automatic"));
 
     /// <summary>Classifies a step by its first assignee.</summary>
-    public static ActorCategory Of(Node node)
+    public static ActorCategory Classify(Node node)
     {
         if (node is not HumanStep { Who: [var who, ..] })
             return Automatic;

@@ -37,8 +37,8 @@ internal sealed class ArrowRoutes
         this.topOf = topOf;
         rows = [.. grid.Rows];
         Course[] courses = [.. grid.Links.Select(CourseOf).OfType<Course>()];
-        lanes = Tracks.Of(courses.SelectMany(course => new[] { course.First, course.Last }).OfType<ArrowPiece>());
-        levels = Tracks.Of(courses.Select(course => course.Channel).OfType<ArrowPiece>());
+        lanes = Tracks.Assign(courses.SelectMany(course => new[] { course.First, course.Last }).OfType<ArrowPiece>());
+        levels = Tracks.Assign(courses.Select(course => course.Channel).OfType<ArrowPiece>());
         Gutter = LeastGutter + TrackWidth * Math.Max(0, lanes.Values.DefaultIfEmpty().Max() + 1 - TracksInLeastGutter);
     }
 
@@ -53,7 +53,7 @@ internal sealed class ArrowRoutes
         return used.Select(level => Channel / 2 + TrackWidth * level.Value).DefaultIfEmpty().Max();
     }
 
-    public Spot[] Of(GridLink link)
+    public Spot[] Route(GridLink link)
     {
         var (kind, _, source, target) = link;
         var start =
@@ -72,10 +72,10 @@ internal sealed class ArrowRoutes
     }
 
     /// <summary>Routes any line, also one that the picture shows as a chip.</summary>
-    public Spot[] Of(Line line)
+    public Spot[] Route(Line line)
     {
         var link = grid.Links.FirstOrDefault(candidate => candidate.Line == line);
-        return Of(link ?? new GridLink(LinkKind.Wrap, line, grid.Cells[line.From], grid.Cells[line.To]));
+        return Route(link ?? new GridLink(LinkKind.Wrap, line, grid.Cells[line.From], grid.Cells[line.To]));
     }
 
     private static int LastColumnOf(IEnumerable<GridRow> passed) => passed.Max(row => row.Cells[^1].Column);

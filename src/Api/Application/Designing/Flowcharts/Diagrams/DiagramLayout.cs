@@ -77,7 +77,7 @@ internal sealed class DiagramLayout
     private int PlaceCell(GridCell cell)
     {
         var place = new Bounds(LeftOf(cell.Column), tops[cell.Row], CardWidth, DiagramCard.LeastHeight);
-        var card = StepCards.Of(chart.Definition, cell.Step, chart.Notes[cell.Step.Id], place, chart.Context);
+        var card = StepCards.Build(chart.Definition, cell.Step, chart.Notes[cell.Step.Id], place, chart.Context);
         cards.Add(card);
         var y = card.Box.Bottom;
         foreach (var chip in stepChips.Under(cell))
@@ -112,6 +112,6 @@ internal sealed class DiagramLayout
     private DiagramArrow ArrowOf(GridLink link)
     {
         var isException = link.From.Step.IsException || link.To.Step.IsException;
-        return new(link.Line, Routes.Of(link), isException, chart.Taken.Contains(link.Line));
+        return new(link.Line, Routes.Route(link), isException, chart.Taken.Contains(link.Line));
     }
 }

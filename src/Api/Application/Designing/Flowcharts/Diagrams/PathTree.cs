@@ -21,7 +21,7 @@ internal sealed class PathTree
     {
         this.definition = definition;
         exits = definition
-            .Nodes.Values.SelectMany(node => StepExit.Of(node, definition), (node, exit) => (node.Id, Exit: exit))
+            .Nodes.Values.SelectMany(node => StepExit.List(node, definition), (node, exit) => (node.Id, Exit: exit))
             .ToLookup(pair => pair.Id, pair => pair.Exit);
         foreach (var (index, phase) in definition.Layout.Phases.Index())
         {

@@ -14,7 +14,7 @@ internal static class StepCards
     private const int Slant = 8;
 
     /// <param name="place">where the card stands, with its least height</param>
-    public static DiagramCard Of(
+    public static DiagramCard Build(
         Definition definition,
         PathStep step,
         FlowchartNote note,
@@ -24,14 +24,14 @@ internal static class StepCards
     {
         var room = place.Width - (step.IsControl ? 2 * Slant : DiagramCard.Padding + RightPadding);
         var condition = step.Node.OnlyWhen is null ? "" : context.Say("chỉ khi cần", "conditional");
-        var actor = step.IsControl ? null : ActorCategory.Of(step.Node);
+        var actor = step.IsControl ? null : ActorCategory.Classify(step.Node);
         var who = actor is null ? "" : context.Say(actor.Name);
         var details = note.Line.Length > 0 ? note.Line : TimeOrKind(step.Node, context);
         var card = new DiagramCard(step.Id, step.Number, note, place)
         {
             Actor = actor?.Id,
             IsEnd = step.IsEnd,
-            Icon = StepKinds.Of(step.Node.TypeName)?.Icon ?? "circle",
+            Icon = StepKinds.Find(step.Node.TypeName)?.Icon ?? "circle",
             NameLines = TextMetrics.Name.Wrap(context.Say(step.Node.Label), room, firstIndent: DiagramCard.IconIndent),
             CaptionLines = TextMetrics.Small.Wrap(
                 StepWords.Joined(who, details, condition, Answer(definition, step, context)),

@@ -45,12 +45,12 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
     {
         var paths = step.Branches.Count + jumps;
         if (paths > 1)
-            return context.Say($"↳ {paths} lối khác", $"↳ {Plural.Of(paths, "other path")}");
+            return context.Say($"↳ {paths} lối khác", $"↳ {Plural.Format(paths, "other path")}");
         var (exit, steps) = step.Branches[0];
         var length = PathStep.AllOn(steps).Count(side => !side.IsEnd) switch
         {
             0 => context.Say("kết thúc", "ends"),
-            var count => context.Say($"{count} bước", Plural.Of(count, "step")),
+            var count => context.Say($"{count} bước", Plural.Format(count, "step")),
         };
         return $"↳ {OutcomeName(step, exit.Port)}: {length}";
     }

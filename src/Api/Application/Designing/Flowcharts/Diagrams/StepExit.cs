@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Designing.Flowcharts.Diagrams;
 internal sealed record StepExit(string Port, IReadOnlyList<string> Targets, Line? Line)
 {
     /// <summary>Returns the exits that lead somewhere, in the order of the step's ports.</summary>
-    public static IEnumerable<StepExit> Of(Node node, Definition definition)
+    public static IEnumerable<StepExit> List(Node node, Definition definition)
     {
         foreach (var port in node.Ports)
         {

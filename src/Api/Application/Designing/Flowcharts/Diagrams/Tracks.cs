@@ -16,7 +16,7 @@ internal sealed record ArrowPiece(int Corridor, int From, int To, string Key)
 internal static class Tracks
 {
     /// <summary>Gives each piece the first track of its corridor on which it meets no other arrow. Short pieces choose first, so fewer lines cross.</summary>
-    public static Dictionary<ArrowPiece, int> Of(IEnumerable<ArrowPiece> pieces)
+    public static Dictionary<ArrowPiece, int> Assign(IEnumerable<ArrowPiece> pieces)
     {
         var bundles = pieces.GroupBy(piece => (piece.Corridor, piece.Key));
         var tracks = new Dictionary<ArrowPiece, int>();

@@ -14,13 +14,13 @@ public sealed record Unfolding(string Value)
 
     internal bool Includes(PathStep step) => Numbers.Contains(step.Number);
 
-    internal Unfolding With(PathStep step) => Of([.. Numbers, step.Number]);
+    internal Unfolding With(PathStep step) => From([.. Numbers, step.Number]);
 
-    internal Unfolding Without(PathStep step) => Of([.. Numbers.Where(number => number != step.Number)]);
+    internal Unfolding Without(PathStep step) => From([.. Numbers.Where(number => number != step.Number)]);
 
     /// <summary>Drops whatever is not the number of a step, so that links do not repeat it.</summary>
     internal Unfolding Within(PathTree tree) =>
-        this == All ? All : Of([.. tree.Steps.Values.Select(step => step.Number).Intersect(Numbers).Except([""])]);
+        this == All ? All : From([.. tree.Steps.Values.Select(step => step.Number).Intersect(Numbers).Except([""])]);
 
-    private static Unfolding Of(string[] numbers) => numbers.Length == 0 ? None : new(string.Join(Separator, numbers));
+    private static Unfolding From(string[] numbers) => numbers.Length == 0 ? None : new(string.Join(Separator, numbers));
 }

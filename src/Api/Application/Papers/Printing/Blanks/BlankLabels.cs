@@ -15,7 +15,7 @@ internal static partial class BlankLabels
     private const string Unnamed = "Chỗ trống";
 
     /// <summary>Returns a label such as "Quê quán" or "Chi bộ biểu quyết: … đồng chí tán thành".</summary>
-    public static string Of(string printed, int start, int end)
+    public static string Describe(string printed, int start, int end)
     {
         var linesBefore = LinesOf(printed[Math.Max(0, start - ContextLength)..start]);
         var lineAfter = LinesOf(printed[end..Math.Min(printed.Length, end + ContextLength)])[0];

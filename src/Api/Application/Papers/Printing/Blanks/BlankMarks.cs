@@ -78,7 +78,7 @@ internal static partial class BlankMarks
         return printed[place.Start..valueStart] + TemplateCatalogue.Blank + Closing;
     }
 
-    public static MarkedPlace[] In(string printed)
+    public static MarkedPlace[] List(string printed)
     {
         var handwritten = HandwrittenRanges(printed).ToArray();
         return [.. Place().Matches(printed).Select(Read)];

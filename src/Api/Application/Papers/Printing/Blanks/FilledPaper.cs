@@ -26,10 +26,10 @@ internal sealed class FilledPaper
         this.printed = printed;
         this.paper = paper;
         this.typedTexts = typedTexts;
-        places = BlankMarks.In(printed);
+        places = BlankMarks.List(printed);
 
         var end = 0;
-        foreach (var paragraph in FreePassages.In(printed, paper))
+        foreach (var paragraph in FreePassages.List(printed, paper))
         {
             segments.Add(new(Fill(end, paragraph.Start), null));
             segments.Add(FillPassage(paragraph));
@@ -112,7 +112,7 @@ internal sealed class FilledPaper
     private PaperBlank BlankFor(FreeParagraph paragraph)
     {
         var choiceId = BlankIds.Prefix + paragraph.Id;
-        return new(paragraph.Id, BlankLabels.Of(printed, paragraph.Start, paragraph.End))
+        return new(paragraph.Id, BlankLabels.Describe(printed, paragraph.Start, paragraph.End))
         {
             ChoiceId = choiceId,
             IsLeftBlank = typedTexts.GetValueOrDefault(choiceId) == BlankIds.LeftBlank,
@@ -130,7 +130,7 @@ internal sealed class FilledPaper
 
         var typed = typedTexts.GetValueOrDefault(id);
         var words = typed == BlankIds.LeftBlank ? null : typed;
-        return new(id, BlankLabels.Of(printed, place.Start, place.End))
+        return new(id, BlankLabels.Describe(printed, place.Start, place.End))
         {
             Words = words,
             IsLeftBlank = words is null && (typed ?? typedTexts.GetValueOrDefault(choiceId)) == BlankIds.LeftBlank,

@@ -91,7 +91,7 @@ public sealed class NationalDrafts(
 
     /// <summary>Changes with every word that the paper says about this case.</summary>
     internal async Task<string> DigestAsync(Viewer viewer, ReadyDocument ready) =>
-        digests.Of("national", await drafts.PrintBlankAsync(viewer, [ready]));
+        digests.Compute("national", await drafts.PrintBlankAsync(viewer, [ready]));
 
     /// <returns>the rows of a new request, which replaces the earlier one</returns>
     internal async Task<List<Call>> StoringAsync(

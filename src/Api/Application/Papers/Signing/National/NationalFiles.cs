@@ -29,7 +29,7 @@ public sealed class NationalFiles(
         string code,
         string number,
         DateOnly date
-    ) => digests.Of("national", issuer.ToString(), code, number, date.ToString("O", CultureInfo.InvariantCulture));
+    ) => digests.Compute("national", issuer.ToString(), code, number, date.ToString("O", CultureInfo.InvariantCulture));
 
     /// <param name="upload">read into memory before its exact size is checked, so limit the request too</param>
     internal async Task<Result<CheckedFile>> CheckAsync(Viewer viewer, Stream upload)

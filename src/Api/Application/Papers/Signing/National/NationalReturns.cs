@@ -128,7 +128,7 @@ public sealed class NationalReturns(
                 draft,
                 file,
                 comparison,
-                $" {by} chấp nhận, vì: {because}\n{InWords(found)}"
+                $" {by} chấp nhận, vì: {because}\n{Describe(found)}"
             );
         }
     }
@@ -147,7 +147,7 @@ public sealed class NationalReturns(
             $"Nhận văn bản số {draft.First.Paper.Number} từ hệ thống Điều hành tác nghiệp. Chữ ký số của: {names}.{acceptance}";
         var commands = draft.Cases.SelectMany(ready =>
             remarks
-                .At(ready.Case.State, ready.Step.Id, viewer, Spelling.Cut(remark, Remarks.MaxLength))
+                .CreateCommands(ready.Case.State, ready.Step.Id, viewer, Spelling.Cut(remark, Remarks.MaxLength))
                 .Append((ready.Work.Case, ready.Command))
         );
         var batch = new ManyCommands(
@@ -157,7 +157,7 @@ public sealed class NationalReturns(
         return runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));
     }
 
-    private static string InWords(DifferingFile file) =>
+    private static string Describe(DifferingFile file) =>
         file.IsCompared
             ? string.Join(
                 '\n',

@@ -80,11 +80,11 @@ internal sealed partial class SignedHead
         if (errors.Count == 0)
             return null;
         var (field, sentences) = errors.First();
-        return Refusal.At(field, "invalid", sentences[0]) with { Errors = errors.ToImmutable() };
+        return Refusal.ForField(field, "invalid", sentences[0]) with { Errors = errors.ToImmutable() };
     }
 
     /// <summary>Joins words without spaces, because a PDF may split a word anywhere.</summary>
-    private static string Joined(IEnumerable<string> words) => Spelling.Of(string.Concat(words));
+    private static string Joined(IEnumerable<string> words) => Spelling.Normalize(string.Concat(words));
 
     [GeneratedRegex(@"Số:?(?<number>[0-9]{1,9}[a-z]?)?[.…]*[-–](?<kind>\p{L}+)/")]
     private static partial Regex NumberLine();

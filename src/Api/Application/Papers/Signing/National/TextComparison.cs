@@ -35,7 +35,7 @@ internal sealed partial class TextComparison
             blocks = BlocksOf(signed);
         }
         var ours = draft.Select(word => word.Text).ToArray();
-        var theirs = signed.Select(word => Spelling.Of(word.Text)).ToArray();
+        var theirs = signed.Select(word => Spelling.Normalize(word.Text)).ToArray();
         var changes = blocks.Where(block => IsRealChange(block, theirs));
         return [.. changes.Select(block => WordDiff.Passage(block, ours, theirs, WordDiff.Quote.Earlier))];
     }
@@ -80,7 +80,7 @@ internal sealed partial class TextComparison
     private static string Normalise(string text)
     {
         var letters = InvisibleCharacters()
-            .Replace(Spelling.Of(text), "")
+            .Replace(Spelling.Normalize(text), "")
             .ToUpperInvariant()
             .Normalize(NormalizationForm.FormD);
         return EarlyTone().Replace(letters, "${first}${second}${tone}").Normalize(NormalizationForm.FormC);

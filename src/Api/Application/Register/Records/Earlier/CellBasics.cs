@@ -38,7 +38,7 @@ public sealed class CellBasics(EarlierRecords records, ReferenceDataCache refere
 
     /// <summary>Returns null if the viewer may not edit the unit's cells.</summary>
     /// <param name="chosen">null: the province, or else the unit whose members the viewer keeps</param>
-    public async Task<CellBasicsView?> OfAsync(Viewer viewer, OrganisationId? chosen, Language language)
+    public async Task<CellBasicsView?> FindAsync(Viewer viewer, OrganisationId? chosen, Language language)
     {
         var tree = referenceData.Current.Directory;
         var places = chosen is { } only ? [only] : viewer.Posts.Select(post => post.Organisation).Prepend(tree.Root);

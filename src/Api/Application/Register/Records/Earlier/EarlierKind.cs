@@ -40,7 +40,7 @@ public sealed record EarlierKind(
             return Refusal.Invalid(ErrorsOf(form));
 
         var first = FirstDay(form.Data, today);
-        var earlyEnd = Fields.FirstOrDefault(field => field.Future && Value.At(form.Data, field.Id).Day < first);
+        var earlyEnd = Fields.FirstOrDefault(field => field.Future && Value.GetValue(form.Data, field.Id).Day < first);
         if (earlyEnd is not null)
             return Refusal.Invalid(
                 earlyEnd.Id,
@@ -53,7 +53,7 @@ public sealed record EarlierKind(
         values.Remove(To);
         if (Rated is not null)
             values[RatedValue] = Rated;
-        var last = Value.At(form.Data, To).Day;
+        var last = Value.GetValue(form.Data, To).Day;
         return new RegisterRecord(0, Record, first, last, JsonSerializer.SerializeToElement(values));
     }
 
@@ -82,7 +82,7 @@ public sealed record EarlierKind(
             );
 
     internal bool Includes(RegisterRecord record) =>
-        Rated is null || Value.At(record.Data, RatedValue).Print() == Rated;
+        Rated is null || Value.GetValue(record.Data, RatedValue).Print() == Rated;
 
     internal string KeyOf(RegisterRecord record) => string.Join('/', Keys.Select(key => ValueOf(record, key)));
 
@@ -112,14 +112,14 @@ public sealed record EarlierKind(
         {
             From => record.From.Print(),
             To => record.To is { } last ? last.Print() : "",
-            Year => $"{Value.At(record.Data, id).Whole}",
-            _ => Value.At(record.Data, id).Print(),
+            Year => $"{Value.GetValue(record.Data, id).Whole}",
+            _ => Value.GetValue(record.Data, id).Print(),
         };
 
     private static DateOnly FirstDay(JsonElement values, DateOnly today)
     {
-        if ((Value.At(values, From).Day ?? Value.At(values, DecisionDate).Day) is { } named)
+        if ((Value.GetValue(values, From).Day ?? Value.GetValue(values, DecisionDate).Day) is { } named)
             return named;
-        return Value.At(values, Year).Whole is { } year && year < today.Year ? new(year, 12, 31) : today;
+        return Value.GetValue(values, Year).Whole is { } year && year < today.Year ? new(year, 12, 31) : today;
     }
 }

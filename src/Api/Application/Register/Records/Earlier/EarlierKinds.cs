@@ -115,7 +115,7 @@ internal static class EarlierKinds
     public static EarlierKind[] All(ReferenceData referenceData, DateOnly today)
     {
         var grades = referenceData.Rules.TryAt(GradesRule, today, out var rule, referenceData.Province)
-            ? RuleChoices.Of(rule)
+            ? RuleChoices.List(rule)
             : [];
         var grade = Choice("grade", new("Xếp loại", "Grade"), grades);
         var rating = new EarlierKind(

@@ -29,8 +29,8 @@ public sealed class EarlierRecords(
     public const int MaxRows = 5_000;
     private static readonly Refusal WrongCount = new(
         "invalid",
-        $"Mỗi lần ghi được từ 1 đến {Numbers.Of(MaxRows).Vi} dòng.",
-        $"Submit between 1 and {Plural.Of(MaxRows, "row")} at a time."
+        $"Mỗi lần ghi được từ 1 đến {Numbers.Format(MaxRows).Vi} dòng.",
+        $"Submit between 1 and {Plural.Format(MaxRows, "row")} at a time."
     );
 
     private static readonly Refusal ChangedSincePreview = new(
@@ -105,7 +105,7 @@ public sealed class EarlierRecords(
         );
 
     internal Task<Refusal?> WriteAsync(Viewer by, GuardedEarlierRecords act) =>
-        rule.GuardAsync(ActingUser.Of(by), guard =>
+        rule.GuardAsync(ActingUser.From(by), guard =>
             database.RunAsync(transaction => WriteAsync(by, act, guard, transaction), alone: true)
         );
 

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Reminders.Mail.Smtp;
 /// </summary>
 internal static class MimeMail
 {
-    public static MimeMessage Of(MailMessage mail)
+    public static MimeMessage Build(MailMessage mail)
     {
         var mime = new MimeMessage([Address(mail.From)], mail.To.Select(Address), OneLine(mail.Subject), Body(mail))
         {

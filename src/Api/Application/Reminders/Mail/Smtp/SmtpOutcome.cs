@@ -11,14 +11,14 @@ internal sealed record SmtpOutcome(MailVerdict Verdict, MailStage Stage, int Cod
 {
     public RecipientResult For(Mailbox recipient) => new(recipient.Address, Verdict, Stage, Code, Text);
 
-    public static SmtpOutcome Of(MailStage stage, SmtpResponse reply) =>
-        Of(stage, reply.StatusCode, reply.ResponseText);
+    public static SmtpOutcome From(MailStage stage, SmtpResponse reply) =>
+        From(stage, reply.StatusCode, reply.ResponseText);
 
     /// <summary>Returns null if the exception is our own fault, not one of the server or the network.</summary>
-    public static SmtpOutcome? Of(Exception fault, MailStage stage, TimeSpan timeout) =>
+    public static SmtpOutcome? From(Exception fault, MailStage stage, TimeSpan timeout) =>
         fault switch
         {
-            SmtpCommandException refused => Of(stage, refused.StatusCode, refused.Message),
+            SmtpCommandException refused => From(stage, refused.StatusCode, refused.Message),
             // the settings lack a sign-in that the server wants: no fault of this email
             ServiceNotAuthenticatedException => new(
                 MailVerdict.Permanent,
@@ -26,7 +26,7 @@ internal sealed record SmtpOutcome(MailVerdict Verdict, MailStage Stage, int Cod
                 (int)SmtpStatusCode.AuthenticationRequired,
                 fault.Message
             ),
-            AuthenticationException { InnerException: SmtpCommandException refused } => Of(
+            AuthenticationException { InnerException: SmtpCommandException refused } => From(
                 MailStage.SignIn,
                 refused.StatusCode,
                 refused.Message
@@ -60,6 +60,6 @@ internal sealed record SmtpOutcome(MailVerdict Verdict, MailStage Stage, int Cod
     private static SmtpOutcome Temporary(MailStage stage, string text) =>
         new(MailVerdict.Temporary, stage, Code: 0, text);
 
-    private static SmtpOutcome Of(MailStage stage, SmtpStatusCode code, string text) =>
+    private static SmtpOutcome From(MailStage stage, SmtpStatusCode code, string text) =>
         new((int)code is >= 500 and < 600 ? MailVerdict.Permanent : MailVerdict.Temporary, stage, (int)code, text);
 }

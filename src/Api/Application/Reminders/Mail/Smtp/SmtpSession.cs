@@ -111,7 +111,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         SetTimeout(options.Timeout);
         try
         {
-            using var message = MimeMail.Of(mail);
+            using var message = MimeMail.Build(mail);
             var request = new Request(this, message, mail) { TransferProgress = this };
             var sent = await SendAsync(FormatOptions.Default, request, cancellation);
             RecordResult(new(MailVerdict.Accepted, MailStage.Content, (int)SmtpStatusCode.Ok, sent.ResponseText));
@@ -153,7 +153,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     private void SetTimeout(TimeSpan timeout) => Timeout = (int)timeout.TotalMilliseconds;
 
     private SmtpOutcome? FaultOf(Exception fault, CancellationToken cancellation) =>
-        cancellation.IsCancellationRequested ? null : SmtpOutcome.Of(fault, stage, TimeSpan.FromMilliseconds(Timeout));
+        cancellation.IsCancellationRequested ? null : SmtpOutcome.From(fault, stage, TimeSpan.FromMilliseconds(Timeout));
 
     /// <summary>Records the result for a recipient. Only the first result counts.</summary>
     private void RecordResult(SmtpOutcome outcome, string? address = null)
@@ -173,12 +173,12 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         public override void OnSenderNotAccepted(MailboxAddress sender, SmtpResponse response)
         {
             // after the sender is refused, the replies about the recipients do not matter
-            session.RecordResult(SmtpOutcome.Of(MailStage.Sender, response));
+            session.RecordResult(SmtpOutcome.From(MailStage.Sender, response));
             base.OnSenderNotAccepted(sender, response);
         }
 
         /// <summary>Records the refusal. The other recipients still get the email.</summary>
         public override void OnRecipientNotAccepted(MailboxAddress recipient, SmtpResponse response) =>
-            session.RecordResult(SmtpOutcome.Of(MailStage.Recipient, response), recipient.Address);
+            session.RecordResult(SmtpOutcome.From(MailStage.Recipient, response), recipient.Address);
     }
 }

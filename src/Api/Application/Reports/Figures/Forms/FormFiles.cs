@@ -24,7 +24,7 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
     )
     {
         // The forms are submitted unchanged, so they are in Vietnamese whatever the viewer's language.
-        if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found)
+        if (await forms.FindAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found)
             return Refusals.NotFound;
         var tree = referenceData.Current.Directory;
         var now = clock.Now;
@@ -39,15 +39,15 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
             cancel
         );
         var name = string.Concat(
-            Folded.Of(tree.NameOf(unit)).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-')
+            Folded.Fold(tree.NameOf(unit)).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-')
         );
         return $"bieu-thong-ke_{name}_{FormPeriods.IdOf(period)}.xlsx";
     }
 
     internal static FormHeading HeadingOf(OrganisationId unit, OrganisationDirectory tree, Instant now) =>
         new(
-            tree.AncestorsAt(unit, now.Day) is [var above, ..] ? CommitteeNames.Of(tree.NameOf(above)) : null,
-            CommitteeNames.Of(tree.NameOf(unit)),
+            tree.AncestorsAt(unit, now.Day) is [var above, ..] ? CommitteeNames.GetName(tree.NameOf(above)) : null,
+            CommitteeNames.GetName(tree.NameOf(unit)),
             CommitteeNames.PlaceOf(unit, tree, now.Day, now)
         );
 }

@@ -20,7 +20,7 @@ public static class FormPeriods
     public static FigurePeriod? Parse(string id)
     {
         if (Array.ConvertAll(id.Split(".."), Dates.ParseIsoOrNull) is [{ } from, { } to])
-            return FigurePeriod.Of(from, to);
+            return FigurePeriod.Create(from, to);
         if (
             id.Length < 4
             || !int.TryParse(id.AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)

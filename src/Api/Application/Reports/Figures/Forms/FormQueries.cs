@@ -33,7 +33,7 @@ public sealed class FormQueries(
             .FirstOrDefault();
 
     /// <returns>null if there is no such organisation, or the viewer may not see it</returns>
-    public async Task<FormsView?> OfAsync(
+    public async Task<FormsView?> FindAsync(
         Viewer viewer,
         OrganisationId unit,
         FigurePeriod period,
@@ -51,10 +51,10 @@ public sealed class FormQueries(
             return null;
         var now = await reports.ReadAsync(period, cancel);
         var before = await reports.ReadAsync(period.YearBefore, cancel);
-        var locked = await locks.OfAsync(unit, period, cancel);
+        var locked = await locks.FindAsync(unit, period, cancel);
         var below = await locks.AllAsync(period, cancel);
         var mayEdit = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);
-        var balance = MovementBalance.Of(now.Of(unit));
+        var balance = MovementBalance.Build(now.GetFigures(unit));
         return new(
             context.Organisation(unit),
             FormPeriods.IdOf(period),
@@ -90,8 +90,8 @@ public sealed class FormQueries(
         bool mayEdit
     )
     {
-        var figures = now.Of(unit);
-        var figuresBefore = before.Of(unit);
+        var figures = now.GetFigures(unit);
+        var figuresBefore = before.GetFigures(unit);
         var layout = new FormLook(
             FormBands.On(context.Rules, period.Last, referenceData.Current.Province),
             FormReports.Grades(referenceData.Current, period),
@@ -101,7 +101,7 @@ public sealed class FormQueries(
                 .Select(pair => pair.Key)
                 .ToHashSet()
         );
-        var minGroupSize = context.Rules.At(SmallGroup, context.Today, referenceData.Current.Province).Count;
+        var minGroupSize = context.Rules.GetValue(SmallGroup, context.Today, referenceData.Current.Province).Count;
         var seesSanctions =
             context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing;
         return
@@ -116,8 +116,8 @@ public sealed class FormQueries(
 
         FormLineView Line(FormRow row)
         {
-            var number = row.In(figures);
-            var numberBefore = row.In(figuresBefore);
+            var number = row.GetNumber(figures);
+            var numberBefore = row.GetNumber(figuresBefore);
             // For a viewer who may not know of expulsions, a small number gets the same neutral name as in the list of members.
             var name =
                 row.Figure == MovementForm.Expelled
@@ -150,8 +150,8 @@ public sealed class FormQueries(
         row is { Figure: { } figure, IsMean: false, IsRare: false, Sum.IsEmpty: true }
         && !book.IsLocked(unit)
         && (
-            !book.Register.Of(unit).GetValueOrDefault(figure).IsKnown
-            || MovementForm.IsPart(figure) && !book.Register.Of(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
+            !book.Register.Count(unit).GetValueOrDefault(figure).IsKnown
+            || MovementForm.IsPart(figure) && !book.Register.Count(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
         );
 
     private static decimal? DisplayValue(FormRow row, FigureNumber number) =>
@@ -165,6 +165,6 @@ public sealed class FormQueries(
         {
             (null, _) or (_, null) => null,
             (_, 0) => "–",
-            ({ } part, { } whole) => Percent.InFull(part, whole),
+            ({ } part, { } whole) => Percent.FormatInFull(part, whole),
         };
 }

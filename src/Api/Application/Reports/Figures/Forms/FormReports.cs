@@ -36,9 +36,9 @@ public sealed class FormReports(
         )
         {
             Grades = Grades(current, period),
-            Noted = await factStore.OfAsync(period, cancel),
+            Noted = await factStore.ListAsync(period, cancel),
             Admissions = await factStore.AdmissionsAsync(
-                register.In(period).Moves.Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
+                register.ForPeriod(period).Moves.Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
                 cancel
             ),
         };

@@ -38,7 +38,7 @@ public sealed class KnownFigureQueries(
     /// <summary>Returns null if the viewer may not see the organisation.</summary>
     /// <param name="ids">those that the period's catalogue does not have are left out</param>
     /// <param name="units">null: the units directly below. Units outside the organisation are left out</param>
-    public async Task<KnownFiguresView?> OfAsync(
+    public async Task<KnownFiguresView?> FindAsync(
         Viewer viewer,
         OrganisationId organisation,
         FigurePeriod period,
@@ -144,8 +144,8 @@ public sealed class KnownFigureQueries(
         var reports = await forms.ReadAsync(period, cancel);
         return (figure, unit) =>
         {
-            var lines = reports.Of(unit);
-            var sum = new FormRow(null, figure.Name) { Sum = figure.Lines }.In(lines);
+            var lines = reports.GetFigures(unit);
+            var sum = new FormRow(null, figure.Name) { Sum = figure.Lines }.GetNumber(lines);
             return figure.Less is { } less ? new(sum.Since(lines.GetValueOrDefault(less))) : sum;
         };
     }
@@ -153,14 +153,14 @@ public sealed class KnownFigureQueries(
     private static Counter Cells(DateOnly on, OrganisationDirectory tree) =>
         (_, unit) =>
             tree.Get(unit).Exists(on)
-                ? TreeCounts.Of(unit, tree, on, ImmutableDictionary<OrganisationId, CellProfile>.Empty)[Figure.Cells]
+                ? TreeCounts.Count(unit, tree, on, ImmutableDictionary<OrganisationId, CellProfile>.Empty)[Figure.Cells]
                 : FigureNumber.Unknown;
 
     private static Counter MadeFull(MemberBook book, FigurePeriod days, OrganisationDirectory tree)
     {
         var madeFull = new ByUnit<CountedMember>(book.MadeFull(days), member => tree.PathAt(member.Cell, member.From));
         return (_, unit) =>
-            FigureNumber.OfEvents(
+            FigureNumber.FromEvents(
                 madeFull[tree.PathAt(unit, days.Last)].Count,
                 days,
                 book.Begins(tree.WithinAt(unit, days.Last))
@@ -191,7 +191,7 @@ public sealed class KnownFigureQueries(
     {
         var tree = context.Organisations;
         var definitions = referenceData.Current.Definitions;
-        var found = await meetings.OfAsync(
+        var found = await meetings.ListAsync(
             (context.Viewer with { HidesRestricted = true }).ForReads(),
             tree.ReachAt(top, context.Today),
             [
@@ -216,7 +216,7 @@ public sealed class KnownFigureQueries(
     {
         for (var start = new DateOnly(period.First.Year, 1, 1); start <= period.Last; start = start.AddMonths(months))
         {
-            var candidate = MeetingPeriods.Of(start, months);
+            var candidate = MeetingPeriods.GetPeriod(start, months);
             if (period.Covers(start) && (months == 1 || period.Covers(candidate.End)))
                 yield return candidate;
         }

@@ -25,7 +25,7 @@ public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
     private const string HalfYearRule = "figures.lock",
         YearRule = "figures.year-lock";
 
-    public async Task<DueLockView?> OfAsync(Viewer viewer, Language language, CancellationToken cancel = default)
+    public async Task<DueLockView?> FindAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var context = views.Context(viewer, language);
         if (FormPeriods.Due(context.Today) is not { } period)
@@ -38,7 +38,7 @@ public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
                 ReportingUnits.Reports(unit!.Value, tree, period.Last)
                 && ReportingUnits.MayKeep(unit.Value, viewer.Person, tree, context.Today)
             );
-        if (own is not { } unit || await locks.OfAsync(unit, period, cancel) is not null)
+        if (own is not { } unit || await locks.FindAsync(unit, period, cancel) is not null)
             return null;
         var day = DayOf(unit, period, context);
         return new(
@@ -55,7 +55,7 @@ public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
     public static DateOnly DayOf(OrganisationId unit, FigurePeriod period, ViewContext context) =>
         DeadlineArithmetic.Due(
             period.Last,
-            context.Rules.At(period.IsYear ? YearRule : HalfYearRule, period.Last).Duration.Duration,
+            context.Rules.GetValue(period.IsYear ? YearRule : HalfYearRule, period.Last).Duration.Duration,
             context.CalendarOf(unit)
         );
 }

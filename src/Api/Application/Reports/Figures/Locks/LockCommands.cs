@@ -88,7 +88,7 @@ public sealed class LockCommands(
         if (Remarks.TooLong(reason) is { } tooLong)
             return tooLong;
         if (string.IsNullOrWhiteSpace(reason))
-            return Refusal.At("reason", "required", Refusal.ReasonMissing.Sentence);
+            return Refusal.ForField("reason", "required", Refusal.ReasonMissing.Sentence);
         return await database.RunAsync(
             async transaction =>
             {
@@ -154,7 +154,7 @@ public sealed class LockCommands(
                 var detail =
                     others == 0
                         ? null
-                        : $"chốt thay {Numbers.Of(others).Vi} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
+                        : $"chốt thay {Numbers.Format(others).Vi} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
                 var logged = AuditEntryOf(unit, period) with { Detail = detail };
                 await transaction.CommitAsync([
                     .. decision

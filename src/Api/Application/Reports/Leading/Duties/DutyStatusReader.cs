@@ -34,7 +34,7 @@ public sealed class DutyStatusReader(
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        var thresholds = Thresholds.Of(current, today);
+        var thresholds = Thresholds.Read(current, today);
         var path = current.Directory.ReachAt(top, today);
         var lapses = await store.LapsesAsync(path, LapsedDuties.PeriodsToLoad(current, today, thresholds));
         var closedInBulk = await store.BulkLapsesAsync(path, since: today.AddDays(-thresholds.LapseDays));

@@ -30,7 +30,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             $"Kém khi năm trước đạt dưới {Thresholds.PlanPoorPercent} % chỉ tiêu, cần để ý khi không đạt chỉ tiêu. "
                 + $"Năm nay được đánh giá sau {Thresholds.YearStartDays} ngày đầu.",
             $"Behind: below {Thresholds.PlanPoorPercent}% of last year's target. At risk: target missed. This "
-                + $"year is assessed after the first {Plural.Of(Thresholds.YearStartDays, "day")}."
+                + $"year is assessed after the first {Plural.Format(Thresholds.YearStartDays, "day")}."
         );
 
     private Text MethodOfPlan =>
@@ -38,7 +38,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             $"Kém khi dưới {Thresholds.PlanPoorPercent} % kế hoạch đến nay, cần để ý khi dưới {Thresholds.PlanWatchPercent} %. "
                 + $"Chậm không quá {Thresholds.PlanGraceDays} ngày vẫn là ổn.",
             $"Behind: below {Thresholds.PlanPoorPercent}% of the plan to date. At risk: below "
-                + $"{Thresholds.PlanWatchPercent}%. A delay of up to {Plural.Of(Thresholds.PlanGraceDays, "day")} "
+                + $"{Thresholds.PlanWatchPercent}%. A delay of up to {Plural.Format(Thresholds.PlanGraceDays, "day")} "
                 + "still counts as on track."
         );
 
@@ -47,7 +47,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         if (!use.FeedHasBegun(FigureFeed.Admissions, unit, Context.Today))
             return new(Signal.NotInUse);
         var overview = Top with { Unit = unit };
-        return Judgement.Of(Top.IsYearStart ? overview.LastYearSignal : overview.PaceSignal, FigureOf(unit).Number);
+        return Judgement.Determine(Top.IsYearStart ? overview.LastYearSignal : overview.PaceSignal, FigureOf(unit).Number);
     }
 
     public override UnitFigure FigureOf(OrganisationId unit)

@@ -34,7 +34,7 @@ internal sealed class CampaignIndicator(
     {
         var (scope, _, late) = CountsOf(unit);
         var onTime = new FigureNumber(scope - late, scope);
-        return Judgement.Of(Thresholds.OfResult(onTime), onTime);
+        return Judgement.Determine(Thresholds.JudgeResult(onTime), onTime);
     }
 
     public override UnitFigure? FigureOf(OrganisationId unit)
@@ -60,7 +60,7 @@ internal sealed class CampaignIndicator(
             signal,
             Context.Say(
                 $"“{name}” có {late} hồ sơ chậm mốc",
-                $"“{name}” has {Plural.Of(counts.Late, "case")} behind schedule"
+                $"“{name}” has {Plural.Format(counts.Late, "case")} behind schedule"
             ),
             Context.Say($"sau {duration.Vi} mới xong {done}", $"{done} completed after {duration.En}"),
             Context.Say("Xem hồ sơ chậm", "View cases"),

@@ -6,12 +6,12 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 /// <summary>The news about duties that have no column: those that lapsed, and those that nobody has launched.</summary>
 internal static class DutyNews
 {
-    public static NewsLine Of(LapsedDuty duty, Overview top)
+    public static NewsLine Build(LapsedDuty duty, Overview top)
     {
         var context = top.Context;
         var count = duty.Organisations.Count;
         var peers = context.PeersIn(top.Unit, duty.Organisations[0]);
-        var isWidespread = top.Metrics.Thresholds.OfMeetings(new(peers - count, peers)) == Signal.Poor;
+        var isWidespread = top.Metrics.Thresholds.JudgeMeetings(new(peers - count, peers)) == Signal.Poor;
         var name = duty.Figure.Name;
         var place = context.Organisation(count == 1 ? duty.Organisations[0] : top.Unit).Label;
         var countText = context.Number(count);
@@ -20,7 +20,7 @@ internal static class DutyNews
             isWidespread ? Signal.Poor : Signal.Watch,
             context.Say(
                 $"{place}: {name.Vi} ở {countText} tổ chức",
-                $"{place}: {name.En} in {Plural.Of(count, "organisation")}"
+                $"{place}: {name.En} in {Plural.Format(count, "organisation")}"
             ),
             duty.PeriodsInARow > 1
                 ? context.Say(
@@ -34,7 +34,7 @@ internal static class DutyNews
     }
 
     /// <summary>The officer's button leads to the suggestion. Another reader's button shows who holds the post.</summary>
-    public static NewsLine Of(UnlaunchedDuty duty, Overview top, PersonId reader)
+    public static NewsLine Build(UnlaunchedDuty duty, Overview top, PersonId reader)
     {
         var context = top.Context;
         var name = duty.Procedure.Name;

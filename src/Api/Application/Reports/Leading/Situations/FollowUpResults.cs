@@ -37,17 +37,17 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         var missed = results.Count(result => result.State == State.Missed);
         var words = context.Say(
             $"Đã đôn đốc {context.Number(results.Length)} người",
-            $"Followed up with {Plural.Of(results.Length, "person", "people")}"
+            $"Followed up with {Plural.Format(results.Length, "person", "people")}"
         );
         words +=
             answered == 0
                 ? context.Say(", chưa ai trả lời", "; no replies yet")
                 : context.Say(
                     $", {context.Number(answered)} đã trả lời",
-                    $"; {Plural.Of(answered, "reply", "replies")} received"
+                    $"; {Plural.Format(answered, "reply", "replies")} received"
                 );
         if (missed > 0)
-            words += context.Say($", {missed} lỡ hẹn", $"; {Plural.Of(missed, "promised date")} missed");
+            words += context.Say($", {missed} lỡ hẹn", $"; {Plural.Format(missed, "promised date")} missed");
         return new(results.Length, answered, missed, words, AddressOf(unit)) { LatestAnswers = LatestAnswersIn(unit) };
     }
 

@@ -80,7 +80,7 @@ internal sealed partial class HeatMap
             Signal.Poor,
             Context.Say(
                 $"{name}: {poor} đơn vị kém ({duties})",
-                $"{name}: {Plural.Of(poor, "unit is", "units are")} behind ({duties})"
+                $"{name}: {Plural.Format(poor, "unit is", "units are")} behind ({duties})"
             ),
             Context.Say("một đơn vị có thể kém nhiều mặt", "a unit can be behind in more than one area"),
             Context.Say($"Xem {poor} đơn vị", "View units"),

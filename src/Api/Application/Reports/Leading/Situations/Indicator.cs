@@ -10,7 +10,7 @@ internal readonly record struct Judgement(Signal Signal, long Gap = 0)
 {
     public bool IsProblem => Signal >= Signal.Watch;
 
-    public static Judgement Of(Signal signal, FigureNumber share) =>
+    public static Judgement Determine(Signal signal, FigureNumber share) =>
         new(signal, signal >= Signal.Watch ? share.Of!.Value - share.N!.Value : 0);
 }
 

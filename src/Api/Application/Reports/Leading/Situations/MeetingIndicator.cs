@@ -38,7 +38,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
         if (!use.FeedHasBegun(FigureFeed.RegularMeetings, unit, Context.Today))
             return new(Signal.NotInUse);
         var met = InTime(unit, MonthOf(unit));
-        return Judgement.Of(Thresholds.OfMeetings(met), met);
+        return Judgement.Determine(Thresholds.JudgeMeetings(met), met);
     }
 
     public override UnitFigure FigureOf(OrganisationId unit)
@@ -113,7 +113,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
         );
         return overdue
             .Append(Meetings.LastMonth)
-            .MaxBy(month => (Thresholds.OfMeetings(InTime(unit, month)), month.Start))!;
+            .MaxBy(month => (Thresholds.JudgeMeetings(InTime(unit, month)), month.Start))!;
 
         bool IsCompleteLikeTop(Period month) =>
             unit != Top.Unit && month == TopMonth && Meetings.Owed(unit, month).All(meeting => meeting.IsHeld);
@@ -155,7 +155,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
             Signal.Poor,
             Context.Say(
                 $"{count} chi bộ hai tháng liền chưa ghi nhận họp",
-                $"{Plural.Of(paused.Number.N.Value, "cell has", "cells have")} no meeting recorded for two months"
+                $"{Plural.Format(paused.Number.N.Value, "cell has", "cells have")} no meeting recorded for two months"
             ),
             Context.Say($"lâu nhất đã {longest}", $"the longest gap is {longest}"),
             ButtonLabel(paused.Number.N),
@@ -165,14 +165,14 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
 
     /// <summary>The latest first.</summary>
     private IEnumerable<Period> WeakMonths(OrganisationId unit) =>
-        Meetings.ClosedMonths.Reverse().TakeWhile(month => Thresholds.OfMeetings(InTime(unit, month)) >= Signal.Watch);
+        Meetings.ClosedMonths.Reverse().TakeWhile(month => Thresholds.JudgeMeetings(InTime(unit, month)) >= Signal.Watch);
 
     /// <summary>Says "at least" if the count covers all loaded months.</summary>
     private string Months(int count) =>
         count == Meetings.ClosedMonths.Count
-            ? Context.Say($"ít nhất {count} tháng", $"at least {Plural.Of(count, "month")}")
-            : Context.Say($"{count} tháng", Plural.Of(count, "month"));
+            ? Context.Say($"ít nhất {count} tháng", $"at least {Plural.Format(count, "month")}")
+            : Context.Say($"{count} tháng", Plural.Format(count, "month"));
 
     private string ButtonLabel(long? count) =>
-        Context.Say($"Xem {Number(count)} chi bộ", $"View {Plural.Of(count ?? 0, "cell")}");
+        Context.Say($"Xem {Number(count)} chi bộ", $"View {Plural.Format(count ?? 0, "cell")}");
 }

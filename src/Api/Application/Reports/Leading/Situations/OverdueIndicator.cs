@@ -22,8 +22,8 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
                     + $"(đảng bộ: từ {Thresholds.WatchLeast} việc). Không tính việc đang chờ cấp trên.",
                 $"Behind: {Thresholds.LatePoor} or more overdue tasks (per 100 cells in a large unit). At "
                     + $"risk: {Thresholds.LateWatch} or more, or any task "
-                    + $"{Plural.Of(Thresholds.LateWatchDays, "working day")} overdue (for a committee, at least "
-                    + $"{Plural.Of(Thresholds.WatchLeast, "task")}). Tasks waiting at a higher level are not "
+                    + $"{Plural.Format(Thresholds.LateWatchDays, "working day")} overdue (for a committee, at least "
+                    + $"{Plural.Format(Thresholds.WatchLeast, "task")}). Tasks waiting at a higher level are not "
                     + "counted."
             )
         );
@@ -33,7 +33,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
         if (Top.Late.WaitingIn(unit) is not { } overdue)
             return new(use.AnyWithin(unit, Context.Today) ? Signal.Fine : Signal.NotInUse);
         var count = overdue.Items.Count;
-        var signal = Thresholds.OfLate(count, overdue.Days, Context.CellsIn(unit));
+        var signal = Thresholds.JudgeLate(count, overdue.Days, Context.CellsIn(unit));
         return new(signal, Gap: count);
     }
 
@@ -42,14 +42,14 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
     public override IEnumerable<double?> MonthsOf(OrganisationId unit)
     {
         var now = FigureOf(unit);
-        var key = unit == Top.Unit ? WeekKeys.Of(now) : WeekKeys.OfLateAt(unit);
+        var key = unit == Top.Unit ? WeekKeys.Create(now) : WeekKeys.OfLateAt(unit);
         foreach (var month in Top.Metrics.Meetings.Months.SkipLast(1))
             yield return monthEnds.FirstOrDefault(week => month.Contains(week.Day))?.Numbers.GetValueOrDefault(key);
         yield return now.Number.N;
     }
 
     /// <summary>Whether other lines of the news tell of most overdue tasks, so that one on all would repeat them.</summary>
-    public bool IsToldElsewhere(Func<OrganisationId, string, bool> isInNews)
+    public bool IsReportedElsewhere(Func<OrganisationId, string, bool> isInNews)
     {
         var told = Top
             .Below.Where(child => isInNews(child.Unit, UnitFigure.Late))
@@ -70,7 +70,7 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
             signal,
             Context.Say(
                 $"{count} việc quá hạn, lâu nhất {overdue.Days} ngày làm việc",
-                $"{Plural.Of(overdue.Items.Count, "overdue task")} (longest delay: {Plural.Of(overdue.Days, "working day")})"
+                $"{Plural.Format(overdue.Items.Count, "overdue task")} (longest delay: {Plural.Format(overdue.Days, "working day")})"
             ),
             OverdueWords.CauseOf(overdue, Top.Late, Context),
             Context.Say("Xem ai giữ", "View assignees"),

@@ -39,16 +39,16 @@ internal sealed class Situation
     public IReadOnlyList<NewsLine> News(PersonId reader)
     {
         var lapsed = Duties.Lapses.Latest(Top.Unit, Top.Context.Today.AddDays(-Top.Metrics.Thresholds.LapseDays));
-        NewsLine?[] statutory = [StatutoryNews.OfMissed(Top), StatutoryNews.OfNear(Top, Duties)];
+        NewsLine?[] statutory = [StatutoryNews.DescribeMissed(Top), StatutoryNews.DescribeNear(Top, Duties)];
         NewsLine?[] byWeight =
         [
             Meetings.News(Heat.IsInNews),
             Admissions.News(Heat.IsInNews),
             .. Heat.News(),
             Heat.NewsOfAllPoor(),
-            .. Unlaunched.Select(duty => DutyNews.Of(duty, Top, reader)),
-            .. lapsed.Select(duty => DutyNews.Of(duty, Top)),
-            Late.IsToldElsewhere(Heat.IsInNews) ? null : Late.News(Heat.IsInNews),
+            .. Unlaunched.Select(duty => DutyNews.Build(duty, Top, reader)),
+            .. lapsed.Select(duty => DutyNews.Build(duty, Top)),
+            Late.IsReportedElsewhere(Heat.IsInNews) ? null : Late.News(Heat.IsInNews),
             Campaign?.News(Heat.IsInNews),
         ];
         return [.. statutory.OfType<NewsLine>(), .. byWeight.OfType<NewsLine>().OrderByDescending(line => line.Signal)];

@@ -97,7 +97,7 @@ public sealed class SituationQueries(
         var since = context.Today.AddDays(-thresholds.FollowUpDays);
         var ofWork = await followUpStore.WithinAsync(tree.ReachAt(unit, context.Today), since, context.Today);
         var ofFigures =
-            from sent in await followUpStore.OfFiguresAsync(since)
+            from sent in await followUpStore.ListForFiguresAsync(since)
             let place = new OrganisationId(sent.Urging.Figures[0].Unit)
             where tree.Find(place) is not null
             select new FollowedUpTask(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsOpen: true);

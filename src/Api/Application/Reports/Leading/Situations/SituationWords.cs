@@ -48,6 +48,6 @@ public static class SituationWords
     {
         var days = today.DayNumber - since.DayNumber + 1;
         var weeks = days / DaysOfWeek;
-        return weeks < 2 ? new($"{days} ngày", Plural.Of(days, "day")) : new($"{weeks} tuần", $"{weeks} weeks");
+        return weeks < 2 ? new($"{days} ngày", Plural.Format(days, "day")) : new($"{weeks} tuần", $"{weeks} weeks");
     }
 }

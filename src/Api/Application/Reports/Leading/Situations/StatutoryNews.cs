@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Reports.Leading.Situations;
 /// <summary>The news about statutory deadlines. It comes before all other news.</summary>
 internal static class StatutoryNews
 {
-    public static NewsLine? OfMissed(Overview top)
+    public static NewsLine? DescribeMissed(Overview top)
     {
         var filter = new OverdueFilter(top.Unit) { Statutory = true };
         if (top.Late.List(filter) is not [var oldest, ..] missed)
@@ -19,15 +19,15 @@ internal static class StatutoryNews
         var task = TaskOf(top.Late.StepName(oldest), top.Late.ProcedureName(oldest), oldest.Case.Organisation, context);
         var detail = context.Say(
             $"{task} quá {days} ngày làm việc",
-            $"{task} is {Plural.Of(days, "working day")} late"
+            $"{task} is {Plural.Format(days, "working day")} late"
         );
-        if (AssigneeTasks.Of([oldest]) is [{ Assignee: var assignee }])
+        if (AssigneeTasks.Group([oldest]) is [{ Assignee: var assignee }])
             detail += context.Say($"; {assignee.Name} đang giữ", $"; assigned to {assignee.Name}");
         return new(
             Signal.Poor,
             context.Say(
                 $"{context.Number(missed.Length)} việc đã quá hạn pháp định",
-                $"{Plural.Of(missed.Length, "statutory deadline has", "statutory deadlines have")} been missed"
+                $"{Plural.Format(missed.Length, "statutory deadline has", "statutory deadlines have")} been missed"
             ),
             missed.Length == 1 ? detail : context.Say($"lâu nhất: {detail}", $"the oldest: {detail}"),
             context.Say("Xem và đôn đốc", "Follow up"),
@@ -38,7 +38,7 @@ internal static class StatutoryNews
         };
     }
 
-    public static NewsLine? OfNear(Overview top, DutyStatus duties)
+    public static NewsLine? DescribeNear(Overview top, DutyStatus duties)
     {
         var context = top.Context;
         var near = duties.NearLimits[context.Organisations.PathAt(top.Unit, context.Today)];
@@ -60,7 +60,7 @@ internal static class StatutoryNews
             Signal.Watch,
             context.Say(
                 $"{context.Number(count)} hạn pháp định sẽ hết trong {NearLimitStore.Days} ngày tới",
-                $"{Plural.Of(count, "statutory deadline ends", "statutory deadlines end")} within {NearLimitStore.Days} days"
+                $"{Plural.Format(count, "statutory deadline ends", "statutory deadlines end")} within {NearLimitStore.Days} days"
             ),
             count == 1 ? detail : context.Say($"sớm nhất: {detail}", $"the first: {detail}"),
             context.Say("Đôn đốc trước hạn", "Follow up in time"),

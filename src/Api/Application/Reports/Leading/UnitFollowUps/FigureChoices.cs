@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Reports.Leading.UnitFollowUps;
 public sealed class FigureChoices(FigureQueries board, RecordQueries records, ReferenceDataCache referenceData)
 {
     /// <summary>The figure that was asked for, then the unit's problems, then its other figures.</summary>
-    internal async Task<FigureChoice[]> OfAsync(Situation situation, FigureFollowUpQuery query)
+    internal async Task<FigureChoice[]> ListAsync(Situation situation, FigureFollowUpQuery query)
     {
         var top = situation.Top;
         var problems =
@@ -27,8 +27,8 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         var requested = query.Figure?.Split('/') switch
         {
             null => problems,
-            [FigureFollowUpQuery.Board, ..] => await OfBoardAsync(query, top.Context),
-            [FigureFollowUpQuery.Records, var kind, ..] => await OfRecordsAsync(kind, query, top.Context),
+            [FigureFollowUpQuery.Board, ..] => await ListForBoardAsync(query, top.Context),
+            [FigureFollowUpQuery.Records, var kind, ..] => await ListForRecordsAsync(kind, query, top.Context),
             _ => Find(situation, top.Unit, query) is { } found ? [ChoiceOf(found, top)] : [],
         };
         var first = requested.Select(choice => choice with { IsSuggested = (query.Figure ?? choice.Id) == choice.Id });
@@ -70,7 +70,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         return new(view.Id, $"{view.Name}: {view.Number}{note}", view.Address ?? $"/?unit={top.Unit}");
     }
 
-    private async Task<IEnumerable<FigureChoice>> OfBoardAsync(FigureFollowUpQuery query, ViewContext context)
+    private async Task<IEnumerable<FigureChoice>> ListForBoardAsync(FigureFollowUpQuery query, ViewContext context)
     {
         if (await board.BoardAsync(context.Viewer, new(query.Unit, query.Period), context.Language) is not { } view)
             return [];
@@ -84,7 +84,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
             );
     }
 
-    private async Task<IEnumerable<FigureChoice>> OfRecordsAsync(
+    private async Task<IEnumerable<FigureChoice>> ListForRecordsAsync(
         string kind,
         FigureFollowUpQuery query,
         ViewContext context

@@ -40,7 +40,7 @@ public sealed class FigureFollowUps(
         var isOwnUnit = Leadership.CommitteeOf(viewer, context.Organisations) == unit;
         return new(
             context.Organisation(unit),
-            await choices.OfAsync(situation, query),
+            await choices.ListAsync(situation, query),
             await ReceiversAsync(unit, context),
             isOwnUnit ? [.. FigureChoices.Below(situation, query)] : []
         );
@@ -57,13 +57,13 @@ public sealed class FigureFollowUps(
             select new FollowedUpFigure(query.Unit, $"{preview.Unit.Name}: {choice.Words}", choice.Address),
         ];
         if (figures.Length == 0)
-            return Refusal.At(
+            return Refusal.ForField(
                 "figures",
                 "required",
                 new("Đề nghị chọn ít nhất một nội dung.", "Choose at least one figure.")
             );
         if (preview.Receivers.FirstOrDefault(offered => offered.Person == request.Person) is not { } receiver)
-            return Refusal.At("person", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
+            return Refusal.ForField("person", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
 
         var now = views.Context(viewer, Language.Vietnamese).Now;
         var followUp = new FollowUp(

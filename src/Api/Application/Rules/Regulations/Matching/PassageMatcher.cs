@@ -35,7 +35,7 @@ public static class PassageMatcher
     /// <summary>The indexes of the clauses that best fit some typed words, or that have the typed number.</summary>
     public static int[] Search(RegulationText text, string typed, int count)
     {
-        var scored = text.Score(Terms.Of(typed).ToHashSet()).OrderByDescending(clause => clause.Value.Score);
+        var scored = text.Score(Terms.Split(typed).ToHashSet()).OrderByDescending(clause => clause.Value.Score);
         return [.. text.Cited(typed).Concat(scored.Select(clause => clause.Key)).Distinct().Take(count)];
     }
 
@@ -44,8 +44,8 @@ public static class PassageMatcher
 
     private static Candidate[] Rank(RegulationText text, SoughtValue value)
     {
-        var cited = CitedPaths.Of(value.Citation);
-        var scores = text.Score(Terms.Of($"{value.Sentence}. {value.Earlier?.Text}").ToHashSet());
+        var cited = CitedPaths.Parse(value.Citation);
+        var scores = text.Score(Terms.Split($"{value.Sentence}. {value.Earlier?.Text}").ToHashSet());
         var ranked = scores
             .Select(found => Weigh(found.Key, found.Value))
             .OrderByDescending(candidate => IsUnchanged(text, value, candidate.Clause))
@@ -110,7 +110,7 @@ public static class PassageMatcher
             && !value.Quantity!.Means(rival.Stated.Quantity);
 
         QuantityChoice? Choose(Candidate candidate) =>
-            QuantityChoice.In(text, candidate.Clause, value, valuesByClause[candidate.Clause]);
+            QuantityChoice.Find(text, candidate.Clause, value, valuesByClause[candidate.Clause]);
     }
 
     private static bool IsUnchanged(RegulationText text, SoughtValue value, int clause) =>

@@ -24,7 +24,7 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
 
     /// <param name="neighbours">all values that are found in this clause</param>
     /// <returns>null if the clause has no quantity of this kind</returns>
-    public static QuantityChoice? In(
+    public static QuantityChoice? Find(
         RegulationText text,
         int clause,
         SoughtValue value,
@@ -36,10 +36,10 @@ internal sealed partial record QuantityChoice(StatedQuantity Stated, bool IsDoub
             return null;
         var words = text.Clauses[clause].Text;
         var positions = PositionsIn(words, candidates);
-        var places = Terms.At(words).ToLookup(term => term.Text, term => positions[term.Start]);
+        var places = Terms.SplitWithPositions(words).ToLookup(term => term.Text, term => positions[term.Start]);
         var rivals = neighbours.Where(other => other != value && other.Quantity?.IsLike(value.Quantity!) == true);
-        var sharedTerms = rivals.SelectMany(other => Terms.Of(other.Sentence)).ToHashSet();
-        string[] terms = [.. Terms.Of(value.Sentence).Distinct().Where(places.Contains)];
+        var sharedTerms = rivals.SelectMany(other => Terms.Split(other.Sentence)).ToHashSet();
+        string[] terms = [.. Terms.Split(value.Sentence).Distinct().Where(places.Contains)];
 
         var ownPlaces = QuantityReader.Read(value.Sentence).Where(stated => stated.Quantity.Means(value.Quantity!));
         var bound = Math.Sign(ownPlaces.Sum(stated => BoundOf(stated, value.Sentence)));

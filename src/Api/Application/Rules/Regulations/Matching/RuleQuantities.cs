@@ -17,13 +17,13 @@ public static class RuleQuantities
     ];
 
     /// <summary>Null if the value is not a single number.</summary>
-    public static Quantity? Of(RuleValue value) =>
+    public static Quantity? Read(RuleValue value) =>
         value.Content switch
         {
             // a text does not write "0 days"
             DurationRule { Duration.Amount: 0 } => null,
-            DurationRule rule => Of(rule.Duration),
-            ExtensionRule rule => Of(rule.AtMost),
+            DurationRule rule => Read(rule.Duration),
+            ExtensionRule rule => Read(rule.AtMost),
             ThresholdRule { Threshold: var share } => new(QuantityUnit.Share, share.Part, share.Whole, share.Strict),
             CapRule rule => new(QuantityUnit.Share, rule.Part, rule.Whole),
             CountRule rule => Counted(rule.Count, $"{value.ShortVi}. {value.Vi}"),
@@ -34,9 +34,9 @@ public static class RuleQuantities
     /// <returns>false if the rule cannot hold such a quantity</returns>
     public static bool TrySet(JsonObject form, RuleValue value, Quantity stated)
     {
-        if (Of(value) is not { } current || !(current.IsLike(stated) || (current.IsTime && stated.IsTime)))
+        if (Read(value) is not { } current || !(current.IsLike(stated) || (current.IsTime && stated.IsTime)))
             return false;
-        var wanted = stated.InUnitOf(current);
+        var wanted = stated.ConvertToUnitOf(current);
         if (value.Content is CountRule rule)
         {
             // an age is stored in months
@@ -62,7 +62,7 @@ public static class RuleQuantities
     /// </summary>
     public static void Reword(JsonObject form, RuleValue value, Quantity stated)
     {
-        var current = Of(value)!;
+        var current = Read(value)!;
         var places = PlacesIn(value.Vi);
         var isPlain = places is [var only] && only.Quantity.Figure == current.Figure && value.ShortVi is null;
         if (isPlain || places is [])
@@ -70,7 +70,7 @@ public static class RuleQuantities
         form["sentence"] = Rewritten(value.Vi);
         form["short"] = value.ShortVi is null ? null : Rewritten(value.ShortVi);
         form["sentenceEn"] = places.Aggregate(value.En, (english, place) =>
-            Regex.Replace(english, $@"\b{place.Quantity.Figure}(?![0-9/])", stated.InUnitOf(place.Quantity).Figure)
+            Regex.Replace(english, $@"\b{place.Quantity.Figure}(?![0-9/])", stated.ConvertToUnitOf(place.Quantity).Figure)
         );
 
         StatedQuantity[] PlacesIn(string sentence) =>
@@ -80,14 +80,14 @@ public static class RuleQuantities
         {
             foreach (var place in PlacesIn(sentence).Reverse())
             {
-                var wanted = stated.InUnitOf(place.Quantity) with { IsStrict = null };
+                var wanted = stated.ConvertToUnitOf(place.Quantity) with { IsStrict = null };
                 sentence = sentence[..place.Start] + wanted.Words.Vi + sentence[place.End..];
             }
             return sentence;
         }
     }
 
-    private static Quantity Of(Duration duration) =>
+    private static Quantity Read(Duration duration) =>
         new(Array.Find(TimeUnits, unit => unit.Rule == duration.Unit).Text, Math.Abs(duration.Amount));
 
     /// <summary>A count has no unit, so the rule's words say what is counted.</summary>

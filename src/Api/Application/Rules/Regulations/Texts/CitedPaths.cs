@@ -9,7 +9,7 @@ internal static partial class CitedPaths
 
     /// <summary>"điểm 9.3, 3.5.1b" gives 9.3 and 3.5.1.b. "điểm a khoản 2 Điều 5" gives 5.2.a.</summary>
     /// <returns>paths as in <see cref="Clause.Path"/></returns>
-    public static string[] Of(string? citation)
+    public static string[] Parse(string? citation)
     {
         if (citation is null)
             return [];

@@ -29,7 +29,7 @@ internal sealed partial record ClauseMarker(MarkerKind Kind, string Name, string
     /// <summary>Its part of a citation, such as "điểm 2.2(2)c".</summary>
     public string Cited => Kind == MarkerKind.Bracketed ? $"({Name})" : Name;
 
-    public static ClauseMarker? At(string line)
+    public static ClauseMarker? Parse(string line)
     {
         var match = Pattern().Match(line);
         if (!match.Success)

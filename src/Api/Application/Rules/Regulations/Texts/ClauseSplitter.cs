@@ -36,7 +36,7 @@ public sealed partial class ClauseSplitter
         var lines = page.Lines.Select(line =>
             line with
             {
-                Text = Spaces().Replace(Spelling.Of(line.Text), " ").Trim(),
+                Text = Spaces().Replace(Spelling.Normalize(line.Text), " ").Trim(),
             }
         );
         return page with { Lines = [.. lines.Where(line => line.Text.Length > 0)] };
@@ -46,7 +46,7 @@ public sealed partial class ClauseSplitter
     {
         var followsSentence = lineBefore is "" or [.., '.' or ':' or ';'];
         var isSetOff = line.BeginsParagraph || followsSentence;
-        if (ClauseMarker.At(line.Text) is { } marker && BeginsClause(marker, isSetOff))
+        if (ClauseMarker.Parse(line.Text) is { } marker && BeginsClause(marker, isSetOff))
         {
             drafts.Add(new(marker, page, ParentOf(marker)));
             drafts[^1].Text.Append(line.Text[marker.Written.Length..].TrimStart());

@@ -40,13 +40,13 @@ public sealed record Quantity(QuantityUnit Unit, int Amount, int Whole = 1, bool
     public Text Words =>
         Unit switch
         {
-            QuantityUnit.WorkingDays => new($"{Amount} ngày làm việc", Plural.Of(Amount, "working day")),
-            QuantityUnit.Days => new($"{Amount} ngày", Plural.Of(Amount, "day")),
-            QuantityUnit.Months => new($"{Amount} tháng", Plural.Of(Amount, "month")),
-            QuantityUnit.Years => new($"{Amount} năm", Plural.Of(Amount, "year")),
+            QuantityUnit.WorkingDays => new($"{Amount} ngày làm việc", Plural.Format(Amount, "working day")),
+            QuantityUnit.Days => new($"{Amount} ngày", Plural.Format(Amount, "day")),
+            QuantityUnit.Months => new($"{Amount} tháng", Plural.Format(Amount, "month")),
+            QuantityUnit.Years => new($"{Amount} năm", Plural.Format(Amount, "year")),
             QuantityUnit.Age => new($"{Amount} tuổi", $"{Amount} years of age"),
-            QuantityUnit.Times => new($"{Amount} lần", Plural.Of(Amount, "time")),
-            QuantityUnit.People => new($"{Amount} người", Plural.Of(Amount, "person", "people")),
+            QuantityUnit.Times => new($"{Amount} lần", Plural.Format(Amount, "time")),
+            QuantityUnit.People => new($"{Amount} người", Plural.Format(Amount, "person", "people")),
             QuantityUnit.Share when IsStrict is null => new(Figure, Figure),
             QuantityUnit.Share when IsStrict.Value => new($"trên {Figure}", $"more than {Figure}"),
             QuantityUnit.Share => new($"ít nhất {Figure}", $"at least {Figure}"),
@@ -65,7 +65,7 @@ public sealed record Quantity(QuantityUnit Unit, int Amount, int Whole = 1, bool
     }
 
     /// <summary>Returns this quantity in the unit of another one, if that gives a whole number. Otherwise it stays as it is.</summary>
-    public Quantity InUnitOf(Quantity other)
+    public Quantity ConvertToUnitOf(Quantity other)
     {
         if (InMonths is { } months && (other with { Amount = 1 }).InMonths is { } step && months % step == 0)
             return other with { Amount = months / step };

@@ -21,7 +21,7 @@ public sealed class RegulationText
         var headings = new List<string[]>();
         foreach (var (index, clause) in clauses.Index())
         {
-            string[][] texts = [.. clause.Text.Split('\n').Select(paragraph => Terms.Of(paragraph).ToArray())];
+            string[][] texts = [.. clause.Text.Split('\n').Select(paragraph => Terms.Split(paragraph).ToArray())];
             headings.Add([.. texts[0].Take(TermsOfHeading)]);
             string[] above = [.. Above(index).SelectMany(parent => headings[parent])];
             foreach (var (position, terms) in texts.Index())
@@ -46,7 +46,7 @@ public sealed class RegulationText
     public int[] Cited(string? citation)
     {
         int[] labelled = [.. Where(clause => clause.Label.Equals(citation, StringComparison.OrdinalIgnoreCase))];
-        var paths = CitedPaths.Of(citation);
+        var paths = CitedPaths.Parse(citation);
         return labelled.Length > 0 ? labelled : [.. Where(clause => paths.Contains(clause.Path))];
     }
 

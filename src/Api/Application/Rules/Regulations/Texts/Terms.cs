@@ -11,14 +11,14 @@ internal static partial class Terms
     /// <param name="Start">where its last syllable stands in the text</param>
     public readonly record struct Term(string Text, int Start);
 
-    public static IEnumerable<string> Of(string text) => At(text).Select(term => term.Text);
+    public static IEnumerable<string> Split(string text) => SplitWithPositions(text).Select(term => term.Text);
 
-    public static IEnumerable<Term> At(string text)
+    public static IEnumerable<Term> SplitWithPositions(string text)
     {
         var (before, end) = ("", -1);
         foreach (Match word in Syllable().Matches(text))
         {
-            var syllable = Folded.Of(word.Value);
+            var syllable = Folded.Fold(word.Value);
             yield return new(syllable, word.Index);
             if (word.Index == end + 1 && end > 0)
                 yield return new($"{before} {syllable}", word.Index);

@@ -102,6 +102,6 @@ internal static class ApprovalEndpoints
         AccountConfirmations confirmations
     ) =>
         caller.NoContentOrRefuse(
-            await confirmations.ConfirmAsync(ActingUser.Of(caller.Viewer), request.UserName, request.Code)
+            await confirmations.ConfirmAsync(ActingUser.From(caller.Viewer), request.UserName, request.Code)
         );
 }

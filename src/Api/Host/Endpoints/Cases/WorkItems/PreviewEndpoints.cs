@@ -53,7 +53,7 @@ internal static class PreviewEndpoints
 
         var form = await commands.DraftedAsync(caller.Viewer, key) ?? CompleteRequest.WithInitialValues(item.Form);
         var request = form with { Outcome = outcome ?? form.Outcome ?? item.UsualOutcome };
-        var preview = await previews.OfAsync(caller.Viewer, key, request, caller.Language);
+        var preview = await previews.PreviewAsync(caller.Viewer, key, request, caller.Language);
         var papers = preview.Papers.Select(paper => new PreviewedPaperView(
             paper.Printed.Paper.Name,
             paper.Printed.Html,

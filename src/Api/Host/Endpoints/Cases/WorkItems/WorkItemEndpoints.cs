@@ -91,7 +91,7 @@ internal static class WorkItemEndpoints
 
     public sealed record UnrecordedLineView(string WorkItem, string Item, string Code, string Reason)
     {
-        public static UnrecordedLineView Of(UnrecordedLine line, Language language)
+        public static UnrecordedLineView From(UnrecordedLine line, Language language)
         {
             var refusal = line.Refusal;
             var sentences = refusal.Errors.IsEmpty
@@ -219,7 +219,7 @@ internal static class WorkItemEndpoints
         return TypedResults.Ok(
             new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(caller.Language), after, confirm)
             {
-                Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, caller.Language))],
+                Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.From(line, caller.Language))],
                 Gaps = review.Gaps,
                 Omissions = review.Omissions,
                 Ignored = request.Unknown?.Keys.ToArray() ?? [],

@@ -110,7 +110,7 @@ internal static class CampaignEndpoints
     {
         var result = await commands.OpenAsync(caller.Viewer, request, caller.Idempotency(), caller.Aborted);
         if (result.Refusal is { } refusal)
-            return Problems.Of(
+            return Problems.Create(
                 refusal,
                 caller.Http,
                 result.ExistingCase is { } other

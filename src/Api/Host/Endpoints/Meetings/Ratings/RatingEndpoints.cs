@@ -34,7 +34,7 @@ internal static class RatingEndpoints
         RatingFigures figures
     ) =>
         caller.OkOrNotFound(
-            await figures.OfAsync(
+            await figures.CountAsync(
                 caller.Viewer,
                 QueryOf(caller, year, @object, unit, only),
                 RatingFigures.RowsBy(by),
@@ -57,7 +57,7 @@ internal static class RatingEndpoints
         RatingLists lists
     ) =>
         caller.OkOrNotFound(
-            await lists.OfAsync(
+            await lists.FindAsync(
                 caller.Viewer,
                 QueryOf(caller, year, @object, unit, only),
                 grade,

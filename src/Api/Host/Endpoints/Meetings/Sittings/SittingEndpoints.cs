@@ -34,7 +34,7 @@ internal static class SittingEndpoints
         SittingPacks packs
     )
     {
-        if (await packs.OfAsync(caller.Viewer, new(id)) is not { } pack)
+        if (await packs.FindAsync(caller.Viewer, new(id)) is not { } pack)
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<SittingPack>(
             caller.Http,

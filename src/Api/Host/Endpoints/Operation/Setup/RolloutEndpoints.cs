@@ -36,7 +36,7 @@ internal static class RolloutEndpoints
         AcceptAssumptionsRequest request,
         Caller caller,
         Assumptions assumptions
-    ) => caller.NoContentOrRefuse(await assumptions.AcceptAsync(ActingUser.Of(caller.Viewer), request.Accept ?? []));
+    ) => caller.NoContentOrRefuse(await assumptions.AcceptAsync(ActingUser.From(caller.Viewer), request.Accept ?? []));
 
     private static Ok<RolloutView> Board(Caller caller, RolloutQueries queries) =>
         TypedResults.Ok(queries.Board(apart: [], caller.Language));
@@ -45,7 +45,7 @@ internal static class RolloutEndpoints
         RolloutChange change,
         Caller caller,
         RolloutPreviews previews
-    ) => caller.OkOrRefuse(await previews.OfAsync(change, caller.Language));
+    ) => caller.OkOrRefuse(await previews.PreviewAsync(change, caller.Language));
 
     private static async Task<Results<Ok<RolloutView>, ProblemHttpResult>> Change(
         RolloutChange change,
@@ -53,7 +53,7 @@ internal static class RolloutEndpoints
         RolloutCommands commands,
         RolloutQueries queries
     ) =>
-        await commands.ChangeAsync(ActingUser.Of(caller.Viewer), change) is { } refusal
+        await commands.ChangeAsync(ActingUser.From(caller.Viewer), change) is { } refusal
             ? caller.Refuse(refusal)
             : Board(caller, queries);
 }

@@ -72,7 +72,7 @@ internal static class SetupEndpoints
         PaperBookCommands commands
     ) =>
         await commands.SetAsync(
-            ActingUser.Of(caller.Viewer),
+            ActingUser.From(caller.Viewer),
             new(organisation),
             request.Last ?? new Dictionary<string, int>()
         )
@@ -86,7 +86,7 @@ internal static class SetupEndpoints
         SwitchCommands commands
     ) =>
         await commands.SwitchOnAsync(
-            ActingUser.Of(caller.Viewer),
+            ActingUser.From(caller.Viewer),
             request.Procedures ?? [],
             request.Number,
             request.Date,

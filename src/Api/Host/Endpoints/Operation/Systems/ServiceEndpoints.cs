@@ -36,7 +36,7 @@ internal static class ServiceEndpoints
     )
     {
         var view = await calls.ReadAsync(AccountOf(http), new CaseId(id));
-        return view.IsRefused ? Problems.Of(view.Refusal, http) : TypedResults.Ok(view.Value);
+        return view.IsRefused ? Problems.Create(view.Refusal, http) : TypedResults.Ok(view.Value);
     }
 
     /// <summary>
@@ -53,11 +53,11 @@ internal static class ServiceEndpoints
         using var reader = new StreamReader(http.Request.Body, leaveOpen: true);
         var body = await reader.ReadToEndAsync(http.RequestAborted);
         if (Parse(body, json.Value.SerializerOptions) is not { } request)
-            return Problems.Of(Refusals.BadRequest, http);
+            return Problems.Create(Refusals.BadRequest, http);
         var view = await calls.AnswerAsync(AccountOf(http), request, secret =>
             IsSigned(body, http.Request.Headers, secret)
         );
-        return view.IsRefused ? Problems.Of(view.Refusal, http) : TypedResults.Ok(view.Value);
+        return view.IsRefused ? Problems.Create(view.Refusal, http) : TypedResults.Ok(view.Value);
     }
 
     private static ServiceAccount AccountOf(HttpContext http) => http.Features.GetRequiredFeature<ServiceAccount>();

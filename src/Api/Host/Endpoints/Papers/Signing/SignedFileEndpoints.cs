@@ -37,7 +37,7 @@ internal static class SignedFileEndpoints
         PaperStatusQueries queries
     ) =>
         CaseEndpoints.ParseId(id) is { } @case
-        && await queries.OfAsync(caller.Viewer, @case, paper, caller.Language) is { } view
+        && await queries.FindAsync(caller.Viewer, @case, paper, caller.Language) is { } view
             ? TypedResults.Ok(view)
             : caller.Refuse(Refusals.NotFound);
 

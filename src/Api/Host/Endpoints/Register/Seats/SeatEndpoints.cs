@@ -38,7 +38,7 @@ internal static class SeatEndpoints
         Caller caller,
         SeatQueries queries
     ) =>
-        queries.Of(caller.Viewer, new(organisation ?? 0), caller.Language) is { } found
+        queries.Find(caller.Viewer, new(organisation ?? 0), caller.Language) is { } found
             ? TypedResults.Ok(new Page<SeatView>([.. found.Seats], null))
             : caller.Refuse(Refusal.NotAllowed);
 

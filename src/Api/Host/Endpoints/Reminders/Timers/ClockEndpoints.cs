@@ -44,7 +44,7 @@ internal static partial class ClockEndpoints
         var now = clock.Now;
         var field = request.To is null ? "advance" : "to";
         ProblemHttpResult Refuse(string code, string vi, string en) =>
-            caller.Refuse(Refusal.At(field, code, new(vi, en)));
+            caller.Refuse(Refusal.ForField(field, code, new(vi, en)));
         if (Target(request.Advance, request.To, now) is not { } to)
             return Refuse(
                 "invalid",

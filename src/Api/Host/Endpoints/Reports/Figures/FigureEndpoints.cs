@@ -68,7 +68,7 @@ internal static class FigureEndpoints
         FigureLists lists
     ) =>
         caller.OkOrNotFound(
-            await lists.OfAsync(
+            await lists.FindAsync(
                 caller.Viewer,
                 figure,
                 unit,
@@ -81,7 +81,7 @@ internal static class FigureEndpoints
         );
 
     private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Caller caller, HomeQueries home) =>
-        caller.OkOrNotFound(await home.OfAsync(caller.Viewer, caller.Language, caller.Aborted));
+        caller.OkOrNotFound(await home.FindAsync(caller.Viewer, caller.Language, caller.Aborted));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Write(
         FigureEntryRequest request,

@@ -66,7 +66,7 @@ internal static class ReportFormEndpoints
         FormQueries forms
     ) =>
         ResolveScope(unit, period, caller, forms) is var (organisation, reportPeriod)
-        && await forms.OfAsync(caller.Viewer, organisation, reportPeriod, caller.Language, caller.Aborted) is { } found
+        && await forms.FindAsync(caller.Viewer, organisation, reportPeriod, caller.Language, caller.Aborted) is { } found
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusals.NotFound);
 
@@ -111,7 +111,7 @@ internal static class ReportFormEndpoints
     )
     {
         var reported = period is null
-            ? UpwardPeriod.Of(FormPeriods.Current(caller.Viewer.Today))
+            ? UpwardPeriod.From(FormPeriods.Current(caller.Viewer.Today))
             : UpwardPeriod.Parse(period);
         if (reported is null)
             return caller.Refuse(Refusals.NotFound);

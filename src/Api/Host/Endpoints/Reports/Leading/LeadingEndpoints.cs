@@ -72,13 +72,13 @@ internal static class LeadingEndpoints
     }
 
     private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(Caller caller, Briefs briefs) =>
-        await briefs.OfAsync(caller.Viewer, caller.Language) is { } found
+        await briefs.FindAsync(caller.Viewer, caller.Language) is { } found
             ? TypedResults.Ok(found.Brief)
             : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(Caller caller, Briefs briefs)
     {
-        if (await briefs.OfAsync(caller.Viewer, caller.Language) is not var (brief, situation))
+        if (await briefs.FindAsync(caller.Viewer, caller.Language) is not var (brief, situation))
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<BriefPaper>(
             caller.Http,

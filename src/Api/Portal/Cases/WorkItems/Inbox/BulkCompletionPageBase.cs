@@ -145,7 +145,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         {
             var readingOthers = Typists.DescribeAsync(Viewer.Person, sheetKey, Language);
             if ((SavedDraft = await Drafts.FindAsync(Viewer, sheetKey)) is { } draft)
-                Typed = SheetForm.OfDraft(Sheet, draft.Data).WithFilledBlanks();
+                Typed = SheetForm.FromDraft(Sheet, draft.Data).WithFilledBlanks();
             OtherEditors = await readingOthers;
         }
         if (Sheet is null || IsPost)
@@ -171,7 +171,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             Counts = await UnreviewedCountsAsync(Typed.WithConfirmationAnswered());
         ShowErrors(await RefusalsOfAsync(UnrecordedRows(), Typed), FormErrors.None);
         if (Sheet.Trouble is null && (SheetPreview.IssuesNumbers(Sheet) || Typed is { HasBlanks: true }))
-            Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, Typed, Language);
+            Preview = await SheetPreview.BuildAsync(Previews, Viewer, Sheet, Typed, Language);
         if (Typed is { } draftForm)
             Sheet = await WithScoresAsync(Sheet, draftForm);
         Quota = await CountQuotaAsync(Sheet);
@@ -279,7 +279,7 @@ public abstract class BulkCompletionPageBase : PortalPage
 
         string NamesOf(string[] names) =>
             names.Length > MaxNamesInReview
-                ? T($"{Number(names.Length)} hồ sơ", Plural.Of(names.Length, "case"))
+                ? T($"{Number(names.Length)} hồ sơ", Plural.Format(names.Length, "case"))
                 : string.Join(", ", names);
     }
 
@@ -368,7 +368,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         && Sheet.Lines.Any(line =>
             line is { IsOpen: true, Item.FindsOutcome: false }
             && typed.IsIncluded(line)
-            && typed.Of("outcome", line) is null
+            && typed.GetValue("outcome", line) is null
         );
 
     /// <summary>Nothing is written. The rows are checked all the same, so that the user corrects the sheet only once.</summary>
@@ -424,7 +424,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         var typed = Typed = await WithUsualAnswersAsync(posted, act);
         if (Sheet.Sheet is { } sheet && await HandleButtonAsync(sheet, typed, act))
             return;
-        Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, typed, Language);
+        Preview = await SheetPreview.BuildAsync(Previews, Viewer, Sheet, typed, Language);
         if (act is ["preview"])
         {
             await ShowAsTypedAsync(typed);
@@ -501,8 +501,8 @@ public abstract class BulkCompletionPageBase : PortalPage
             return false;
         Typed = typed;
         if (typed.HasBlanks)
-            Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet!, typed, Language);
-        ShowErrors(rowRefusals, sheetErrors is null ? FormErrors.None : FormErrors.Of(sheetErrors, Language));
+            Preview = await SheetPreview.BuildAsync(Previews, Viewer, Sheet!, typed, Language);
+        ShowErrors(rowRefusals, sheetErrors is null ? FormErrors.None : FormErrors.From(sheetErrors, Language));
         await ShowAsTypedAsync(typed);
         return true;
     }
@@ -569,7 +569,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         }
         if (act is ["usual-votes", ..] && UsualRows.FindInvalidCount(Sheet!, typed) is var (count, why))
         {
-            Errors = FormErrors.At(count, why.In(Language));
+            Errors = FormErrors.ForField(count, why.In(Language));
             Sheet = typed.Filled();
             return true;
         }

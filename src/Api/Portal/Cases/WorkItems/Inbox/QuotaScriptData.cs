@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Inbox;
 /// <summary>The data that the page's script needs to check a sheet against its quota while votes are typed.</summary>
 internal static class QuotaScriptData
 {
-    public static string Of(SheetQuota quota, Language language)
+    public static string Serialize(SheetQuota quota, Language language)
     {
         var rule = quota.Drawn;
         var best = quota.Grade.Label.LowerFirst();

@@ -27,14 +27,14 @@ internal static class SheetEndpoints
     )
     {
         if (http.Request.ContentLength is not <= AutosaveEndpoints.MaxBytes)
-            return Problems.Of(Refusals.TooLarge(AutosaveEndpoints.MaxBytes), http);
+            return Problems.Create(Refusals.TooLarge(AutosaveEndpoints.MaxBytes), http);
         if (!http.Request.HasFormContentType)
-            return Problems.Of(Problems.WrongType, http);
+            return Problems.Create(Problems.WrongType, http);
         if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(caller.Viewer, key))
-            return Problems.Of(Refusals.NotFound, http);
+            return Problems.Create(Refusals.NotFound, http);
         var typed = new SheetForm(Empty, await http.Request.ReadFormAsync(http.RequestAborted));
         if (typed.OverLimit() is { } tooLong)
-            return Problems.Of(tooLong, http);
+            return Problems.Create(tooLong, http);
         if (await drafts.SaveAsync(caller.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved)
             return TypedResults.Ok(
                 new AutosaveEndpoints.TypingAnswer(
@@ -50,7 +50,7 @@ internal static class SheetEndpoints
                 )
             );
         var other = await drafts.FindAsync(caller.Viewer, key);
-        return Problems.Of(
+        return Problems.Create(
             Refusal.StaleVersion,
             http,
             other is null ? null : new Dictionary<string, object?> { ["version"] = other.Version }

@@ -40,7 +40,7 @@ internal sealed class SheetErrors
         ];
         var title = new Text(
             $"{refusals.Count} hồ sơ chưa ghi được",
-            $"{Plural.Of(refusals.Count, "case")} could not be recorded"
+            $"{Plural.Format(refusals.Count, "case")} could not be recorded"
         ).In(language);
         var summary = Summarise(language);
         AtFields = ErrorsOf(title, mistakes);

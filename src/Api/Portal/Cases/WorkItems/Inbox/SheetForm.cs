@@ -126,7 +126,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         static string Plain(JsonElement? value) => value is { } known ? FormJson.ToText(known) : "";
     }
 
-    public string? Of(string prefix, BulkLineView line) => TextOf(Name(prefix, line.Key));
+    public string? GetValue(string prefix, BulkLineView line) => TextOf(Name(prefix, line.Key));
 
     /// <summary>Builds the request that completes a row: the shared values, overridden by the row's own.</summary>
     public CompleteRequest Completion(BulkLineView line, BulkCompletionRowView row) =>
@@ -138,11 +138,11 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         bool IsAsked(FieldView field) => item.Form.Fields.Any(same => same.Id == field.Id);
         var own = PostedForm.ReadAt(InputsOf(line).Where(IsAsked), form, line.Key.ToString());
         var ticks =
-            Of("papers", line) == "true"
+            GetValue("papers", line) == "true"
                 ? row.Papers.ToDictionary(paper => paper.Code, _ => new DossierTickRequest("checked"))
                 : [];
         // if there is only one possible outcome, the user is not asked
-        var outcome = Of("outcome", line)
+        var outcome = GetValue("outcome", line)
             ?? (
                 item.Outcomes.Any(option => option.Id == Outcome) ? Outcome
                 : item.Outcomes.Count == 1 && !item.FindsOutcome ? item.Outcomes[0].Id
@@ -158,7 +158,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 field is { ReadOnly: false, Value: not null } && !shownFields.Contains(field.Id)
             )
             .ToDictionary(field => field.Id, field => field.Value);
-        var preset = item.Together?.Same.FirstOrDefault(same => same.Label == Of(ListAnswer, line));
+        var preset = item.Together?.Same.FirstOrDefault(same => same.Label == GetValue(ListAnswer, line));
         foreach (var list in hiddenValues.Keys.Where(line.LacksRows).ToArray())
             hiddenValues[list] = preset?.Set.Property(list) ?? hiddenValues[list];
         var shared = new CompleteManyRequest(
@@ -170,7 +170,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             ),
             Comment
         );
-        var request = BulkCommands.Of(
+        var request = BulkCommands.ToRequest(
             shared,
             new BulkCompletionItem(
                 null,
@@ -178,7 +178,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 own,
                 ticks,
                 outcome,
-                Of("comment", line)
+                GetValue("comment", line)
             )
         );
         return request with { Passages = RowTexts.OfSheetRow(row.Key, Passages), IsFromPage = true };
@@ -192,8 +192,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 row.Key,
                 null,
                 new PutOffRequest(
-                    Of("reason", line),
-                    PostedForm.ParseDate(Of("newDate", line)),
+                    GetValue("reason", line),
+                    PostedForm.ParseDate(GetValue("newDate", line)),
                     int.TryParse(TextOf(Name("version", row.Key)), out var shownVersion) ? shownVersion : null
                 )
             );
@@ -241,7 +241,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             ],
         };
 
-    private bool IsPutOff(BulkLineView line) => Of("newDate", line) is not null || Of("reason", line) is not null;
+    private bool IsPutOff(BulkLineView line) => GetValue("newDate", line) is not null || GetValue("reason", line) is not null;
 
     /// <summary>The sheet with what was typed in its fields.</summary>
     public BulkCompletionView Filled()
@@ -349,7 +349,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 .ToDictionary(pair => pair.Key, pair => pair.Value.ToArray())
         );
 
-    public static SheetForm OfDraft(BulkCompletionView sheet, JsonElement draft) =>
+    public static SheetForm FromDraft(BulkCompletionView sheet, JsonElement draft) =>
         new(
             sheet,
             new FormCollection(

@@ -14,7 +14,7 @@ internal static class SheetPreview
     public static bool IssuesNumbers(BulkCompletionView sheet) => PrintingRows(sheet).Any(row => row.Item!.Issues);
 
     /// <param name="typed">null: the sheet as it opens</param>
-    public static Task<StepPreview> OfAsync(
+    public static Task<StepPreview> BuildAsync(
         RowPreviews previews,
         Viewer viewer,
         BulkCompletionView sheet,
@@ -27,7 +27,7 @@ internal static class SheetPreview
             let line = sheet.LineOf(row)
             where typed?.IsCompleted(line) ?? !line.IsAlone
             select (row.Key, typed?.Completion(line, row) ?? Untouched(row.Item!));
-        return previews.OfSheetAsync(viewer, rows, [.. sheet.Shared.Select(field => field.Id)], language);
+        return previews.PreviewSheetAsync(viewer, rows, [.. sheet.Shared.Select(field => field.Id)], language);
     }
 
     /// <summary>Whoever confirms a count cannot change its papers.</summary>

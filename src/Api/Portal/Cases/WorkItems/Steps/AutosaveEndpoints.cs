@@ -35,16 +35,16 @@ internal static class AutosaveEndpoints
     )
     {
         if (http.Request.ContentLength is not <= MaxBytes)
-            return Problems.Of(Refusals.TooLarge(MaxBytes), http);
+            return Problems.Create(Refusals.TooLarge(MaxBytes), http);
         if (!http.Request.HasFormContentType)
-            return Problems.Of(Problems.WrongType, http);
+            return Problems.Create(Problems.WrongType, http);
         if (
             !WorkItemKey.TryParse(id, out var key)
             || await work.WorkItemAsync(caller.Viewer, key, caller.Language) is not { } item
         )
-            return Problems.Of(Refusals.NotFound, http);
+            return Problems.Create(Refusals.NotFound, http);
         if (item is { State: not ("done" or "closed"), Mine: false, OnBehalf: false, ClaimedBy: null })
-            return Problems.Of(Refusal.NotYours, http);
+            return Problems.Create(Refusal.NotYours, http);
         var form = await http.Request.ReadFormAsync(http.RequestAborted);
         var typed = form.ContainsKey(PostedStep.PassagesOnly)
             ? PostedStep.ReadPassages(item, await commands.DraftedAsync(caller.Viewer, key), form)
@@ -54,7 +54,7 @@ internal static class AutosaveEndpoints
             ? TypedResults.Ok(
                 new TypingAnswer(saved.Version, DisplayFormat.DraftSaved(saved.At.InVietnam, caller.Language))
             )
-            : Problems.Of(
+            : Problems.Create(
                 saving.Refusal!,
                 http,
                 saving.Other is { } other ? new Dictionary<string, object?> { ["version"] = other.Version } : null

@@ -11,8 +11,8 @@ namespace Procedures.Api.Portal.Cases.WorkItems.Steps;
 /// </summary>
 internal static class RollSummary
 {
-    public static IReadOnlyList<FieldView> Of(WorkItemView item, Language language) =>
-        Of([.. item.Form.Fields.Select(WithTypedVotes).Select(WithTypedPoints)], item.Sheet, language);
+    public static IReadOnlyList<FieldView> Build(WorkItemView item, Language language) =>
+        Build([.. item.Form.Fields.Select(WithTypedVotes).Select(WithTypedPoints)], item.Sheet, language);
 
     /// <summary>A draft holds the points of each line, and not yet their sum.</summary>
     private static FieldView WithTypedPoints(FieldView field)
@@ -41,7 +41,7 @@ internal static class RollSummary
         };
     }
 
-    public static IReadOnlyList<FieldView> Of(IReadOnlyList<FieldView> fields, SheetView? sheet, Language language)
+    public static IReadOnlyList<FieldView> Build(IReadOnlyList<FieldView> fields, SheetView? sheet, Language language)
     {
         if (sheet?.Rows.FirstOrDefault(rows => rows.Id == MeetingFields.Roll) is not { } roll)
             return fields;

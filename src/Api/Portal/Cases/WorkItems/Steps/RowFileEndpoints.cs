@@ -30,13 +30,13 @@ internal static class RowFileEndpoints
             || item.Form.Fields.FirstOrDefault(field => field.Id == form["list"] && RowUploads.CanImport(field))
                 is not { } list
         )
-            return Problems.Of(Refusals.NotFound, http);
+            return Problems.Create(Refusals.NotFound, http);
 
         var typed = list with { Value = PostedForm.Read([list], form).Property(list.Id) };
         using var file = new MemoryStream();
         var name = await export.WriteAsync(caller.Viewer, key, typed, caller.Language, file);
         return name.IsRefused
-            ? Problems.Of(name.Refusal, http)
+            ? Problems.Create(name.Refusal, http)
             : TypedResults.File(file.ToArray(), Workbook.ContentType, name.Value);
     }
 }

@@ -24,7 +24,7 @@ public sealed class SheetRoll
     public Dictionary<int, (string State, string Label)> Known { get; } = [];
 
     /// <summary>Null: the sheet has no roll.</summary>
-    public static SheetRoll? Of(SheetView? sheet) =>
+    public static SheetRoll? Find(SheetView? sheet) =>
         sheet?.Rows.Any(rows => rows.Id == MeetingFields.Roll) == true ? new(sheet) : null;
 
     /// <summary>When somebody counts for the quorum: always, present or never.</summary>

@@ -87,7 +87,7 @@ public abstract class StepPageBase : PortalPage
     private string Here => $"/work-items/{Key}";
 
     /// <summary>With a roll, the outcomes come first, so that nobody fills in the roll of a meeting that did not take place.</summary>
-    private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Of(sheet) is not null;
+    private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Find(sheet) is not null;
 
     /// <summary>The form is a count, and shows its result. The results of a sitting or a poll are seen only on the check page.</summary>
     private protected bool IsCountInView =>
@@ -119,7 +119,7 @@ public abstract class StepPageBase : PortalPage
             return;
         }
         Approval = View is { Mine: true, Prints: true }
-            ? await Approvals.OfAsync(Viewer, WorkItemKey.Parse(View.Id, null), Language)
+            ? await Approvals.FindAsync(Viewer, WorkItemKey.Parse(View.Id, null), Language)
             : null;
         View = WithoutNationalNumber(View);
         if (PostErrors.Any && Posted.Count > 0)
@@ -197,7 +197,7 @@ public abstract class StepPageBase : PortalPage
         if (filled is { List: { } list, Rows: { } rows })
         {
             var report = RowUploads.Report(Here, OnlyRows, rows);
-            await SaveDraftAsync(typed, RowWindow.Around(list, 0).At($"{report}#top"));
+            await SaveDraftAsync(typed, RowWindow.Around(list, 0).AddToAddress($"{report}#top"));
             return;
         }
         await HandleButtonAsync(View, typed, act);
@@ -218,7 +218,7 @@ public abstract class StepPageBase : PortalPage
                 await EditRowsAsync(typed, act, path);
                 return;
             case ["undo-rows", var path] when item.Form.Fields.FirstOrDefault(field => field.Id == path) is { } list:
-                var restored = LastRowFile.Of(list)?.Before is { } rows ? FormEdits.Put(data, path, rows) : data;
+                var restored = LastRowFile.Find(list)?.Before is { } rows ? FormEdits.Put(data, path, rows) : data;
                 await SaveDraftAsync(typed with { Data = restored }, $"{Here}#{FieldPath.Id(path)}");
                 return;
             case ["day", var path, _]:
@@ -345,7 +345,7 @@ public abstract class StepPageBase : PortalPage
         var isCorrecting =
             Checked is not null && window.List is not null && act.StartsWith("leave-out", StringComparison.Ordinal);
         var page = isCorrecting ? $"{Here}?checked={OnlyRows}" : Here;
-        return SaveDraftAsync(typed with { Data = data }, window.At($"{page}#{FieldPath.Id(path)}"));
+        return SaveDraftAsync(typed with { Data = data }, window.AddToAddress($"{page}#{FieldPath.Id(path)}"));
     }
 
     /// <summary>Validates the rows of the list that the address names. The rest of the form may still be empty.</summary>
@@ -354,7 +354,7 @@ public abstract class StepPageBase : PortalPage
         if (View is { FindsOutcome: false, Outcomes: [var mainOutcome, ..] })
             drafted = drafted with { Outcome = drafted.Outcome ?? mainOutcome.Id };
         var errors = await ValidateAsync(drafted, TypedDossier) ?? FormErrors.None;
-        var inRows = $"{RowWindow.Of(Http.Request.Query).List}[";
+        var inRows = $"{RowWindow.Read(Http.Request.Query).List}[";
         return new(
             "",
             new OrderedDictionary<string, IReadOnlyList<string>>(
@@ -370,12 +370,12 @@ public abstract class StepPageBase : PortalPage
     )
     {
         if (View is { Outcomes.Count: > 0, FindsOutcome: false } && request.Outcome is null)
-            return FormErrors.At(
+            return FormErrors.ForField(
                 "outcome",
                 T("Đề nghị chọn kết quả của bước này.", "Choose the outcome of this step.")
             );
         var ofForm = await Commands.CheckAsync(Viewer, Key, request) is { } refusal
-            ? FormErrors.Of(refusal, Language)
+            ? FormErrors.From(refusal, Language)
             : FormErrors.None;
         var errors = ofForm.Without(path => VoteCounts.IsDerivedError(path, ofForm.HasAt));
         foreach (var (code, line) in dossier)
@@ -395,9 +395,9 @@ public abstract class StepPageBase : PortalPage
             var (items, refused) = await Sittings.TryAsync(Viewer, Key, request, Language);
             errors = refused is null
                 ? PostedItems.ErrorsOf(items, View.Sitting, Language)
-                : FormErrors.Of(refused, Language);
+                : FormErrors.From(refused, Language);
         }
-        return errors.Any ? errors.InOrderOf(View!.Form.Fields) : null;
+        return errors.Any ? errors.SortLike(View!.Form.Fields) : null;
     }
 
     /// <summary>
@@ -411,7 +411,7 @@ public abstract class StepPageBase : PortalPage
         {
             var refusal = await Commands.CheckAsync(Viewer, Key, typed.Completion);
             var reason = refusal is { Errors.IsEmpty: true } ? refusal : Refusal.NotYours;
-            await RefuseAsync(typed, FormErrors.Of(reason, Language));
+            await RefuseAsync(typed, FormErrors.From(reason, Language));
             return;
         }
         var untickedCodes = typed
@@ -451,7 +451,7 @@ public abstract class StepPageBase : PortalPage
     {
         var saving = await Commands.SaveDraftAsync(Viewer, Key, typed.Draft);
         if (saving.Refusal is { } refusal)
-            await RefuseAsync(typed, FormErrors.Of(refusal, Language).And(refusal.Errors.IsEmpty ? null : formErrors));
+            await RefuseAsync(typed, FormErrors.From(refusal, Language).And(refusal.Errors.IsEmpty ? null : formErrors));
         else
             Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
     }
@@ -465,7 +465,7 @@ public abstract class StepPageBase : PortalPage
     private async Task AnswerAsync(CommandResult result, PostedStep typed, string next)
     {
         if (result.Refusal is { } refusal)
-            await RefuseAsync(typed, FormErrors.Of(refusal, Language));
+            await RefuseAsync(typed, FormErrors.From(refusal, Language));
         else
             Finish(next);
     }
@@ -503,11 +503,11 @@ public abstract class StepPageBase : PortalPage
     {
         View = WithoutNationalNumber(await Work.WorkItemAsync(Viewer, Key, Language, typed.Data) ?? View!);
         View = View with { Passages = typed.Passages ?? View.Passages };
-        Errors = errors.InOrderOf(View.Form.Fields);
+        Errors = errors.SortLike(View.Form.Fields);
         Choose(typed.Outcome, typed.ReturnTo, typed.Comment, typed.Dossier);
         // A closed item shows what was recorded; what this person typed is shown beside it.
         Typed = View is { State: "done" or "closed" } closed
-            ? InputSummary.Of(closed.Form.Fields, typed.Data, Language)
+            ? InputSummary.Build(closed.Form.Fields, typed.Data, Language)
             : [];
     }
 }
